@@ -13,6 +13,9 @@ std::string restart_progress(const api::RowStore& rows) {
             return fmt::format("Waiting until the cluster is healthy ({} of {} restarted)", restart->done,
                                pluralize(restart->total, "broker"));
         }
+        if (api::local_node(restart->broker).kind == api::NodeKind::controller)
+            return fmt::format("Restarting controller {}", restart->broker);
+
         return fmt::format(fmt::runtime(restart->down_until_ms ? "Keeping broker {} down ({} of {})"
                                                                : "Restarting broker {} ({} of {})"),
                            restart->broker, restart->done + 1, restart->total);

@@ -201,6 +201,13 @@ std::string problem_text(const api::Problem& problem, const api::ClusterRow& clu
         return fmt::format("The volume of broker {0} is full, so its partitions refuse writes. Run 'broker "
                            "resize {0} --storage-gib N', shorten the retention, or delete records.\n",
                            problem.node->id);
+    case ProblemKind::disk_nearly_full:
+        return fmt::format("The disk of broker {} is at least 85 % full. {}, shorten the retention, or "
+                           "delete unused topics.\n",
+                           problem.node->id,
+                           cluster.external
+                               ? "Add storage"
+                               : fmt::format("Run 'broker resize {} --storage-gib N'", problem.node->id));
     case ProblemKind::access_warning:
         return "Warning: " + printable(problem.detail) + '\n';
     case ProblemKind::key_disabled:
@@ -229,8 +236,10 @@ std::string problem_text(const api::Problem& problem, const api::ClusterRow& clu
 std::string rolling_restart_text(const api::MaintenanceProgress& progress) {
     return fmt::format("Rolling restart: {} of {} done, {}. 'maintenance stop' cancels it.\n", progress.done,
                        pluralize(progress.total, "broker"),
-                       progress.waiting_for_isr ? "waiting until the cluster is healthy"
-                                                : fmt::format("restarting broker {}", progress.broker));
+                       progress.waiting_for_isr
+                           ? "waiting until the cluster is healthy"
+                           : fmt::format("restarting {} {}", json_name(api::local_node(progress.broker).kind),
+                                         progress.broker));
 }
 
 /// One line per partition, least healthy first.

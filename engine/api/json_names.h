@@ -52,14 +52,14 @@ BOOST_DESCRIBE_ENUM(PartitionState, healthy, under_replicated, at_min_isr, min_i
 BOOST_DESCRIBE_ENUM(NodeCondition, none, killed, stopped, frozen, power_lost, volume_lost, cut_off, disk_full,
                     fenced, offline, maintenance, behind, apart)
 BOOST_DESCRIBE_ENUM(Severity, info, warning, bad)
-BOOST_DESCRIBE_ENUM(ProblemKind, client_unhealthy, az_cut, link_impaired, broker_lost, controller_lost,
-                    no_active_controller, quorum_at_minimum, disk_full, disk_nearly_full, disk_slow,
-                    volume_full, remote_store_failing, remote_store_slow, remote_segment_damaged,
-                    partitions_offline, writes_refused, writes_wait, min_isr_unknown, under_replicated,
-                    at_min_isr, records_lost, records_truncated, coordinator_damaged, log_unreadable,
-                    hanging_transaction, restart_due, access_warning, key_disabled, certificate_expired,
-                    certificate_misplaced, certificate_expires, service_unavailable, service_jobs_failing,
-                    machine_overloaded)
+BOOST_DESCRIBE_ENUM(ProblemKind, az_cut, link_impaired, broker_lost, controller_lost, no_active_controller,
+                    quorum_at_minimum, disk_full, disk_nearly_full, disk_slow, volume_full,
+                    remote_store_failing, remote_store_slow, remote_segment_damaged, partitions_offline,
+                    writes_refused, writes_wait, client_unhealthy, group_stalled, groups_abandoned,
+                    min_isr_unknown, under_replicated, at_min_isr, records_lost, records_truncated,
+                    coordinator_damaged, log_unreadable, hanging_transaction, restart_due, access_warning,
+                    key_disabled, certificate_expired, certificate_misplaced, certificate_expires,
+                    service_unavailable, service_jobs_failing, machine_overloaded)
 BOOST_DESCRIBE_ENUM(ServiceState, off, not_installed, installing, starting, running, failed)
 BOOST_DESCRIBE_ENUM(DataKind, metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum,
                     acls, scram_users, quotas, transactions, prometheus)

@@ -109,6 +109,7 @@ void ClientHistory::add(std::int64_t tick, std::int32_t broker, const ClientSamp
     for (const auto& [topic, flow] : sample.produced) add_flow(tick, {topic, true}, flow);
     for (const auto& [topic, flow] : sample.fetched) add_flow(tick, {topic, false}, flow);
     if (!sample.unknown_topic.empty()) {
+        auto_creates_topics_ = sample.auto_creates_topics;
         add_flow(tick, {sample.unknown_topic, false},
                  {.errors = 1, .last_error = kafka::ErrorCode::unknown_topic_or_partition});
     }
@@ -192,6 +193,7 @@ api::ClientEvidence ClientHistory::evidence(std::int64_t tick, const ClusterCond
     api::ClientEvidence result{.connected = !brokers_.empty() && !left_ && tick - seen_tick_ < missed_samples,
                                .left = left_,
                                .planned = tick <= cluster.planned_until,
+                               .auto_creates_topics = auto_creates_topics_,
                                .activity_age_s = age_of(activity_tick_, tick),
                                .misdirected = misdirected_.at(tick),
                                .throttles = throttles_.at(tick),
@@ -233,10 +235,6 @@ api::ClientEvidence ClientHistory::evidence(std::int64_t tick, const ClusterCond
              .in_metadata = std::ranges::count(known_brokers_, broker) > 0});
     }
 
-    for (const std::string& group : groups(tick)) {
-        if (const auto found = cluster.groups.find(group); found != cluster.groups.end())
-            result.groups.push_back(found->second.evidence);
-    }
     return result;
 }
 

@@ -57,7 +57,7 @@ public:
     /// The groups that it has recently taken part in or committed to.
     std::vector<std::string> groups(std::int64_t tick) const;
     bool fetched_in(std::int64_t tick) const { return fetched_tick_ == tick; }
-    /// `denials` may be null.
+    /// `denials` may be null. The caller adds the groups.
     api::ClientEvidence evidence(std::int64_t tick, const ClusterConditions& cluster,
                                  const DenialHistory* denials) const;
 
@@ -85,7 +85,7 @@ private:
     OccurrenceCounter misdirected_, throttles_;
     std::int64_t seen_tick_ = -1, activity_tick_ = -1, fetched_tick_ = -1;
     std::int32_t throttle_ms_ = 0;
-    bool acks_all_ = true, left_ = false;
+    bool acks_all_ = true, left_ = false, auto_creates_topics_ = false;
 };
 
 } // namespace metrics

@@ -1,5 +1,8 @@
 #include "metrics/client_registry.h"
 
+#include "api/analysis/internal.h"
+#include "api/json_names.h"
+
 namespace metrics {
 
 namespace {
@@ -11,8 +14,26 @@ constexpr std::int64_t rebalance_storm_count = 6, many_batches = 500, tiny_bytes
 /// Clients pick a bootstrap address at random. With three addresses, five equal picks have a 1 in 81 chance.
 constexpr std::int32_t min_same_bootstraps = 5;
 
-std::pair<std::string, std::string> denial_key(const std::string& id, const std::string& principal) {
-    return {id.substr(0, ClientSample::max_name_bytes), principal.substr(0, ClientSample::max_name_bytes)};
+/// A lagging consumer that has exited stays unhealthy until its group would be reported as stalled.
+constexpr std::int64_t lag_after_exit_s = 90;
+
+api::ClientName denial_key(const api::ClientName& name) {
+    return {.id = name.id.substr(0, ClientSample::max_name_bytes),
+            .principal = name.principal.substr(0, ClientSample::max_name_bytes),
+            .host = api::is_default_client_id(name.id) ? name.host : "",
+            .process = name.process};
+}
+
+bool is_unnamed(const api::ClientName& name) {
+    return name.id.empty() && name.principal.empty();
+}
+
+/// A port check or a browser causes these once. A Kafka client would try again.
+bool is_stray_connection(const api::AccessRefused& denial, const api::Occurrences& denials) {
+    using enum api::RefusalCause;
+    const bool may_be_probe =
+        denial.cause == too_slow || denial.cause == handshake_broken || denial.cause == foreign_protocol;
+    return may_be_probe && denials.count < 3;
 }
 
 api::ClientHealth with_start_time(api::ClientHealth health, const api::ClientHealth& before,
@@ -22,6 +43,29 @@ api::ClientHealth with_start_time(api::ClientHealth health, const api::ClientHea
 }
 
 } // namespace
+
+/// A new process replaces one of the same name that has exited, so a tool that is run often stays one row.
+ClientRegistry::TrackedClient& ClientRegistry::track(const api::ClientName& name) {
+    const auto [entry, is_new] = clients_.try_emplace(name);
+    TrackedClient& client = entry->second;
+    if (!is_new || name.process == 0) return client;
+
+    api::ClientName first = name, last = name;
+    first.process = 0;
+    last.process = std::numeric_limits<std::int32_t>::max();
+
+    const auto end = clients_.upper_bound(last);
+    const auto exited = std::find_if(clients_.lower_bound(first), end, [this](const auto& other) {
+        return other.second.seen < current_tick_ &&
+               other.second.published.health.state == api::ClientState::disconnected;
+    });
+    if (exited == end) return client;
+
+    client.usual_broker = exited->second.usual_broker;
+    client.bootstraps = exited->second.bootstraps;
+    clients_.erase(exited);
+    return client;
+}
 
 void ClientRegistry::take(const Sample& sample) {
     std::set<const TrackedClient*> connected;
@@ -37,7 +81,7 @@ void ClientRegistry::take(const Sample& sample) {
             clients_.erase(oldest);
         }
 
-        TrackedClient& client = clients_[name];
+        TrackedClient& client = track(name);
         client.history.add(current_tick_, sample.broker, use);
         if (is_abandoned) continue;
 
@@ -77,11 +121,16 @@ void ClientRegistry::take(const Sample& sample) {
 }
 
 void ClientRegistry::take(const api::AccessRefused& denial) {
-    if (denial.client_id.empty() && denial.principal.empty()) return; // The client is not identified.
-    const DenialKey key = denial_key(denial.client_id, denial.principal);
+    api::ClientName key = denial_key({.id = denial.client_id,
+                                      .principal = denial.principal,
+                                      .host = denial.host,
+                                      .process = denial.process});
+    if (is_unnamed(key)) key.listener = api::json_name(denial.listener);
+
     if (denied_.size() >= max_clients && !denied_.contains(key)) {
         denied_.erase(std::ranges::min_element(denied_, {}, [](const auto& one) {
-            return std::pair(one.second.is_tracked, one.second.history.counter.last_tick());
+            return std::tuple(one.second.is_tracked, !is_unnamed(one.first),
+                              one.second.history.counter.last_tick());
         }));
     }
     denied_[key].history.add(current_tick_, denial);
@@ -134,6 +183,25 @@ void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<ap
     });
 }
 
+std::vector<std::string> ClientRegistry::judged_groups(const TrackedClient& client) const {
+    const std::int64_t absent_s = current_tick_ - client.seen;
+    const std::string& lagging = client.published.health.group;
+    if (absent_s > 0 && absent_s <= lag_after_exit_s && !lagging.empty()) return {lagging};
+
+    if (absent_s >= api::Occurrences::window_s) return {};
+    return client.history.groups(current_tick_);
+}
+
+ClientRegistry::DeniedClient* ClientRegistry::find_denials(const api::ClientName& name) {
+    api::ClientName key = denial_key(name);
+    auto found = denied_.find(key);
+
+    // A controller does not know the process behind a forwarded request.
+    key.process = 0;
+    if (found == denied_.end()) found = denied_.find(key);
+    return found == denied_.end() ? nullptr : &found->second;
+}
+
 void ClientRegistry::update_conditions(const std::vector<api::Point>& points,
                                        const ClusterSnapshot& cluster) {
     conditions_.unreachable_brokers = cluster.unreachable_brokers;
@@ -149,7 +217,7 @@ void ClientRegistry::update_conditions(const std::vector<api::Point>& points,
     };
     std::map<std::string, Progress> active;
     for (const auto& [name, client] : clients_) {
-        for (const std::string& group : client.history.groups(current_tick_))
+        for (const std::string& group : judged_groups(client))
             active[group].fetched |= client.history.fetched_in(current_tick_);
     }
     for (const auto& [series, value] : points) {
@@ -167,10 +235,16 @@ void ClientRegistry::update_conditions(const std::vector<api::Point>& points,
 
 api::ClientHealth ClientRegistry::judge(const api::ClientName& name, const TrackedClient& client,
                                         std::int64_t now_ms) {
-    const auto denied = denied_.find(denial_key(name.id, name.principal));
-    if (denied != denied_.end()) denied->second.is_tracked = true;
-    api::ClientEvidence evidence = client.history.evidence(
-        current_tick_, conditions_, denied == denied_.end() ? nullptr : &denied->second.history);
+    DeniedClient* denied = find_denials(name);
+    if (denied) denied->is_tracked = true;
+
+    api::ClientEvidence evidence =
+        client.history.evidence(current_tick_, conditions_, denied ? &denied->history : nullptr);
+    for (const std::string& group : judged_groups(client)) {
+        if (const auto found = conditions_.groups.find(group); found != conditions_.groups.end())
+            evidence.groups.push_back(found->second.evidence);
+    }
+
     // The window and ripariumctl send single requests, and show their errors themselves.
     if (name.id == "riparium" && name.software == "riparium") evidence = {.connected = evidence.connected};
     return with_start_time(api::health_of(evidence), client.published.health, now_ms);
@@ -178,18 +252,26 @@ api::ClientHealth ClientRegistry::judge(const api::ClientName& name, const Track
 
 /// Lists the clients that never got past authentication.
 void ClientRegistry::judge_denied_clients(std::int64_t now_ms) {
-    std::size_t count = 0;
+    std::size_t named = 0, unnamed = 0;
     for (auto& [key, client] : denied_) {
         const api::AccessRefused& denial = client.history.latest;
         if (client.history.counter.last_tick() == current_tick_) client.seen_ms = now_ms;
         const api::Client before = std::exchange(client.listed, {}).value_or(api::Client());
 
         // A client that was denied an operation has authenticated, so a sample will report it.
-        if (client.is_tracked || denial.operation || ++count > max_denied_clients) continue;
+        const api::Occurrences denials = client.history.counter.at(current_tick_);
+        if (client.is_tracked || denial.operation || is_stray_connection(denial, denials)) continue;
 
-        const api::ClientHealth health = api::health_of(
-            {.connected = false, .denial = denial, .denials = client.history.counter.at(current_tick_)});
-        client.listed = api::Client{.name = {.id = denial.client_id, .principal = denial.principal},
+        // Only current failures take a place, so that a past flood does not hide them.
+        const api::ClientHealth health =
+            api::health_of({.connected = false, .denial = denial, .denials = denials});
+        if (health.state == api::ClientState::disconnected) continue;
+        if (is_unnamed(key) ? ++unnamed > max_unnamed_clients : ++named > max_denied_clients) continue;
+
+        api::ClientName name = key;
+        name.id = denial.client_id; // The key may end within a character.
+        name.principal = denial.principal;
+        client.listed = api::Client{.name = std::move(name),
                                     .seen_ms = client.seen_ms,
                                     .health = with_start_time(health, before.health, now_ms)};
     }

@@ -16,6 +16,8 @@ public:
     static constexpr std::size_t max_clients = 1000;
     /// The most clients that are listed only because they were denied.
     static constexpr std::size_t max_denied_clients = 100;
+    /// The most addresses that are listed because a client failed before it had a name.
+    static constexpr std::size_t max_unnamed_clients = 20;
 
     void take(const Sample& reading);
     void take(const api::GroupRebalanced& event);
@@ -44,8 +46,10 @@ private:
         std::int64_t seen_ms = 0;
         bool is_tracked = false;
     };
-    using DenialKey = std::pair<std::string, std::string>; ///< The client ID and the principal.
 
+    TrackedClient& track(const api::ClientName& name);
+    std::vector<std::string> judged_groups(const TrackedClient& client) const;
+    DeniedClient* find_denials(const api::ClientName& name);
     void update_conditions(const std::vector<api::Point>& points, const ClusterSnapshot& cluster);
     api::ClientHealth judge(const api::ClientName& name, const TrackedClient& client, std::int64_t now_ms);
     void judge_denied_clients(std::int64_t now_ms);
@@ -56,7 +60,7 @@ private:
                          std::size_t brokers) const;
 
     std::map<api::ClientName, TrackedClient> clients_;
-    std::map<DenialKey, DeniedClient> denied_;
+    std::map<api::ClientName, DeniedClient> denied_; ///< By the part of the name that a denial has.
     ClusterConditions conditions_;
     std::deque<std::pair<std::int64_t, std::string>> rebalances_; ///< Tick and group, last minute only.
     std::int64_t current_tick_ = 0;

@@ -114,6 +114,7 @@ struct ClientSample {
     std::int32_t throttle_ms = 0;
     std::int64_t misdirected = 0;          ///< Partitions for which it sent a request with stale metadata.
     std::string unknown_topic;             ///< A topic that it looked up and that does not exist.
+    bool auto_creates_topics = false;      ///< The broker's auto.create.topics.enable at that time.
     std::optional<std::int16_t> weak_acks; ///< Set if the client produced with acks=0 or acks=1.
     std::optional<std::int16_t> produce_version, fetch_version;
     std::string rack;

@@ -1,6 +1,7 @@
 #include "app/ctl/commands/client_health_text.h"
 
 #include "base/enum_names.h"
+#include "base/shell.h"
 #include "session/local/control/security_json.h"
 
 #include <fmt/format.h>
@@ -19,6 +20,11 @@ std::string client_denial_text(const api::AccessRefused& denial) {
     std::string cause(event.at("cause").as_string());
     if (!denial.detail.empty()) cause += "; " + denial.detail;
 
+    if (!denial.resource && denial.client_id.empty() && denial.principal.empty()) {
+        return fmt::format(
+            "cannot connect ({}). Check its security.protocol, its certificates and the network rules.",
+            cause);
+    }
     if (!denial.resource) {
         return fmt::format(
             "fails to authenticate ({}). Check its credentials, sasl.mechanism and security.protocol.",
@@ -26,6 +32,15 @@ std::string client_denial_text(const api::AccessRefused& denial) {
     }
     return fmt::format("is denied {} requests for '{}' as {} ({}). Change the ACLs or the IAM policy.",
                        denial.api, denial.resource->name, denial.principal, cause);
+}
+
+std::string client_label(const api::ClientName& name) {
+    constexpr std::size_t max_length = 60;
+    std::string id = name.id.empty() ? "(no client.id)" : name.id;
+    if (id.size() > max_length) id = id.substr(0, max_length - 3) + "...";
+
+    if (name.process != 0) return fmt::format("{} (PID {})", id, name.process);
+    return name.host.empty() ? id : fmt::format("{} at {}", id, name.host);
 }
 
 std::string health_label(const api::ClientHealth& health) {
@@ -43,6 +58,15 @@ std::string health_cause_text(const api::ClientHealth& health) {
     case denied:
         return health.denial ? client_denial_text(*health.denial) : "";
     case errors:
+        if (health.misses_topic()) {
+            return fmt::format("uses topic {}, which does not exist. {}. Correct the name, or run: "
+                               "ripariumctl topic create {}",
+                               health.topic,
+                               health.auto_creates_topics
+                                   ? "The client does not ask for automatic creation"
+                                   : "Automatic creation is off (auto.create.topics.enable)",
+                               base::shell_quoted(health.topic));
+        }
         return fmt::format("gets {} for topic {}: {}", kafka::name(health.error), health.topic,
                            kafka::message(health.error));
     case no_response:
@@ -81,6 +105,7 @@ boost::json::object health_json(const api::ClientHealth& health) {
     object["since_ms"] = health.since_ms;
     object["message"] = health_cause_text(health);
 
+    if (health.has_exited) object["exited"] = true;
     if (!health.topic.empty()) object["topic"] = health.topic;
     if (!health.group.empty()) object["group"] = health.group;
     if (!health.az.empty()) object["az"] = health.az;

@@ -1,12 +1,14 @@
 #pragma once
 // A client's health as text and as JSON. Pure functions.
 
-#include "api/commands/client_health.h"
+#include "api/commands/wire_commands.h"
 
 #include <boost/json/object.hpp>
 
 namespace ctl {
 
+/// "shop", or "rdkafka (PID 4711)" for a client without an ID of its own.
+std::string client_label(const api::ClientName& name);
 /// "healthy", "failing (denied)".
 std::string health_label(const api::ClientHealth& health);
 /// The cause and the next step, as a sentence that follows the client ID. Empty without a cause.

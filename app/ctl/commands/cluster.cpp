@@ -2,10 +2,11 @@
 
 #include "api/commands/lifecycle_commands.h"
 #include "app/ctl/blocking_session.h"
-#include "app/ctl/commands/client_health_text.h"
+#include "app/ctl/health_report.h"
 #include "app/ctl/output.h"
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
+#include "aws/msk/catalogue.h"
 #include "base/clock.h"
 #include "base/json/members.h"
 #include "session/local/cluster_deletion.h"
@@ -80,27 +81,36 @@ int cluster_delete(const Invocation& call) {
 }
 
 int cluster_status(const Invocation& call) {
+    std::optional<std::int32_t> recommended_partitions;
+    if (const auto name = call.value("--broker-type")) {
+        const msk::BrokerType* type = msk::find_broker_type(*name);
+        if (!type)
+            return usage_error("--broker-type must be an instance type of MSK, such as kafka.m5.large.");
+        recommended_partitions = type->recommended_partitions;
+    }
+
+    // A monitor must see a failure, not a usage error, when the only cluster has stopped.
+    if (const auto selection = select_cluster(call); !selection && call.has("--check"))
+        return report_failure(selection.error().detail);
+
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
 
+    const HealthReport report = read_health(call, cluster, recommended_partitions);
     const std::int64_t now_ms = base::SystemClock().wall_ms();
-    if (call.wants_json())
-        return print_json(local::status_json(cluster.rows(), call.has("--partitions"), now_ms));
+    const bool lists_partitions = call.has("--partitions");
 
-    std::string unhealthy_clients;
-    if (const api::ClusterRow& row = cluster.rows().cluster;
-        !row.external && row.state == api::ClusterState::running) {
-        if (const auto response = cluster.send_request<api::ClientsResponse>(api::DescribeClients{})) {
-            for (const api::Problem& problem : api::problems_of(cluster.rows(), response->clients)) {
-                if (const auto& client = problem.client) {
-                    unhealthy_clients +=
-                        printable("Client " + client->name.id + ' ' + health_cause_text(client->health)) +
-                        '\n';
-                }
-            }
-        }
+    int printed = 0;
+    if (call.wants_json()) {
+        boost::json::object status = local::status_json(cluster.rows(), lists_partitions, now_ms);
+        add_health_json(status, report);
+        printed = print_json(status);
+    } else {
+        printed = print(status_text(cluster.rows(), lists_partitions, now_ms) + health_report_text(report));
     }
-    return print(status_text(cluster.rows(), call.has("--partitions"), now_ms) + unhealthy_clients);
+
+    if (!call.has("--check") || report.failures.empty()) return printed;
+    return report_failure(fmt::format("The check failed: {}.", fmt::join(report.failures, ", ")));
 }
 
 int cluster_events(const Invocation& call) {
@@ -166,9 +176,15 @@ Commands cluster_commands() {
          "Show the cluster's nodes, health and active faults",
          Target::any_cluster,
          cluster_status,
-         {{"--partitions", "", "List every partition, least healthy first"}, output_option},
+         {{"--partitions", "", "List every partition, least healthy first"},
+          {"--check", "", "Exit with 1 if there is a problem, or if the health cannot be read"},
+          {"--broker-type", "TYPE", "Check the partitions per broker against this MSK instance type"},
+          output_option},
+         "Also lists failing clients, stalled groups, and deviations from the best practices of Amazon MSK "
+         "with their fixes. Notices and advice do not fail --check. "
          "For an external cluster, it also shows the age of the data, and what cannot be read.\n"
          "  ripariumctl status --partitions\n"
+         "  ripariumctl status --check\n"
          "  ripariumctl status --context prod -o json"},
 
         {section::clusters,

@@ -186,8 +186,7 @@ std::string clients_table(std::vector<api::Client> clients, std::size_t max_rows
     Table table{"CLIENT",      "HEALTH",  "IN B/S",   "OUT B/S",   "REQUESTS/S", "THROTTLE MS",
                 "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL", "AZ"};
     for (const api::Client& it : clients) {
-        table.row({it.name.id.size() > 60 ? it.name.id.substr(0, 57) + "..." : it.name.id,
-                   health_label(it.health), format_metric_value(it.bytes_in_rate),
+        table.row({client_label(it.name), health_label(it.health), format_metric_value(it.bytes_in_rate),
                    format_metric_value(it.bytes_out_rate), format_metric_value(it.request_rate),
                    format_metric_value(it.throttle_ms), format_metric_value(it.connections),
                    it.name.software + ' ' + it.name.version, it.name.listener, it.name.principal, it.rack});
@@ -412,10 +411,10 @@ int clients(const Invocation& call) {
     for (const api::Client& it : response->clients) {
         json::object findings;
         if (it.health.state > api::ClientState::healthy)
-            advice += printable(it.name.id + ' ' + health_cause_text(it.health)) + '\n';
+            advice += printable(client_label(it.name) + ' ' + health_cause_text(it.health)) + '\n';
         for (const api::ClientFinding& finding : it.findings) {
             findings[base::name_of_enum(client_finding_names, finding.kind)] = advice_for(finding);
-            advice += printable(it.name.id + ' ' + advice_for(finding)) + '\n';
+            advice += printable(client_label(it.name) + ' ' + advice_for(finding)) + '\n';
         }
 
         all.push_back({{"client_id", it.name.id},
@@ -433,6 +432,10 @@ int clients(const Invocation& call) {
                        {"throttle_ms", it.throttle_ms},
                        {"health", health_json(it.health)},
                        {"findings", std::move(findings)}});
+
+        json::object& entry = all.back().as_object();
+        if (!it.name.host.empty()) entry["host"] = it.name.host;
+        if (it.name.process != 0) entry["pid"] = it.name.process;
     }
 
     if (call.wants_json()) return print_json(all);

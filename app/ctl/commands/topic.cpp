@@ -1,6 +1,7 @@
 // ripariumctl topic ...
 
 #include "api/analysis/destructive_configs.h"
+#include "api/analysis/figures.h"
 #include "api/analysis/internal.h"
 #include "api/analysis/partition_state.h"
 #include "api/commands/cleanup_commands.h"
@@ -9,6 +10,7 @@
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/schemas_topic_guard.h"
+#include "app/ctl/health_report.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
@@ -18,6 +20,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/format.h>
+#include <ranges>
 
 namespace ctl {
 
@@ -249,6 +252,29 @@ json::object json_of(const TopicDescription& description, BlockingSession& clust
     return out;
 }
 
+struct TopicConsumers {
+    std::map<std::string, std::vector<std::string>> groups; ///< By topic.
+    bool is_complete = false;
+};
+
+TopicConsumers fetch_consumers(const Invocation& call, const BlockingSession& cluster) {
+    if (!cluster.is_external())
+        return {api::groups_by_topic(std::views::values(cluster.rows().groups)), true};
+
+    // A coordinator that does not respond must not hold up the list.
+    BlockingSession session(*select_cluster(call), BlockingSession::Rows::without, std::chrono::seconds(5));
+    const auto response = session.request<api::GroupsResponse>(api::DescribeGroups{});
+    if (!response) return {};
+
+    const bool lacks_offsets = std::ranges::any_of(response->groups, &api::Group::details_unknown);
+    return {api::groups_by_topic(response->groups), !response->is_partial && !lacks_offsets};
+}
+
+std::string consumers_text(const std::vector<std::string>& groups, bool is_complete) {
+    if (is_complete) return groups.empty() ? "none" : first_names_text(groups);
+    return groups.empty() ? "unknown" : "at least " + first_names_text(groups);
+}
+
 int topic_list(const Invocation& call) {
     BlockingSession cluster(call, call.has("--names") ? BlockingSession::Rows::without : rows_if_local(call));
     auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
@@ -262,9 +288,17 @@ int topic_list(const Invocation& call) {
     }
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
 
+    TopicConsumers consumers;
+    if (!call.has("--names") && !topics.empty()) consumers = fetch_consumers(call, cluster);
+
     if (call.wants_json()) {
         json::array all;
-        for (const api::TopicMetadata& topic : topics) all.push_back(json_of(topic, cluster));
+        for (const api::TopicMetadata& topic : topics) {
+            json::object entry = json_of(topic, cluster);
+            entry["groups"] =
+                consumers.is_complete ? json::value_from(consumers.groups[topic.name]) : json::value();
+            all.push_back(std::move(entry));
+        }
         return print_json(all);
     }
 
@@ -276,10 +310,11 @@ int topic_list(const Invocation& call) {
 
     if (topics.empty())
         return print("There are no topics. Create one with 'ripariumctl topic create NAME'.\n");
-    Table table{"TOPIC", "PARTITIONS", "REPLICAS", "STATE"};
+    Table table{"TOPIC", "PARTITIONS", "REPLICAS", "STATE", "CONSUMER GROUPS"};
     for (const api::TopicMetadata& topic : topics) {
         table.row({topic.name, std::to_string(topic.partitions.size()), std::to_string(replicas_of(topic)),
-                   state_of(topic, cluster)});
+                   state_of(topic, cluster),
+                   consumers_text(consumers.groups[topic.name], consumers.is_complete)});
     }
     return print(table.text());
 }
@@ -448,7 +483,7 @@ Commands topic_commands() {
         {section::kafka,
          "topic list",
          "",
-         "List topics and their health",
+         "List topics with their health and consumer groups",
          Target::brokers,
          topic_list,
          {{"--names", "", "Print only the names, one per line"},

@@ -12,6 +12,8 @@ constexpr std::int64_t after_exit_s = 60;
 /// A producer that got an error may send nothing until it refreshes its metadata (metadata.max.age.ms).
 constexpr std::int64_t metadata_max_age_s = 300;
 constexpr std::int64_t stalled_s = 60;
+/// The longest default delay between attempts to connect: librdkafka's, with its jitter.
+constexpr std::int64_t max_reconnect_delay_s = 15;
 
 bool persists(const Occurrences& it) {
     return it.recent_seconds >= persistent_s;
@@ -64,7 +66,8 @@ ClientHealth judge_errors(const ClientEvidence& client, const TopicEvidence& top
             .cause = ClientCause::errors,
             .amount = errors.count,
             .topic = topic.topic,
-            .error = topic.last_error};
+            .error = topic.last_error,
+            .auto_creates_topics = client.auto_creates_topics};
 }
 
 /// Attempts to connect to an unreachable broker leave no trace, so the evidence is the client's silence.
@@ -114,9 +117,9 @@ bool lag_grows(const std::vector<GroupEvidence::Commit>& commits) {
            static_cast<double>(last.lag) > min_behind_s * rate;
 }
 
-ClientHealth judge_lag(const ClientEvidence& client, const GroupEvidence& group) {
+ClientHealth judge_lag(const GroupEvidence& group) {
     // A transaction marker at the end of a partition leaves a lag of 1 that no consumer removes.
-    if (!client.connected || group.lag <= group.partitions) return {};
+    if (group.lag <= group.partitions) return {};
 
     const bool stalled = group.idle_s >= stalled_s;
     if (!stalled && !lag_grows(group.commits)) return {};
@@ -140,12 +143,17 @@ ClientHealth health_of(const ClientEvidence& client) {
     for (const TopicEvidence& topic : client.topics) consider(judge_errors(client, topic));
     for (const TopicEvidence& topic : client.topics) consider(judge_silence(client, topic));
     for (const StallEvidence& stall : client.stalls) consider(judge_stall(client, stall));
-    for (const GroupEvidence& group : client.groups) consider(judge_lag(client, group));
+    for (const GroupEvidence& group : client.groups) consider(judge_lag(group));
 
     if (client.connected && !client.planned && persists(client.misdirected))
         consider({ClientState::degraded, ClientCause::retrying, client.misdirected.count});
     if (client.connected && persists(client.throttles))
         consider({ClientState::degraded, ClientCause::throttled, client.throttle_ms});
+
+    // A client that cannot log in has no connection between its attempts.
+    const bool is_locked_out = worst.denial && !worst.denial->operation;
+    const bool is_gone = is_locked_out ? client.denials.age_s > max_reconnect_delay_s : client.left;
+    worst.has_exited = worst.state > ClientState::healthy && !client.connected && is_gone;
     return worst;
 }
 

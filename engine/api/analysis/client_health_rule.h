@@ -52,9 +52,10 @@ struct GroupEvidence {
 struct ClientEvidence {
     /// A client that used a topic or a broker this shortly before an outage is assumed to be waiting for it.
     static constexpr std::int64_t in_use_s = 30;
-    bool connected = true; ///< It has a connection, perhaps to a broker that does not respond.
-    bool left = false;     ///< It closed its last connection to a broker that responds.
-    bool planned = false;  ///< A rolling restart or a reassignment is moving leaders.
+    bool connected = true;            ///< It has a connection, perhaps to a broker that does not respond.
+    bool left = false;                ///< It closed its last connection to a broker that responds.
+    bool planned = false;             ///< A rolling restart or a reassignment is moving leaders.
+    bool auto_creates_topics = false; ///< As in ClientHealth.
     std::optional<std::int64_t> activity_age_s; ///< When it last fetched, or had records acknowledged.
     std::optional<AccessRefused> denial; ///< The latest, unless the same operation has succeeded since.
     Occurrences denials, misdirected, throttles;

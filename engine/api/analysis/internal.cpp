@@ -34,4 +34,31 @@ bool is_internal_client(std::string_view id) {
            is_generated_id(id, "firehose-");
 }
 
+bool is_default_client_id(std::string_view id) {
+    constexpr std::string_view names[] = {"",
+                                          "rdkafka",
+                                          "sarama",
+                                          "kafkajs",
+                                          "kgo",
+                                          "kafka-go",
+                                          "kcat",
+                                          "rpk",
+                                          "ruby-kafka",
+                                          "karafka",
+                                          "waterdrop",
+                                          "brod",
+                                          "console-producer",
+                                          "console-consumer",
+                                          "perf-producer-client",
+                                          "perf-consumer-client"};
+    // These end with a counter or a version.
+    constexpr std::string_view prefixes[] = {"producer-", "consumer-", "adminclient-", "kafka-python-",
+                                             "aiokafka-"};
+
+    const auto is_numbered = [id](std::string_view prefix) {
+        return id.starts_with(prefix) && id.back() >= '0' && id.back() <= '9';
+    };
+    return std::ranges::count(names, id) > 0 || std::ranges::any_of(prefixes, is_numbered);
+}
+
 } // namespace api

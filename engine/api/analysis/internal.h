@@ -16,4 +16,7 @@ bool is_internal_group(std::string_view id);
 /// `id` is the client.id. The producers and consumers of the user's connectors are not internal.
 bool is_internal_client(std::string_view id);
 
+/// Whether a library or tool gives this ID to every client, so that it does not name an application.
+bool is_default_client_id(std::string_view id);
+
 } // namespace api

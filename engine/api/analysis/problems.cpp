@@ -13,7 +13,8 @@
 namespace api {
 namespace {
 
-constexpr double nearly_full_ratio = 0.9;
+/// MSK's best practices ask for action at this value of KafkaDataLogsDiskUsed.
+constexpr double nearly_full_ratio = 0.85;
 
 /// Collects the partitions that are in one state.
 class PartitionCollector {
@@ -380,33 +381,76 @@ bool is_planned(const RowStore& rows, const Problem& problem) {
     }
 }
 
+Severity client_severity(const ClientHealth& health) {
+    return health.state == ClientState::failing && !health.has_exited ? Severity::bad : Severity::warning;
+}
+
 /// Lists the worst clients, and among equals those that have been unhealthy for longest.
-void add_client_problems(std::span<const Client> clients, std::vector<Problem>& problems) {
-    std::vector<const Client*> unhealthy;
+void add_client_problems(std::span<const Client> clients, std::span<const StalledGroup> groups,
+                         std::vector<Problem>& problems) {
+    std::vector<const Client*> candidates;
     for (const Client& client : clients)
-        if (client.health.state > ClientState::healthy) unhealthy.push_back(&client);
-    std::ranges::stable_sort(unhealthy, std::greater(), [](const Client* it) {
-        return std::pair(it->health.state, -it->health.since_ms);
+        if (client.health.state > ClientState::healthy) candidates.push_back(&client);
+    std::ranges::stable_sort(candidates, std::greater(), [](const Client* it) {
+        return std::tuple(!it->health.has_exited, it->health.state, !it->name.id.empty(),
+                          -it->health.since_ms);
     });
+
+    // The lag of a group is one problem, and so is an application that fails at every start.
+    std::set<std::string_view> listed_groups, listed_ids;
+    for (const StalledGroup& group : groups)
+        if (!group.is_abandoned) listed_groups.insert(group.id);
+
+    std::vector<const Client*> unhealthy;
+    for (const Client* client : candidates) {
+        const ClientHealth& health = client->health;
+        const bool is_new = health.group.empty()
+                                ? listed_ids.insert(client->name.id).second || !health.has_exited
+                                : listed_groups.insert(health.group).second;
+        if (is_new) unhealthy.push_back(client);
+    }
 
     const std::size_t listed = std::min(unhealthy.size(), max_client_problems);
     for (const Client* client : std::span(unhealthy).first(listed)) {
-        problems.push_back(
-            {.kind = ProblemKind::client_unhealthy,
-             .severity = client->health.state == ClientState::failing ? Severity::bad : Severity::warning,
-             .since_ms = client->health.since_ms,
-             .client = *client});
+        problems.push_back({.kind = ProblemKind::client_unhealthy,
+                            .severity = client_severity(client->health),
+                            .since_ms = client->health.since_ms,
+                            .client = *client});
     }
     if (listed > 0) problems.back().total = static_cast<std::int32_t>(unhealthy.size() - listed);
 }
 
+Problem group_problem(std::vector<StalledGroup> groups) {
+    const bool is_abandoned = groups.front().is_abandoned;
+    const std::size_t named = std::min(groups.size(), max_named_groups);
+
+    Problem problem{.kind = is_abandoned ? ProblemKind::groups_abandoned : ProblemKind::group_stalled,
+                    .severity = is_abandoned ? Severity::info : Severity::warning,
+                    .total = static_cast<std::int32_t>(groups.size() - named)};
+    std::ranges::stable_sort(groups, std::greater(), &StalledGroup::lag);
+    groups.resize(named);
+    problem.groups = std::move(groups);
+    return problem;
+}
+
+void add_group_problems(std::span<const StalledGroup> groups, std::vector<Problem>& problems) {
+    std::vector<StalledGroup> stalled, abandoned;
+    for (const StalledGroup& group : groups) (group.is_abandoned ? abandoned : stalled).push_back(group);
+
+    if (!abandoned.empty()) problems.push_back(group_problem(std::move(abandoned)));
+    if (stalled.size() > max_named_groups) return problems.push_back(group_problem(std::move(stalled)));
+    for (const StalledGroup& group : stalled) problems.push_back(group_problem({group}));
+}
+
 } // namespace
 
-std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients) {
+std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients,
+                                 std::span<const StalledGroup> groups) {
     std::vector<Problem> problems;
     if (rows.cluster.state != ClusterState::running) return problems;
 
-    add_client_problems(clients, problems);
+    add_client_problems(clients, groups, problems);
+    add_group_problems(groups, problems);
     add_network_problems(rows, problems);
     add_nodes(rows, problems);
     add_quorum_problems(rows, problems);

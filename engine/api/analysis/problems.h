@@ -4,6 +4,7 @@
 
 #include "api/analysis/node_diagnosis.h"
 #include "api/analysis/partition_state.h"
+#include "api/analysis/stalled_groups.h"
 #include "api/commands/wire_commands.h"
 
 #include <span>
@@ -15,7 +16,6 @@ enum class Severity { info, warning, bad };
 /// In display order for equal severity: causes before effects. The comments name the members of Problem that
 /// are set.
 enum class ProblemKind {
-    client_unhealthy,       ///< `client`, `since_ms`; `total` further clients are not listed.
     az_cut,                 ///< `az`
     link_impaired,          ///< `az` -> `to_az`: `link`
     broker_lost,            ///< `node`, `condition`, `since_ms`
@@ -32,6 +32,9 @@ enum class ProblemKind {
     partitions_offline,     ///< `partitions`, `causes`
     writes_refused,         ///< Under min ISR, or a disk is full: `partitions`, `causes`
     writes_wait,            ///< An ISR member is not fetching: `partitions`, `causes`
+    client_unhealthy,       ///< `client`, `since_ms`; `total` further clients are not listed.
+    group_stalled,          ///< `groups`, largest lag first, and `total` more.
+    groups_abandoned,       ///< Likewise.
     min_isr_unknown,        ///< Replicas are missing, and writes may be refused: `partitions`, `causes`
     under_replicated,       ///< Writes are still accepted: `partitions`, `causes`
     at_min_isr,             ///< `partitions`; losing `node` would reject writes.
@@ -89,13 +92,22 @@ struct Problem {
     std::string detail;                ///< The engine's error message.
     std::string service;               ///< A ServiceStatus::id.
     std::optional<Client> client;
+    std::vector<StalledGroup> groups;
     std::optional<AccessWarning> access;
     bool planned = false; ///< A rolling restart explains it, so it is only a notice.
 };
 
 inline constexpr std::size_t max_client_problems = 10;
+/// More stalled groups than this share one problem, which names this many.
+inline constexpr std::size_t max_named_groups = 5;
+
+/// A notice is listed, but is not counted and fails no check.
+inline bool is_notice(const Problem& problem) {
+    return problem.severity == Severity::info;
+}
 
 /// Returns the most severe first, and causes before effects. Empty unless the cluster is running.
-std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients = {});
+std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients = {},
+                                 std::span<const StalledGroup> groups = {});
 
 } // namespace api

@@ -24,6 +24,7 @@ Verdict verdict_of(const Problem& problem) {
         return Verdict::unknown;
     case ProblemKind::records_lost:
         return Verdict::records_lost;
+    case ProblemKind::group_stalled:
     case ProblemKind::service_unavailable:
     case ProblemKind::service_jobs_failing:
     case ProblemKind::access_warning:

@@ -36,6 +36,10 @@ struct ClientHealth {
     std::string az;                      ///< That broker's AZ, if it is cut off.
     std::optional<AccessRefused> denial; ///< The latest one.
     std::int64_t since_ms = 0;           ///< The wall time at which the cause appeared.
+    bool has_exited = false;             ///< It has left or stopped trying, so the cause is in the past.
+    bool auto_creates_topics = false;    ///< If it misses a topic: the brokers' auto.create.topics.enable.
+
+    bool misses_topic() const { return error == kafka::ErrorCode::unknown_topic_or_partition; }
 };
 
 } // namespace api

@@ -14,6 +14,10 @@ struct ClientName {
     std::string id;                ///< client.id
     std::string software, version; ///< From ApiVersions (KIP-511); empty if not sent.
     std::string listener, principal;
+    /// These tell apart the clients that have no ID of their own (is_default_client_id). `process` is 0
+    /// unless the client is a process of the same user on this machine.
+    std::string host;
+    std::int32_t process = 0;
     auto operator<=>(const ClientName&) const = default;
 };
 

@@ -61,6 +61,7 @@ struct AccessRefused {
     std::optional<ResourcePattern> resource; ///< Only for authorization errors; always literal.
     std::optional<Acl> acl;                  ///< The ACL that decided.
     std::int32_t times = 1;                  ///< Occurrences since the last report.
+    std::int32_t process = 0;                ///< As in ClientName.
 };
 
 /// A successful authentication or authorization. Only used by the audit log.

@@ -19,6 +19,12 @@ struct NodeRef {
     auto operator<=>(const NodeRef&) const = default;
 };
 
+/// In a local cluster, brokers have the IDs below this one.
+inline constexpr std::int32_t first_controller_id = 101;
+constexpr NodeRef local_node(std::int32_t id) {
+    return {id < first_controller_id ? NodeKind::broker : NodeKind::controller, id};
+}
+
 /// The AZ name that stands for clients outside the cluster.
 inline constexpr const char* outside = "";
 

@@ -36,7 +36,7 @@ struct Capabilities {
 
 /// The progress of a rolling restart.
 struct MaintenanceProgress {
-    std::int32_t broker = 0; ///< The broker that is being restarted or waited for.
+    std::int32_t broker = 0; ///< The broker or controller that is being restarted; see local_node().
     std::int32_t done = 0;
     std::int32_t total = 0;
     bool waiting_for_isr = false; ///< Waits for the cluster to be healthy, which includes full ISRs.
@@ -92,6 +92,8 @@ struct ClusterRow {
     FeatureRows features;
     std::vector<BrokerRecovery> recoveries; ///< Those in progress; see ClusterLayout::automatic_recovery.
     std::optional<PlanProgress> plan;
+    /// Per broker, for the instance type that the cluster has in its AWS account. Positive if set.
+    std::optional<std::int32_t> recommended_partitions;
     bool created_by_msk = false; ///< A local cluster that the MSK API created, so its AZs are fixed.
 };
 

@@ -11,6 +11,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/upstream/network_cache.h"
+#include "aws/msk/catalogue.h"
 #include "aws/msk/description.h"
 #include "base/assert.h"
 #include "base/log.h"
@@ -387,6 +388,11 @@ JsonObject ClusterReconciler::account_document() const {
     }
     if (!entry().adopted && info.provisioned)
         document["clientCertificates"] = trusted_client_serials(gateway_.store().acm_pca, *info.provisioned);
+
+    if (info.provisioned) {
+        if (const msk::BrokerType* type = msk::find_broker_type(info.provisioned->instance_type))
+            document["recommendedPartitions"] = type->recommended_partitions;
+    }
 
     if (gateway_.store().settings.enforce) {
         const msk::Throughput limits = msk::throughput_of(info);

@@ -62,6 +62,8 @@ public:
 
     /// The peer's identity. The host is always set; the principal is set after TLS or SASL authentication.
     base::Caller caller;
+    /// The peer's process ID, if the handler has looked it up; 0 if that failed. Only for monitoring.
+    std::optional<std::int32_t> peer_process;
     /// Per-connection handler state, such as the client software and fetch sessions.
     std::shared_ptr<void> user;
 

@@ -60,7 +60,8 @@ public:
     /// Records that the client takes part in a group.
     static void record_group(const net::Connection& connection, const std::string& group);
     /// Records which brokers the client was told about, and a topic that it looked up in vain.
-    static void record_metadata(const net::Connection& connection, const wire::MetadataResponse& response);
+    static void record_metadata(const net::Connection& connection, const wire::MetadataResponse& response,
+                                bool auto_creates_topics);
     enum class Direction { produced, fetched };
     /// Counts the result for one partition. It ignores a null `topic`, so clients cannot invent names.
     void record_flow(const net::Connection& connection, Direction direction, const metadata::TopicInfo* topic,
@@ -76,11 +77,14 @@ public:
 
 private:
     void connect(net::Connection& connection, api::ClientName name);
+    /// Returns 0 if the process is unknown.
+    std::int32_t find_process(const net::Connection& connection);
 
     /// Connections share ownership (net::Connection::user). A client that none refers to is removed by the
     /// next read().
     std::map<api::ClientName, std::shared_ptr<Client>> clients_;
-    std::size_t flows_ = 0; ///< The entries that record_flow() has added in the current second.
+    base::Instant searches_repaid_at_{}; ///< See find_process().
+    std::size_t flows_ = 0;              ///< The entries that record_flow() has added in the current second.
 };
 
 } // namespace broker

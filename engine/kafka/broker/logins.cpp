@@ -71,6 +71,7 @@ api::AccessRefused login_failure(const net::Connection& connection, api::Refusal
     event.cause = cause;
     event.listener = node::listener_kind(connection.listener());
     event.host = connection.remote().host;
+    event.process = connection.peer_process.value_or(0);
 
     if (const Clients::Client* client = Clients::find_client(connection))
         event.client_id = sanitize_client_text(client->name.id);

@@ -217,6 +217,7 @@ void AccessControl::report_denial(const Request& request, api::AccessRefused eve
     const base::Caller& caller = request.caller();
     if (!request.forwarded()) event.listener = listener_kind(request.connection().listener());
     event.host = caller.host;
+    event.process = request.connection().peer_process.value_or(0);
     event.client_id = request.header().client_id.value_or("");
     event.principal = caller.principal.text();
     refusals_.publish(std::move(event));

@@ -73,9 +73,9 @@ std::string deduplication_key(const api::AccessRefused& denial) {
     const std::string resource =
         denial.resource ? fmt::format("{}:{}", static_cast<int>(denial.resource->kind), denial.resource->name)
                         : "";
-    return fmt::format("{}\n{}\n{}\n{}\n{}\n{}\n{}\n{}\n{}", static_cast<int>(denial.cause),
+    return fmt::format("{}\n{}\n{}\n{}\n{}\n{}\n{}\n{}\n{}\n{}", static_cast<int>(denial.cause),
                        static_cast<int>(denial.listener), denial.host, denial.client_id, denial.principal,
-                       denial.detail, denial.api, operation, resource);
+                       denial.detail, denial.api, operation, resource, denial.process);
 }
 
 } // namespace

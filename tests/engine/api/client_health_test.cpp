@@ -164,6 +164,16 @@ private slots:
         QCOMPARE(problems.back().total, 21);
         QCOMPARE(summary_of(rows, problems).verdict, Verdict::client_failing);
     }
+    void an_outage_comes_before_clients_and_an_exited_client_is_only_a_warning() {
+        RowStore rows = row_fixtures::three_azs();
+        rows.azs["b"].cut = true;
+        std::vector<Client> clients{
+            {.name = {"shop"}, .health = {ClientState::failing, ClientCause::denied}}};
+        QCOMPARE(problems_of(rows, clients).front().kind, ProblemKind::az_cut);
+
+        clients[0].health = health_of({.connected = false, .denial = AccessRefused(), .denials = {1, 20}});
+        QCOMPARE(problems_of(row_fixtures::three_azs(), clients).at(0).severity, Severity::warning);
+    }
 };
 
 RIPARIUM_TEST(ClientHealthTest)

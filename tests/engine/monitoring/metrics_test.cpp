@@ -360,6 +360,27 @@ private slots:
 
         QCOMPARE(run(30, 100), api::ClientCause::lag_growing);
         QCOMPARE(run(15, -10), api::ClientCause::none);
+
+        // Killing it solves nothing.
+        QCOMPARE(run(30, 100), api::ClientCause::lag_growing);
+        for (int second = 0; second < 70; ++second) {
+            registry.take(metrics::Sample{.broker = 1});
+            registry.tick({{{"SumOffsetLag", 0, "t", "g"}, static_cast<double>(++lag)}},
+                          {.groups = {{"g", "Empty", 0, {{"t", 0, offset}}}}}, 1000);
+            QCOMPARE(registry.clients().at(0).health.group, "g");
+        }
+    }
+
+    void a_flood_of_unnamed_clients_does_not_hide_a_named_one() {
+        metrics::ClientRegistry registry;
+        registry.take(api::AccessRefused{.cause = api::RefusalCause::user_unknown, .client_id = "shop"});
+        for (int n = 0; n < 1500; ++n)
+            registry.take(
+                api::AccessRefused{.cause = api::RefusalCause::plaintext_on_tls, .host = std::to_string(n)});
+        registry.tick({}, {}, 1000);
+
+        QCOMPARE(registry.clients().size(), metrics::ClientRegistry::max_unnamed_clients + 1);
+        QCOMPARE(registry.clients().back().name.id, "shop");
     }
 
     void a_flood_of_failed_logins_lists_a_limited_number_of_clients() {

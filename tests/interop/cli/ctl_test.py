@@ -40,7 +40,8 @@ class Ctl(unittest.TestCase):
                      '--config', 'retention.ms=3600000', where=where)
             response = {topic['name']: topic for topic in json.loads(self.text('topic', 'list', '-o', 'json', where=where))}
             self.assertEqual([(response[name]['partitions'], response[name]['replicas']) for name in ('one', 'two')], [(2, 2)] * 2)
-            self.assertRegex(self.text('topic', 'list', where=where), r'TOPIC +PARTITIONS +REPLICAS +STATE\n(.*\n)*one +2 +2 +healthy\n')
+            self.assertRegex(self.text('topic', 'list', where=where),
+                             r'TOPIC +PARTITIONS +REPLICAS +STATE +CONSUMER GROUPS\n(.*\n)*one +2 +2 +healthy +none\n')
             self.assertEqual(self.text('topic', 'list', '--names').split(), sorted(response))
             self.ctl('topic', 'alter', 'two', '--partitions', '4', '--delete-config', 'retention.ms', '--config', 'cleanup.policy=compact', where=where)
             two = json.loads(self.text('topic', 'describe', 'two', '-o', 'json', where=where))[0]

@@ -188,6 +188,7 @@ class ClientHealth(HealthCase):
         self.assertEqual(self.await_health('intruder', 'failing', 'denied')['denial']['cause'], 'password_wrong')
         health = self.await_health('typo', 'failing', 'errors')
         self.assertEqual((health['topic'], health['error']), ('ordres', 'UNKNOWN_TOPIC_OR_PARTITION'))
+        self.assertIn('Automatic creation is off', health['message'])
 
 
 class PlannedWork(HealthCase):

@@ -54,12 +54,11 @@ int link_heal(const Invocation& call) {
 }
 
 int disk_set(const Invocation& call) {
-    constexpr std::int32_t first_controller_id = 100;
     const std::string_view state = split_words(call.command_name)[1];
 
     ValueReader values(call);
     const std::int32_t id = values.id(0, "node");
-    const bool is_broker = id < first_controller_id;
+    const bool is_broker = id < api::first_controller_id;
 
     api::SetDisk command;
     command.node = {is_broker ? api::NodeKind::broker : api::NodeKind::controller, id};

@@ -118,12 +118,12 @@ void handle_metadata(BrokerContext& broker, node::Request request) {
 
 void respond_with_metadata(BrokerContext& broker, node::Request request, wire::MetadataRequest body) {
     const RequestPermissions rights(broker.access(), request);
-    const auto answer = metadata::metadata_response(
-        broker.image(), body, request_context_of(broker, request, rights), request.version());
+    const metadata::MetadataContext context = request_context_of(broker, request, rights);
+    const auto answer = metadata::metadata_response(broker.image(), body, context, request.version());
     if (broker.delayed_metadata().names_suspected_leader(answer.response))
         return broker.delayed_metadata().delay(std::move(request), std::move(body));
     if (!answer.to_create.empty()) create_topics(broker, answer.to_create, request);
-    Clients::record_metadata(request.connection(), answer.response);
+    Clients::record_metadata(request.connection(), answer.response, context.auto_create);
     request.reply(answer.response);
 }
 

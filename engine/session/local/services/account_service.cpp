@@ -19,6 +19,15 @@ std::string without_root_credentials(const std::string& document) {
     return base::json_text(account);
 }
 
+std::optional<std::int32_t> recommended_partitions_in(const std::string& document) {
+    const base::JsonObject account = base::parse_object(document).value_or(base::JsonObject());
+    const auto* member = account.if_contains("recommendedPartitions");
+    const std::int64_t count = member && member->is_int64() ? member->get_int64() : 0;
+
+    if (count <= 0 || !std::in_range<std::int32_t>(count)) return std::nullopt;
+    return static_cast<std::int32_t>(count);
+}
+
 } // namespace
 
 void AccountService::register_commands(router::CommandRouter& router) {
@@ -69,6 +78,10 @@ base::Result<> AccountService::apply(const std::string& document) {
         result = account_->set(document, cluster_.layout.listeners.reach != api::ListenerReach::network &&
                                              cluster_.options.published.empty());
     }
+
+    const auto recommended = recommended_partitions_in(document);
+    if (result && std::exchange(cluster_.row.recommended_partitions, recommended) != recommended)
+        cluster_.publish_row();
 
     net::SecurityGroups& groups = cluster_.network_rules->security_groups;
     if (!result || ingress == *groups.policy()) return result;

@@ -2,6 +2,7 @@
 // Derives the address requests and the configuration of each node from a layout. Ports follow MSK's. Pure
 // functions.
 
+#include "api/rows/faults.h"
 #include "api/rows/layout.h"
 #include "api/rows/rows.h"
 #include "io/net/address.h"
@@ -11,7 +12,7 @@
 namespace local {
 
 /// Controller IDs start here. A controller's ID is also the last byte of its address.
-inline constexpr std::int32_t first_controller_id = 101;
+using api::first_controller_id;
 inline constexpr std::uint16_t controller_port = 9093;
 
 /// The ports of the client listeners.

@@ -1,0 +1,34 @@
+#pragma once
+// The part of `ripariumctl status` that the rows alone do not give: the applications, the best practices and
+// the result of --check. Source: decision 0162.
+
+#include "api/analysis/problems.h"
+#include "api/planner/best_practices.h"
+#include "app/ctl/blocking_session.h"
+
+#include <boost/json/object.hpp>
+#include <set>
+
+namespace ctl {
+
+struct HealthReport {
+    std::vector<api::Problem> applications; ///< The problems of clients and groups.
+    std::string applications_error;         ///< Why some may be missing.
+    api::PracticeReport practices;
+    std::set<std::string> failures;     ///< The names of what fails --check.
+    std::string cluster_options;        ///< Select the same cluster in a suggested command.
+    std::vector<std::string> local_azs; ///< Empty for an external cluster.
+};
+
+/// Blocks for api::commit_wait_ms if a group of an external cluster seems stalled. `recommended_partitions`
+/// overrides the cluster's. REQUIRES: `cluster` has its rows.
+HealthReport read_health(const Invocation& call, BlockingSession& cluster,
+                         std::optional<std::int32_t> recommended_partitions);
+
+std::string health_report_text(const HealthReport& report);
+void add_health_json(boost::json::object& status, const HealthReport& report);
+
+/// Returns "a, b, c and 7 more".
+std::string first_names_text(const std::vector<std::string>& names);
+
+} // namespace ctl

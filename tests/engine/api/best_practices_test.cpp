@@ -1,0 +1,122 @@
+#include "api/planner/best_practices.h"
+#include "api/planner/planner.h"
+#include "api/rows/layout.h"
+#include "support/test_program.h"
+
+using namespace api;
+
+namespace {
+
+/// `azs` has one letter for each broker. Each topic has one partition.
+PracticeInput practice_cluster(std::string_view azs, const std::vector<std::int32_t>& replicas,
+                               std::optional<std::int32_t> min_isr, int topics = 1) {
+    PracticeInput input{.placement = {.is_local = true}, .recommended_partitions = 1000};
+    for (std::int32_t id = 0; const char az : azs)
+        input.placement.brokers.push_back({.id = ++id, .az = {az}, .disk_used = 0, .disk_size = 1LL << 40});
+
+    for (int n = 0; n < topics; ++n) {
+        input.placement.partitions.push_back({.key = {"t" + std::to_string(100'000 + n), 0},
+                                              .leader = replicas.front(),
+                                              .replicas = replicas,
+                                              .isr = replicas,
+                                              .min_insync_replicas = min_isr,
+                                              .size = 1000});
+    }
+    return input;
+}
+
+void apply_practice_fix(Placement& placement, const PracticeFinding& finding) {
+    if (finding.fix == PracticeFix::set_min_isr) {
+        for (Placement::Partition& it : placement.partitions) it.min_insync_replicas = finding.target;
+        return;
+    }
+
+    std::vector<PlacementChange> changes;
+    if (finding.fix == PracticeFix::add_brokers) {
+        *placement.layout = *preset("ha");
+        changes.emplace_back(change::AddBrokers{{"a", "b", "c"}});
+    }
+    if (finding.fix == PracticeFix::set_replication_factor)
+        changes.emplace_back(change::SetReplicationFactor{finding.target, finding.topics});
+    else
+        changes.emplace_back(change::Balance{finding.topics});
+
+    if (const auto proposal = plan_changes(placement, changes))
+        placement = placement_after(placement, proposal->plan);
+}
+
+} // namespace
+
+class BestPracticesTest : public QObject {
+    Q_OBJECT
+private slots:
+    void the_defaults_of_each_layout_pass() {
+        for (const PracticeInput& input :
+             {practice_cluster("a", {1}, 1, 50), practice_cluster("aaa", {1, 2, 3}, 2),
+              practice_cluster("ab", {1, 2}, 1), practice_cluster("abab", {1, 2}, 1),
+              practice_cluster("abc", {1, 2, 3}, 2), practice_cluster("abcabc", {1, 2, 3}, 2, 3)})
+            QCOMPARE(check_best_practices(input), PracticeReport());
+    }
+
+    void each_deviation_is_found_and_its_fix_clears_it() {
+        struct Case {
+            const char* name;
+            PracticeInput input;
+            Practice practice;
+            bool is_problem;
+        };
+        Case cases[] = {
+            {"one replica", practice_cluster("abc", {1}, 2), Practice::replication_factor, true},
+            {"two replicas", practice_cluster("abc", {1, 2}, 1), Practice::replication_factor, false},
+            {"2 of 2", practice_cluster("abc", {1, 2}, 2), Practice::min_isr, true},
+            {"2 of 2 brokers", practice_cluster("ab", {1, 2}, 2), Practice::min_isr, true},
+            {"3 of 3", practice_cluster("abc", {1, 2, 3}, 3), Practice::min_isr, true},
+            {"one AZ", practice_cluster("aaabc", {1, 2, 3}, 2), Practice::az_spread, true},
+            {"new brokers", practice_cluster("abcabc", {1, 2, 3}, 2, 12), Practice::replica_balance, false},
+            {"one leader", practice_cluster("abc", {1, 2, 3}, 2, 12), Practice::leader_balance, false},
+            {"crowded", practice_cluster("abc", {1, 2, 3}, 2, 1001), Practice::partitions_per_broker, false},
+        };
+
+        for (Case& it : cases) {
+            const std::vector<PracticeFinding> findings = check_best_practices(it.input).findings;
+            FOR_CASE(it.name, QCOMPARE_GT(findings.size(), 0U));
+            FOR_CASE(it.name, QCOMPARE(findings[0].practice, it.practice));
+            FOR_CASE(it.name, QCOMPARE(findings[0].is_problem, it.is_problem));
+
+            apply_practice_fix(it.input.placement, findings[0]);
+            FOR_CASE(it.name, VERIFY_EMPTY(check_best_practices(it.input).findings));
+        }
+    }
+
+    void a_skew_that_no_plan_can_reduce_is_not_reported() {
+        PracticeInput input = practice_cluster("abcabc", {1, 2, 3}, 2);
+        input.placement.partitions[0].size = 1LL << 35;
+        VERIFY_EMPTY(check_best_practices(input).findings);
+    }
+
+    void the_topics_of_a_large_cluster_share_one_finding() {
+        PracticeInput input = practice_cluster("abc", {1, 2, 3}, 3, 33'333);
+        input.recommended_partitions = 40'000;
+        for (int n = 0; Placement::Partition & it : input.placement.partitions)
+            std::ranges::rotate(it.replicas, it.replicas.begin() + n++ % 3);
+
+        const PracticeReport report = check_best_practices(input);
+        QCOMPARE(report.findings.size(), 1U);
+        QCOMPARE(report.findings[0].topics.size(), 33'333U);
+    }
+
+    void unknown_values_are_reported_as_not_checked() {
+        PracticeInput input = practice_cluster("abc", {1, 2, 3}, std::nullopt, 301);
+        input.recommended_partitions.reset();
+        input.placement.brokers[2] = {.id = 3, .is_live = false};
+
+        const PracticeReport report = check_best_practices(input);
+        VERIFY_EMPTY(report.findings);
+        QCOMPARE(report.unchecked,
+                 (std::vector{Practice::min_isr, Practice::az_spread, Practice::partitions_per_broker,
+                              Practice::replica_balance, Practice::disk_space}));
+    }
+};
+
+RIPARIUM_TEST(BestPracticesTest)
+#include "best_practices_test.moc"

@@ -1,0 +1,107 @@
+"""Checks `status --check` on a local and an external cluster: stalled groups, clients without a name, and best practices."""
+import json
+import os
+import subprocess
+import sys
+import time
+import unittest
+
+import confluent_kafka
+
+from harness.server import CTL, Folder, Server, run_cli
+from harness.waiting import until, until_equal
+
+PRODUCER = """
+import select, sys, confluent_kafka
+producer = confluent_kafka.Producer({'bootstrap.servers': sys.argv[1], 'security.protocol': sys.argv[3], 'log_level': 0})
+while not select.select([sys.stdin], [], [], 0.1)[0]:
+    try:
+        producer.produce(sys.argv[2], b'x')
+    except confluent_kafka.KafkaException:
+        pass
+    producer.poll(0)
+"""
+
+
+class StatusCheck(unittest.TestCase):
+    def setUp(self):
+        self.folder = self.enterContext(Folder())
+        self.server = self.enterContext(Server('--preset', 'ha', '--data-dir', self.folder))
+        self.local, self.external = ('--data-dir', self.folder), ('-b', self.server.bootstrap)
+        self.server.ctl('topic', 'create', 'orders:1', 'idle:1')
+
+    def check(self, where):
+        result = run_cli('status', '--check', '-o', 'json', *where, code=None)
+        status = json.loads(result.stdout)
+        self.assertEqual(result.returncode, 1 if status['check_failures'] else 0)
+        return status
+
+    def start_producer(self, topic, protocol='plaintext'):
+        command = [sys.executable, '-c', PRODUCER, self.server.bootstrap, topic, protocol]
+        process = self.enterContext(subprocess.Popen(command, stdin=subprocess.PIPE))
+        self.addCleanup(process.kill)
+        return process.pid
+
+    def write(self, topic, *ages_s):
+        lines = (json.dumps({'value': 'x', 'timestamp': int((time.time() - age) * 1000)}) for age in ages_s)
+        self.server.ctl('produce', topic, '--json', stdin='\n'.join(lines))
+
+    def commit(self, group, topic, offset):
+        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': group, 'log_level': 0})
+
+        def committed():
+            try:
+                return consumer.commit(offsets=[confluent_kafka.TopicPartition(topic, 0, offset)], asynchronous=False)
+            except confluent_kafka.KafkaException:
+                return False
+        until(committed, 'a coordinator')
+        consumer.close()
+
+    def test_only_the_group_that_misses_new_records_is_a_problem(self):
+        self.write('orders', 200_000, 200_000, 900, 900, 0)
+        self.write('idle', 900, 900)
+        for place in ('mailer', 'orders', 2), ('console-consumer-7', 'orders', 2), ('forgotten', 'orders', 0), ('job', 'idle', 0):
+            self.commit(*place)
+
+        for where in self.local, self.external:
+            until_equal(lambda: [(it['severity'], it['groups']) for it in self.check(where)['application_problems']],
+                        [('warning', ['mailer']), ('info', ['forgotten'])])
+            self.assertRegex(run_cli('topic', 'list', *where).stdout, r'idle +1 +3 +healthy +job\n')
+        self.assertIn('Group mailer (lag 3) has stalled', run_cli('status', '--check', *self.local, code=1).stdout)
+
+        self.commit('mailer', 'orders', 5)
+        for where in self.local, self.external:
+            until_equal(lambda: self.check(where)['check_failures'], [])
+
+    def test_the_printed_commands_fix_the_findings(self):
+        environment = {**os.environ, 'PATH': f'{os.path.dirname(CTL)}:{os.environ["PATH"]}'}
+        for number, where in enumerate((self.local, self.external)):
+            self.server.ctl('topic', 'create', f'lone{number}:2:1')
+            self.server.ctl('topic', 'create', f'a{number}:1', f'b{number}:1', '--config', 'min.insync.replicas=3')
+            until_equal(lambda: [len(it['topics']) for it in self.check(where)['best_practices'] if it['topics']], [1, 2])
+            until_equal(lambda: self.check(where)['check_failures'], ['min_isr', 'replication_factor'])
+
+            for finding in self.check(where)['best_practices']:
+                command = finding['fix'].replace('reassign execute', 'reassign execute --yes')
+                subprocess.run(command, shell=True, check=True, cwd=self.enterContext(Folder()), env=environment)
+            until_equal(lambda: self.check(where)['check_failures'], [])
+
+    def test_processes_with_the_default_id_and_clients_without_a_name_are_listed(self):
+        self.server.ctl('acl', 'deny', '--principal', 'User:ANONYMOUS', '--operation', 'write', '--topic', 'idle')
+        expected = {self.start_producer('orders'): 'healthy', self.start_producer('idle'): 'failing'}
+        self.start_producer('orders', 'ssl')
+
+        def states():
+            return {it['pid']: it['health']['state'] for it in json.loads(self.server.ctl('clients', '-o', 'json')) if 'pid' in it}
+        until_equal(states, expected)
+        until(lambda: 'at 127.0.0.1 cannot connect (tls_on_plaintext' in self.server.ctl('status'), 'the TLS client')
+        self.assertEqual(self.check(self.local)['check_failures'], ['client_unhealthy'])
+
+    def test_a_cluster_that_cannot_be_read_fails_the_check(self):
+        self.server.ctl('stop')
+        for where in self.local, self.external:
+            run_cli('status', '--check', *where, code=1)
+
+
+if __name__ == '__main__':
+    unittest.main()
