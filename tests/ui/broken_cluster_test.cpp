@@ -31,6 +31,7 @@ struct FaultInjectionFixture : support::WindowFixture {
         ui::Health::of(cluster.bridge()).refresh();
         QCoreApplication::processEvents();
     }
+    void showProblems() { window().panel().reveal(u"problems"_s, {}); }
     void submit(api::Command command) {
         cluster.bridge().submit(std::move(command));
         settle();
@@ -71,22 +72,58 @@ private slots:
         f.cluster.go(u"topics"_s);
         QVERIFY(panel.isExpanded()); // The user expanded it.
     }
-    void the_panel_expands_for_problems() {
+    void a_problem_is_counted_but_does_not_open_the_panel() {
         FaultInjectionFixture f;
-        const ui::BottomPanel& panel = f.window().panel();
-
         f.submit(api::CutAz{"b"});
-        QTRY_VERIFY(panel.isExpanded());
-        VERIFY_CONTAINS(f.named<QToolButton>(u"health"_s)->text(), u"problem"_s);
-
-        f.submit(api::LiftAllFaults{});
-        f.session().catch_up();
+        QCOMPARE_GT(ui::currentProblemCount(f.cluster), 0);
+        QVERIFY(!f.window().panel().isExpanded());
+    }
+    void a_notice_is_not_counted() {
+        FaultInjectionFixture f;
+        api::ClusterRow row = f.cluster.bridge().cluster();
+        row.overload_percent = 50;
+        f.session().feed().put(row);
         f.settle();
-        QVERIFY(panel.isExpanded()); // It stays open to confirm the recovery.
-        QTRY_VERIFY_WITH_TIMEOUT(!panel.isExpanded(), 10'000);
+
+        QCOMPARE(ui::Health::of(f.cluster.bridge()).problems().size(), 1U);
+        QCOMPARE(ui::currentProblemCount(f.cluster), 0);
+    }
+    void problems_keep_their_places_while_the_pointer_is_over_them() {
+        FaultInjectionFixture f;
+        f.showProblems();
+        f.submit(api::FreezeNode{{api::NodeKind::broker, 2}});
+        auto* dock = f.window().findChild<ui::ProblemsDock*>();
+        const auto* first = dock->findChild<ui::ProblemCard*>();
+        QTRY_VERIFY(first->isVisible());
+
+        QEnterEvent enter({}, {}, {});
+        QCoreApplication::sendEvent(dock, &enter);
+        f.submit(api::CutAz{"c"});
+        f.submit(api::LiftFault{{1}});
+        VERIFY_CONTAINS(first->accessibleName(), u"Broker 2 is frozen"_s);
+        QVERIFY(!first->isEnabled());
+        TRY_VERIFY_CONTAINS(f.visibleText(), u"AZ c is cut off"_s);
+
+        QEvent leave(QEvent::Leave);
+        QCoreApplication::sendEvent(dock, &leave);
+        TRY_VERIFY_CONTAINS(first->accessibleName(), u"AZ c is cut off"_s);
+    }
+    void a_best_practice_finding_is_counted_and_offers_its_fix() {
+        FaultInjectionFixture f;
+        f.showProblems();
+        api::PartitionRow row = f.cluster.bridge().partitions().at({"orders", 0});
+        row.min_insync_replicas = 3;
+        f.session().feed().put(row);
+        f.settle();
+
+        ui::Health::of(f.cluster.bridge()).checkPractices();
+        QTRY_COMPARE(ui::currentProblemCount(f.cluster), 1);
+        const auto* card = f.window().findChild<ui::ProblemCard*>();
+        VERIFY_STARTS_WITH(card->findChild<QPushButton*>()->text(), u"Lower min ISR to 2"_s);
     }
     void an_isolated_az_is_listed_with_its_effects_and_restored_by_its_link() {
         FaultInjectionFixture f;
+        f.showProblems();
         f.submit(api::CutAz{"b"});
         TRY_VERIFY_CONTAINS(f.visibleText(), u"AZ b is cut off"_s);
         VERIFY_CONTAINS(f.visibleText(), u"6 partitions have 2 of 3 replicas in sync"_s);
@@ -107,6 +144,7 @@ private slots:
     }
     void a_fault_can_be_undone_from_the_problem_list() {
         FaultInjectionFixture f;
+        f.showProblems();
         f.submit(api::FreezeNode{{api::NodeKind::broker, 2}});
         TRY_VERIFY_CONTAINS(f.visibleText(), u"Broker 2 is frozen"_s);
         auto* undo = f.named<QPushButton>(u"undo.1"_s);
@@ -236,3 +274,4 @@ private slots:
 
 RIPARIUM_TEST(BrokenClusterTest)
 #include "broken_cluster_test.moc"
+#include "ui/features/faults/problems_dock.h"

@@ -50,7 +50,7 @@ private slots:
         rig::Cluster cluster;
         cluster.put({rig::topic("solo")});
         ui::TopicsModel model(*cluster.bridge);
-        const QModelIndex cell = model.index(0, ui::TopicsModel::partitions);
+        const QModelIndex cell = model.index(0, ui::TopicsModel::health);
 
         api::PartitionRow row;
         row.key = {"solo", 0};
@@ -62,7 +62,18 @@ private slots:
         row.leader = 1;
         cluster.session->next.partitions = {row};
         cluster.bridge->drainNow();
-        QVERIFY(!cell.data(ui::pillRole).isValid());
+        QCOMPARE(cell.data().toString(), ui::displayName(api::PartitionState::healthy));
+    }
+    void a_topic_names_the_groups_that_have_offsets_in_it() {
+        rig::Cluster cluster;
+        cluster.put({rig::topic("orders")});
+        ui::TopicsModel model(*cluster.bridge);
+
+        cluster.session->next.groups = {{"billing", "Empty", 0, {{"orders", 0, 5}, {"orders", 1, 5}}},
+                                        {"other", "Empty", 0, {{"clicks", 0, 5}}}};
+        cluster.bridge->drainNow();
+        QTRY_COMPARE(model.index(0, ui::TopicsModel::consumers).data(Qt::ToolTipRole).toString(),
+                     QStringLiteral("billing"));
     }
     void added_and_removed_topics_insert_and_remove_single_rows() {
         rig::Cluster cluster;

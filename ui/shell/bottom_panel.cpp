@@ -47,6 +47,7 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     splitter_.setStretchFactor(0, 1);
 
     splitter_.installEventFilter(this);
+    tabs_->installEventFilter(this);
     for (Banner* banner : splitter_.widget(0)->findChildren<Banner*>(Qt::FindDirectChildrenOnly))
         banner->installEventFilter(this);
     // The panel gets back the height that it gave to a tall page.
@@ -125,10 +126,6 @@ Page* BottomPanel::content(int tab) {
     stack_->addWidget(page);
 
     connect(page, &Page::needsHeightChanged, this, &BottomPanel::applyHeight);
-    if (pane.autoExpands) {
-        connect(page, &Page::quietChanged, this,
-                [this, created = page, tab] { onQuietChanged(created, tab); });
-    }
     return page;
 }
 
@@ -151,7 +148,7 @@ void BottomPanel::setCluster(ClusterContext* cluster) {
     }
 
     for (int tab = 0; cluster_ && tab < tabs_->count(); ++tab)
-        if (panes_[static_cast<std::size_t>(tab)]->autoExpands) onQuietChanged(content(tab), tab);
+        if (panes_[static_cast<std::size_t>(tab)]->isCreatedEarly) content(tab);
     setExpanded(expanded_);
     refreshLatestEvent();
 }
@@ -165,21 +162,7 @@ void BottomPanel::removeCluster(const QString& cluster) {
     });
 }
 
-// An expanded panel keeps its tab, because the user may be typing there.
-void BottomPanel::onQuietChanged(const Page* page, int tab) {
-    if (page != content(tab)) return;
-    if (page->isQuiet()) {
-        if (std::exchange(autoExpanded_, false)) setExpanded(false);
-    } else if (!expanded_) {
-        const QSignalBlocker blocker(tabs_);
-        tabs_->setCurrentIndex(tab);
-        autoExpanded_ = true;
-        setExpanded(true);
-    }
-}
-
 void BottomPanel::onTabSelected() {
-    autoExpanded_ = false;
     setExpanded(true);
     save();
 }
@@ -200,14 +183,12 @@ bool BottomPanel::find() {
 }
 
 void BottomPanel::toggle() {
-    autoExpanded_ = false;
     setExpanded(!expanded_);
     save();
 }
 
 void BottomPanel::reset() {
     userHeight_ = 0;
-    autoExpanded_ = false;
     setExpanded(false);
     save();
 }
@@ -250,6 +231,9 @@ void BottomPanel::applyHeight() {
 
 bool BottomPanel::eventFilter(QObject* watched, QEvent* event) {
     if (watched == &splitter_ && event->type() == QEvent::Resize) applyHeight();
+    if (watched == tabs_ && event->type() == QEvent::Leave)
+        QMetaObject::invokeMethod(this, &BottomPanel::refreshTabs, Qt::QueuedConnection);
+
     // The window's messages appear in the page area, which an enlarged panel hides.
     const bool showsMessage = event->type() == QEvent::ShowToParent && qobject_cast<Banner*>(watched);
     if (showsMessage && splitter_.widget(0)->isHidden() && expanded_) toggle();
@@ -258,6 +242,9 @@ bool BottomPanel::eventFilter(QObject* watched, QEvent* event) {
 
 void BottomPanel::refreshTabs() {
     const QSignalBlocker blocker(tabs_);
+    // A count changes the width of its tab, which would move the tabs after it.
+    const int hovered = tabs_->underMouse() ? tabs_->tabAt(tabs_->mapFromGlobal(QCursor::pos())) : -1;
+
     for (int tab = 0; tab < tabs_->count(); ++tab) {
         const PaneInfo& pane = *panes_[static_cast<std::size_t>(tab)];
         const QString count = cluster_ && pane.count ? pane.count(*cluster_) : QString();
@@ -265,7 +252,7 @@ void BottomPanel::refreshTabs() {
 
         // Each setter lays the whole bar out again, so it is called only for a change.
         const QColor color = style::colors().bad.text;
-        if (tabs_->tabText(tab) != text || tabs_->tabData(tab) != color) {
+        if (tab >= hovered && (tabs_->tabText(tab) != text || tabs_->tabData(tab) != color)) {
             tabs_->setTabText(tab, text);
             tabs_->setTabIcon(tab, count.isEmpty() ? QIcon() : style::icon(pane.icon, color));
             tabs_->setTabData(tab, color);
@@ -292,7 +279,7 @@ void BottomPanel::refreshLatestEvent() {
 
 void BottomPanel::save() const {
     QSettings stored;
-    stored.setValue("panel/expanded"_L1, expanded_ && !autoExpanded_);
+    stored.setValue("panel/expanded"_L1, expanded_);
     stored.setValue("panel/tab"_L1, currentPane());
     stored.setValue("panel/height"_L1, userHeight_);
 }

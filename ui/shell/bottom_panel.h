@@ -55,7 +55,6 @@ private:
     Page* content(int tab);
     void setExpanded(bool expanded);
     void onTabSelected();
-    void onQuietChanged(const Page* page, int tab);
     void refreshTabs();
     void refreshLatestEvent();
     bool needsHeight() const;
@@ -73,8 +72,7 @@ private:
     QToolButton* toggleButton_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     bool expanded_ = false;
-    bool autoExpanded_ = false; ///< Expanded by PaneInfo::autoExpands, so it also collapses by itself.
-    int userHeight_ = 0;        ///< The height that the user dragged it to, in pixels; 0 for the default.
+    int userHeight_ = 0; ///< The height that the user dragged it to, in pixels; 0 for the default.
 };
 
 } // namespace ui

@@ -1,10 +1,41 @@
 #include "ui/core/bridge/health.h"
 
+#include "ui/core/bridge/run_in_pool.h"
+
+#include <QDateTime>
+#include <bit>
 #include <chrono>
 
 namespace ui {
 
 using namespace std::chrono_literals;
+
+namespace {
+
+/// Changes whenever the best practices need another check. Sizes change all the time, so they count only when
+/// a broker's doubles, and every five minutes.
+std::size_t practiceFingerprint(const api::RowStore& rows, const api::Reach& reach) {
+    constexpr qint64 periodS = 300;
+    const api::ClusterRow& cluster = rows.cluster;
+    std::size_t hash = qHashMulti(0, QDateTime::currentSecsSinceEpoch() / periodS,
+                                  cluster.recommended_partitions.value_or(0),
+                                  int{cluster.external && cluster.external->production});
+
+    for (const auto& [key, broker] : rows.brokers) {
+        hash = qHashMulti(hash, broker.id, int{reach.online(broker.id)}, broker.disk_size,
+                          std::bit_width(static_cast<std::uint64_t>(broker.disk_used)));
+    }
+    for (const auto& [key, topic] : rows.topics)
+        hash = qHashMulti(hash, std::hash<std::string>()(topic.name));
+    for (const auto& [key, row] : rows.partitions) {
+        hash = qHashRange(row.replicas.begin(), row.replicas.end(), hash);
+        hash = qHashMulti(hash, row.min_insync_replicas.value_or(0), row.adding.size(), row.removing.size(),
+                          int{row.size_unknown});
+    }
+    return hash;
+}
+
+} // namespace
 
 Health& Health::of(SessionBridge& bridge) {
     if (auto* found = bridge.findChild<Health*>(QString(), Qt::FindDirectChildrenOnly)) return *found;
@@ -44,9 +75,11 @@ Health::Health(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::reset, this, soon);
     connect(&bridge_, &SessionBridge::reset, this, [this] { polling_ = false; });
 
-    auto* clientTimer = new QTimer(this);
-    connect(clientTimer, &QTimer::timeout, this, &Health::pollClients);
-    clientTimer->start(2s);
+    auto* checkTimer = new QTimer(this);
+    connect(checkTimer, &QTimer::timeout, this, &Health::pollClients);
+    connect(checkTimer, &QTimer::timeout, this, &Health::watchGroups);
+    connect(checkTimer, &QTimer::timeout, this, &Health::checkPractices);
+    checkTimer->start(2s);
 
     refresh();
 }
@@ -80,12 +113,59 @@ void Health::setClients(std::vector<api::Client> clients) {
     emit clientsChanged();
 }
 
+void Health::watchGroups() {
+    if (bridge_.cluster().state != api::ClusterState::running) return;
+
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    groupWatch_.observe(bridge_.rows(), clients_, now);
+    const bool hadStalls = !std::exchange(stalledGroups_, groupWatch_.stalled()).empty();
+    if (hadStalls || !stalledGroups_.empty()) refresh();
+
+    dateBacklogs(std::make_shared<api::BacklogQuery>(bridge_.rows(), groupWatch_.take_undated(), now));
+}
+
+void Health::dateBacklogs(const std::shared_ptr<api::BacklogQuery>& query) {
+    const std::optional<api::FindOffsets> request = query->next_request();
+    if (!request) return groupWatch_.add_backlogs(*query);
+
+    bridge_.submit(*request, this, [this, query](const api::ResponseBody& response) {
+        const auto* offsets = response.get_if<api::OffsetsResponse>();
+        if (!offsets) return;
+
+        query->add_response(*offsets);
+        dateBacklogs(query);
+    });
+}
+
+void Health::checkPractices() {
+    if (bridge_.cluster().state != api::ClusterState::running || checksPractices_) return;
+
+    const std::size_t fingerprint = practiceFingerprint(bridge_.rows(), bridge_.reach());
+    if (std::exchange(checkedFingerprint_, fingerprint) == fingerprint) return;
+
+    const auto publish = [this](const api::PracticeReport& report) {
+        checksPractices_ = false;
+        const bool hasStopped = !checkedFingerprint_;
+        if (!hasStopped && std::exchange(practices_, report) != report) emit changed();
+    };
+    checksPractices_ = true;
+    runInPool([input = api::practice_input_of(bridge_.rows())] { return api::check_best_practices(input); },
+              this, publish);
+}
+
 void Health::refresh() {
     dirty_ = false;
     if (!timer_.isActive()) timer_.start();
-    if (bridge_.cluster().state != api::ClusterState::running) clients_.clear();
+    if (bridge_.cluster().state != api::ClusterState::running) {
+        clients_.clear();
+        groupWatch_ = {};
+        stalledGroups_.clear();
+        practices_ = {};
+        checkedFingerprint_.reset();
+    }
+
     if (summary_.verdict == api::Verdict::not_running) pollClients(); // It may just have started.
-    problems_ = api::problems_of(bridge_.rows(), clients_);
+    problems_ = api::problems_of(bridge_.rows(), clients_, stalledGroups_);
     summary_ = api::summary_of(bridge_.rows(), problems_);
     emit changed();
 }

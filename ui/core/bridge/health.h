@@ -1,8 +1,9 @@
 #pragma once
 // A cluster's current problems and health summary. They are recomputed from the rows when those change, at
-// most four times per second. The clients of a local cluster are polled every two seconds. UI thread.
+// most four times per second. Clients, groups and best practices are checked every two seconds. UI thread.
 
 #include "api/analysis/summary.h"
+#include "api/planner/best_practices.h"
 #include "ui/core/bridge/session_bridge.h"
 
 namespace ui {
@@ -18,6 +19,8 @@ public:
 
     /// Most severe first. Empty if the cluster is healthy or not running.
     const std::vector<api::Problem>& problems() const { return problems_; }
+    /// Empty unless the cluster is running.
+    const api::PracticeReport& practices() const { return practices_; }
     /// The overall health, shared by all parts of the window.
     const api::Summary& summary() const { return summary_; }
     /// The least healthy first. Empty for an external cluster.
@@ -28,6 +31,8 @@ public:
     void refresh();
     /// Requests clients() now instead of within two seconds.
     void pollClients();
+    /// Updates practices() in the background, if the cluster has changed since the last check.
+    void checkPractices();
 
 signals:
     /// A feature that keeps problems of its own also emits it.
@@ -38,12 +43,19 @@ signals:
 private:
     explicit Health(SessionBridge& bridge);
     void setClients(std::vector<api::Client> clients);
+    void watchGroups();
+    void dateBacklogs(const std::shared_ptr<api::BacklogQuery>& query);
 
     SessionBridge& bridge_;
     std::vector<api::Client> clients_;
     bool polling_ = false; ///< A response is outstanding.
     std::vector<api::Problem> problems_;
     api::Summary summary_;
+    api::GroupWatch groupWatch_;
+    std::vector<api::StalledGroup> stalledGroups_;
+    api::PracticeReport practices_;
+    std::optional<std::size_t> checkedFingerprint_;
+    bool checksPractices_ = false; ///< A check is running in the pool.
     QTimer timer_;
     bool dirty_ = false;
 };

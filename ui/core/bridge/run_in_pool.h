@@ -1,6 +1,6 @@
 #pragma once
-// Runs work on local files outside the UI thread. The application waits for it before it exits, so it must
-// not wait for the network or the user. Call on the UI thread.
+// Runs a computation, or work on local files, outside the UI thread. The application waits for it before it
+// exits, so it must not wait for the network or the user. Call on the UI thread.
 
 #include <QFutureWatcher>
 #include <QPromise>

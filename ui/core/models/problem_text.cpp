@@ -6,7 +6,6 @@
 #include "ui/core/models/access_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
-#include "ui/core/models/security_text.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -339,90 +338,7 @@ ProblemText serviceProblemText(const api::Problem& problem, const api::ServiceSt
     return {text.failingJobs(problem.total), firstFailingNames(service.failing_jobs), {link}};
 }
 
-ProblemText clientProblemText(const api::Problem& problem) {
-    const api::ClientHealth& health = problem.client->health;
-    const ClientHealthText text = textOf(health);
-    const QString title = health.state == api::ClientState::failing
-                              ? Problems::tr("Client %1 is failing: %2")
-                              : Problems::tr("Client %1 is degraded: %2");
-    ProblemText out{title.arg(clientTitle(problem.client->name.id), text.cause),
-                    text.remedy,
-                    {{Problems::tr("Show client"), Remedy::client, {}}}};
-
-    if (problem.total > 0)
-        out.detail += u" · "_s + Problems::tr("More unhealthy clients: %1").arg(problem.total);
-    if (health.denial) out.links.push_back({Problems::tr("Show denied requests"), Remedy::denied, {}});
-    if (!health.group.empty()) out.links.push_back({Problems::tr("Show group"), Remedy::group, {}});
-    return out;
-}
-
 } // namespace
-
-QString clientTitle(const std::string& id) {
-    constexpr qsizetype maxLength = 100;
-    const QString name = id.empty() ? Problems::tr("(no client.id)") : readableName(id);
-    return name.size() > maxLength ? name.left(maxLength) + u'…' : name;
-}
-
-ClientHealthText textOf(const api::ClientHealth& health) {
-    const QString amount = format::number(health.amount), topic = qt(health.topic), group = qt(health.group);
-    switch (health.cause) {
-    case api::ClientCause::none:
-        break;
-    case api::ClientCause::denied: {
-        if (!health.denial) break;
-
-        api::AccessRefused denial = *health.denial;
-        // The caller names the client, so the message names only who it is to the broker.
-        denial.client_id.clear();
-        if (!denial.principal.empty()) denial.host = denial.principal;
-        return {Problems::tr("Denied"), denialMessage(denial), denialRemedy(*health.denial)};
-    }
-    case api::ClientCause::errors:
-        return {Problems::tr("Errors"),
-                Problems::tr("requests for topic %1 fail with %2").arg(topic, qt(kafka::name(health.error))),
-                qt(kafka::message(health.error))};
-    case api::ClientCause::no_response:
-        if (topic.isEmpty()) {
-            return {
-                Problems::tr("No response"),
-                health.az.empty()
-                    ? Problems::tr("its requests go to broker %1, which is unreachable").arg(health.broker)
-                    : Problems::tr("its requests go to broker %1, whose AZ %2 is cut off")
-                          .arg(QString::number(health.broker), qt(health.az)),
-                Problems::tr("It finds the new leaders when its requests time out. To shorten that, lower "
-                             "request.timeout.ms, or socket.timeout.ms in librdkafka.")};
-        }
-        return {
-            Problems::tr("No response"),
-            (!health.az.empty() ? Problems::tr("topic %1 does not respond, because AZ %2 is cut off")
-                                      .arg(topic, qt(health.az))
-             : health.broker >= 0
-                 ? Problems::tr("topic %1 does not respond, because broker %2 is unreachable")
-                       .arg(topic, QString::number(health.broker))
-                 : Problems::tr("topic %1 does not respond").arg(topic)),
-            Problems::tr("Requests to %1 time out until their brokers return or other replicas take over.")
-                .arg(partitionCountText(health.amount))};
-    case api::ClientCause::lag_stalled:
-        return {Problems::tr("Stalled"),
-                Problems::tr("group %1 has stopped, %2 records behind").arg(group, amount),
-                Problems::tr("It commits nothing. Check whether the consumer is paused or blocked.")};
-    case api::ClientCause::lag_growing:
-        return {Problems::tr("Lagging"),
-                Problems::tr("the lag of group %1 is %2 records and growing").arg(group, amount),
-                Problems::tr("Add consumers, up to one per partition, or process records faster.")};
-    case api::ClientCause::retrying:
-        return {Problems::tr("Retrying"),
-                Problems::tr("its requests keep reaching brokers that are not the leader"),
-                Problems::tr("Look for repeated leader changes in the Timeline.")};
-    case api::ClientCause::throttled:
-        return {Problems::tr("Throttled"),
-                Problems::tr("a quota delays its requests by %1").arg(format::durationMs(health.amount)),
-                Problems::tr("Raise the quota, or lower the client's rate.")};
-    }
-    return {health.state == api::ClientState::healthy ? Problems::tr("Healthy")
-                                                      : Problems::tr("Disconnected")};
-}
 
 std::map<std::string, ServiceText>& serviceTexts() {
     static std::map<std::string, ServiceText> all;
@@ -473,6 +389,9 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     switch (problem.kind) {
     case ProblemKind::client_unhealthy:
         return clientProblemText(problem);
+    case ProblemKind::group_stalled:
+    case ProblemKind::groups_abandoned:
+        return groupProblemText(problem);
     case ProblemKind::az_cut:
     case ProblemKind::link_impaired:
         describeNetworkProblem(problem, nowMs, out);

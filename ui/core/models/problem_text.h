@@ -4,6 +4,7 @@
 
 #include "api/analysis/problems.h"
 #include "api/analysis/what_if.h"
+#include "ui/core/models/application_text.h"
 
 #include <QString>
 #include <QStringList>
@@ -29,7 +30,8 @@ enum class Remedy {
     storage,      ///< Opens the Storage tab of the only affected topic, or else the Storage page.
     client,       ///< Selects Problem::client on the Clients page.
     denied,       ///< Opens the Denied tab.
-    group,        ///< Opens the group that lags.
+    group,        ///< Opens the group that lags, or the list if there are several.
+    create_topic, ///< Opens the dialog that creates the topic that Problem::client misses.
 };
 struct ProblemLink {
     QString text;
@@ -65,13 +67,6 @@ QString serviceTopicWarning(std::string_view topic);
 
 /// `nowMs` is the reference for relative times ("12 s ago"). `rows` supplies the active faults.
 ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint64 nowMs);
-/// The client ID, or a placeholder, cut to a length that fits in a sentence.
-QString clientTitle(const std::string& id);
-/// Why a client is unhealthy: a word or two for a pill ("Denied"), a sentence, and the next step.
-struct ClientHealthText {
-    QString label, cause, remedy;
-};
-ClientHealthText textOf(const api::ClientHealth& health);
 /// The nodes that still need a restart: "Broker 2, Broker 3".
 QString outdatedText(const api::ClusterRow& cluster);
 /// "broker 2 frozen 12 s ago, broker 3 catching up"; empty without causes.

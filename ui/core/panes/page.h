@@ -18,8 +18,6 @@ public:
     virtual QStringList crumbs(const QStringList& path) const { return path.mid(0, 1); }
     /// Handles Edit > Find (Ctrl+F) by focusing the first visible FilterEdit. Returns false if there is none.
     virtual bool find();
-    /// Whether there is nothing to show. See PaneInfo::autoExpands.
-    virtual bool isQuiet() const { return false; }
     /// For a panel tab: whether the panel should take most of the window.
     virtual bool needsHeight() const { return false; }
     /// Moves the keyboard focus to the focus proxy, or else to the topmost tab bar or item view. A button
@@ -29,7 +27,6 @@ public:
     void setTitleVisible(bool visible);
 
 signals:
-    void quietChanged();
     void needsHeightChanged();
 };
 

@@ -55,8 +55,8 @@ struct PaneInfo {
     /// The capability that a cluster must have for the pane to be offered. Null if every cluster has the
     /// pane.
     bool api::Capabilities::* needs = nullptr;
-    /// For a panel tab: the collapsed panel opens while the content is not quiet (Page::isQuiet).
-    bool autoExpands = false;
+    /// For a panel tab: its content is created before it is shown, because `count` depends on it.
+    bool isCreatedEarly = false;
     /// What the page shows. For an external cluster, the window shows the age of these kinds above the page.
     std::vector<api::DataKind> data = {api::DataKind::metadata};
     /// Requests the page's items. If there is a response, `done` runs later, while `context` exists.

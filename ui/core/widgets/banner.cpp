@@ -3,10 +3,12 @@
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
 
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QTimer>
 #include <utility>
 
 namespace ui {
@@ -73,6 +75,17 @@ void Banner::setProblem(const QString& problem) {
 
 QString Banner::message() const {
     return message_->text();
+}
+
+void Banner::setVisible(bool visible) {
+    constexpr int retryMs = 100;
+    wantsVisible_ = visible;
+
+    const QWidget* parent = parentWidget();
+    const bool isPressed = QGuiApplication::mouseButtons() != Qt::NoButton && parent && parent->underMouse();
+    if (!isPressed || visible == isVisible()) return QFrame::setVisible(visible);
+
+    QTimer::singleShot(retryMs, this, [this] { setVisible(wantsVisible_); });
 }
 
 void Banner::display(const QString& kind, const QString& message, const QString& action, bool moving) {

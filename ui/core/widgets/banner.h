@@ -26,6 +26,8 @@ public:
     /// changes.
     void setProblem(const QString& problem);
     QString message() const;
+    /// Waits for the end of a click or a drag in the parent, whose contents would shift.
+    void setVisible(bool visible) override;
 
 signals:
     void triggered();
@@ -35,6 +37,7 @@ private:
     void display(const QString& kind, const QString& message, const QString& action, bool moving);
 
     QString problem_;
+    bool wantsVisible_ = false;
     QLabel* message_ = nullptr;
     QPushButton* actionButton_ = nullptr;
     QPushButton* closeButton_ = nullptr;

@@ -34,8 +34,8 @@ void addFaultPanes(PaneRegistry& registry) {
                           .icon = u"warning"_s,
                           .create = makePage<ProblemsDock>,
                           .count = problemCount,
-                          .keywords = u"health, errors, injected faults"_s,
-                          .autoExpands = true});
+                          .keywords = u"health, errors, injected faults, best practices"_s,
+                          .isCreatedEarly = true});
 
     registry.add(ActionInfo{
         .id = u"cluster.what_if"_s,

@@ -122,6 +122,7 @@ void promptMaintenance(ClusterContext* cluster, QWidget* window) {
     withName(dialog, "maintenance")->openWithAction(*cluster, Operations::tr("Start"), [=] {
         QSettings().setValue(holdKey, hold->number());
         submitOrReport(*cluster, api::StartMaintenance{hold->number() * std::int64_t{60'000}}, window);
+        showPanelTab(window, u"problems"_s); // It shows the progress.
         dialog->accept();
     });
     withName(dialog->submitButton(), "act");

@@ -11,16 +11,17 @@
 #include "ui/core/widgets/card.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/layouts.h"
-#include "ui/core/widgets/painting.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
+#include "ui/features/faults/practice_entries.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
+#include "ui/features/topics/create_topic_dialog.h"
 
 #include <QDateTime>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QPainter>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
@@ -33,31 +34,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
-
-const style::StateColors& colorsOf(api::Severity severity) {
-    const style::Colors& c = style::colors();
-    switch (severity) {
-    case api::Severity::bad:
-        return c.bad;
-    case api::Severity::warning:
-        return c.warning;
-    case api::Severity::info:
-        break;
-    }
-    return c.info;
-}
-
-QString severityName(api::Severity severity) {
-    switch (severity) {
-    case api::Severity::bad:
-        return ProblemsDock::tr("serious");
-    case api::Severity::warning:
-        return ProblemsDock::tr("warning");
-    case api::Severity::info:
-        break;
-    }
-    return ProblemsDock::tr("notice");
-}
 
 /// The link opens the pipeline, so its remedy is not used.
 ProblemText pipelineProblemText(const PipelineStatus& pipeline) {
@@ -80,14 +56,33 @@ std::size_t registryProblemCount(const ClusterContext& cluster) {
                : 0;
 }
 
+QStringList problemIdentity(const api::Problem& problem) {
+    QStringList identity{QString::number(static_cast<int>(problem.kind)), qt(problem.az), qt(problem.to_az),
+                         qt(problem.service)};
+    if (problem.node) identity << nodeName(*problem.node);
+    if (problem.fault) identity << QString::number(problem.fault->id);
+    if (problem.client) identity << clientPath(problem.client->name);
+    if (problem.groups.size() == 1) identity << qt(problem.groups.front().id);
+    return identity;
+}
+
+void showGroupsOf(ClusterContext& cluster, const api::Problem& problem) {
+    if (problem.groups.size() > 1) return cluster.go(u"groups"_s);
+    cluster.go(u"group"_s, {qt(problem.client ? problem.client->health.group : problem.groups.front().id)});
+}
+
 } // namespace
 
 int currentProblemCount(const ClusterContext& cluster) {
-    const Health* health = Health::find(cluster.bridge());
-    const PipelineMonitor* pipelines = PipelineMonitor::find(cluster);
-    const auto unplanned = health ? std::ranges::count(health->problems(), false, &api::Problem::planned) : 0;
-    return static_cast<int>(static_cast<std::size_t>(unplanned) + registryProblemCount(cluster) +
-                            (pipelines ? pipelines->withProblems().size() : 0));
+    auto count = static_cast<std::ptrdiff_t>(registryProblemCount(cluster));
+    if (const PipelineMonitor* pipelines = PipelineMonitor::find(cluster))
+        count += std::ssize(pipelines->withProblems());
+
+    if (const Health* health = Health::find(cluster.bridge())) {
+        count += std::ranges::count(health->problems(), false, api::is_notice);
+        count += std::ranges::count_if(health->practices().findings, &api::PracticeFinding::is_problem);
+    }
+    return static_cast<int>(count);
 }
 
 void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const ProblemLink& link,
@@ -135,12 +130,14 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         cluster.go(u"security"_s, {u"keys"_s});
         return;
     case Remedy::client:
-        return cluster.go(u"clients"_s, {qt(problem.client->name.id)});
+        return cluster.go(u"clients"_s, clientPath(problem.client->name));
     case Remedy::denied:
         return cluster.go(u"security"_s,
                           {u"refusals"_s, problem.client ? qt(problem.client->name.id) : QString()});
     case Remedy::group:
-        return cluster.go(u"group"_s, {qt(problem.client->health.group)});
+        return showGroupsOf(cluster, problem);
+    case Remedy::create_topic:
+        return promptCreateTopic(cluster, qt(problem.client->health.topic), window);
     case Remedy::partitions:
         break;
     }
@@ -170,64 +167,6 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     cluster.go(u"partitions"_s, path);
 }
 
-ProblemCard::ProblemCard(QWidget* parent) : QWidget(parent) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(16, 6, 10, 6);
-
-    auto* column = new QVBoxLayout;
-    column->setSpacing(2);
-    title_ = makeNote({}, this, style::Text::strong, style::Tone::normal);
-    detail_ = makeNote({}, this, style::Text::caption);
-    column->addWidget(title_);
-    column->addWidget(detail_);
-
-    linkColumn_ = new QVBoxLayout;
-    linkColumn_->setSpacing(0);
-    row->addLayout(column, 1);
-    row->addLayout(linkColumn_);
-
-    QSizePolicy tall(QSizePolicy::Preferred, QSizePolicy::Minimum);
-    tall.setHeightForWidth(true);
-    setSizePolicy(tall);
-}
-
-void ProblemCard::set(api::Severity severity, const ProblemText& text) {
-    if (std::exchange(severity_, severity) != severity) update();
-    if (title_->text() != text.title) title_->setText(text.title);
-    setOptionalText(detail_, text.detail);
-
-    while (links_.size() > text.links.size()) {
-        delete links_.back();
-        links_.pop_back();
-    }
-
-    while (links_.size() < text.links.size()) {
-        auto* link = new QPushButton(this);
-        style::setKind(link, "link"_L1);
-        const int index = static_cast<int>(links_.size());
-        connect(link, &QPushButton::clicked, this, [this, index] { emit linkClicked(index); });
-
-        linkColumn_->addWidget(link);
-        linkColumn_->setAlignment(link, Qt::AlignRight);
-        links_.push_back(link);
-    }
-
-    for (std::size_t i = 0; i < links_.size(); ++i) {
-        const QString shown = text.links[i].text + u" ›"_s;
-        if (links_[i]->text() != shown) links_[i]->setText(shown);
-        links_[i]->setAccessibleName(u"%1: %2"_s.arg(text.title, text.links[i].text));
-    }
-
-    setAccessibleName(u"%1: %2"_s.arg(severityName(severity_), text.title));
-    setAccessibleDescription(text.detail);
-}
-
-void ProblemCard::paintEvent(QPaintEvent*) {
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    drawCard(painter, rect(), colorsOf(severity_).shape);
-}
-
 ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     title_ = new QLabel(this);
     title_->setWordWrap(true); // A long translation would push the cards under the scroll bar.
@@ -238,8 +177,8 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
 
     auto* content = new QWidget;
     content->setProperty("ground", u"none"_s);
-    problemsLayout_ = new QVBoxLayout;
-    problemsLayout_->setSpacing(8);
+    list_ = new ProblemList(content);
+    unchecked_ = makeNote({}, content, style::Text::caption);
 
     faultsTitle_ = makeLabel(tr("Injected faults"), content, style::Text::strong);
     undoAllButton_ = new QPushButton(tr("Undo all"), content);
@@ -258,7 +197,8 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     problems->addWidget(buildMaintenance(content));
     problems->addWidget(title_);
     problems->addWidget(healthyPlaceholder_);
-    problems->addLayout(problemsLayout_);
+    problems->addWidget(list_);
+    problems->addWidget(unchecked_);
 
     auto* injected = new QVBoxLayout;
     injected->addLayout(head);
@@ -280,45 +220,35 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     beginColumn(this)->addWidget(scroll);
 
     connect(&Health::of(cluster_.bridge()), &Health::changed, this, &ProblemsDock::refresh);
-    connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refreshFaults);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refresh);
 
     tickTimer_.setInterval(1s);
     connect(&tickTimer_, &QTimer::timeout, this, [this] {
-        if (isVisible() && (!cards_.empty() || !shownFaults_.empty())) refresh();
-        if (isVisible()) refreshMaintenance();
+        if (isVisible()) refresh();
     });
     tickTimer_.start();
 
-    // Stay visible briefly, so that the user sees that the cluster has recovered.
-    hideTimer_.setSingleShot(true);
-    hideTimer_.setInterval(3s);
-    connect(&hideTimer_, &QTimer::timeout, this, [this] { setQuiet(isEmpty()); });
-
-    quiet_ = isEmpty();
+    setAttribute(Qt::WA_Hover);
     refresh();
-    refreshFaults();
 }
 
-bool ProblemsDock::isEmpty() const {
-    SessionBridge& bridge = cluster_.bridge();
-    return currentProblemCount(cluster_) == 0 && bridge.faults().empty() && !bridge.cluster().maintenance;
-}
+bool ProblemsDock::event(QEvent* event) {
+    if (event->type() == QEvent::Enter || event->type() == QEvent::HoverMove)
+        holdDeadline_ = QDeadlineTimer(30s);
 
-void ProblemsDock::updateAutoHide() {
-    if (!isEmpty()) {
-        hideTimer_.stop();
-        setQuiet(false);
-    } else if (!quiet_ && !hideTimer_.isActive()) {
-        hideTimer_.start();
+    if (event->type() == QEvent::Leave || event->type() == QEvent::Hide) {
+        holdDeadline_ = QDeadlineTimer();
+        QMetaObject::invokeMethod(this, &ProblemsDock::refresh, Qt::QueuedConnection);
     }
+    return Page::event(event);
 }
 
-void ProblemsDock::setQuiet(bool quiet) {
-    if (quiet_ == quiet) return;
-    quiet_ = quiet;
-    emit quietChanged();
+bool ProblemsDock::isHeld() const {
+    const auto canClick = [](const QPushButton* button) {
+        return button->isVisible() && button->isEnabled();
+    };
+    return !holdDeadline_.hasExpired() && std::ranges::any_of(findChildren<QPushButton*>(), canClick);
 }
 
 QWidget* ProblemsDock::buildMaintenance(QWidget* parent) {
@@ -339,22 +269,21 @@ QWidget* ProblemsDock::buildMaintenance(QWidget* parent) {
     card->body()->addWidget(maintenanceBar_);
 
     maintenance_ = card;
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refreshMaintenance);
-    refreshMaintenance();
     return card;
 }
 
 void ProblemsDock::refreshMaintenance() {
     const auto& now = cluster_.bridge().cluster().maintenance;
-    updateAutoHide();
-    maintenance_->setVisible(now.has_value());
+    if (!isHeld()) maintenance_->setVisible(now.has_value());
+    maintenance_->setEnabled(now.has_value());
     if (!now) return;
 
     maintenanceBar_->setRange(0, std::max(1, now->total));
     maintenanceBar_->setValue(now->done);
 
     const QString broker = QString::number(now->broker);
-    QString text = tr("Restarting broker %1").arg(broker);
+    const bool isController = api::local_node(now->broker).kind == api::NodeKind::controller;
+    QString text = (isController ? tr("Restarting controller %1") : tr("Restarting broker %1")).arg(broker);
     if (now->waiting_for_isr) text = tr("Waiting until the cluster is healthy");
     if (now->down_until_ms) {
         const qint64 left = std::max<qint64>(0, *now->down_until_ms - QDateTime::currentMSecsSinceEpoch());
@@ -364,44 +293,65 @@ void ProblemsDock::refreshMaintenance() {
     maintenanceText_->setText(text + u" · "_s + tr("%1 of %2 brokers done").arg(now->done).arg(now->total));
 }
 
-void ProblemsDock::refresh() {
-    const auto& problems = Health::of(cluster_.bridge()).problems();
-    updateAutoHide();
-
+std::vector<ProblemEntry> ProblemsDock::entries() const {
+    const Health& health = Health::of(cluster_.bridge());
+    const api::RowStore& rows = cluster_.bridge().rows();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
-    const std::size_t count = problems.size() + pipelines.size() + registryProblemCount(cluster_);
 
-    while (cards_.size() > count) {
-        delete cards_.back();
-        cards_.pop_back();
+    std::vector<ProblemEntry> all;
+    for (const api::Problem& problem : health.problems()) {
+        const auto follow = [this, problem](const ProblemLink& link) {
+            applyRemedy(cluster_, problem, link, window());
+        };
+        all.push_back({problemIdentity(problem), problem.severity, textOf(problem, rows, now), follow});
     }
 
-    while (cards_.size() < count) {
-        auto* card = new ProblemCard(this);
-        connect(card, &ProblemCard::linkClicked, this,
-                [this, index = cards_.size()](int link) { onLinkClicked(index, link); });
-        problemsLayout_->addWidget(card);
-        cards_.push_back(card);
+    for (const PipelineStatus* pipeline : PipelineMonitor::of(cluster_).withProblems()) {
+        const QString arn = qt(pipeline->arn);
+        const auto follow = [this, arn](const ProblemLink&) {
+            cluster_.navigator().open({cluster_.key(), u"pipelines"_s, {arn}});
+        };
+        all.push_back({{arn}, api::Severity::warning, pipelineProblemText(*pipeline), follow});
     }
 
-    for (std::size_t i = 0; i < problems.size(); ++i)
-        cards_[i]->set(problems[i].severity, textOf(problems[i], cluster_.bridge().rows(), now));
-    for (std::size_t i = 0; i < pipelines.size(); ++i)
-        cards_[problems.size() + i]->set(api::Severity::warning, pipelineProblemText(*pipelines[i]));
     if (registryProblemCount(cluster_) > 0) {
-        cards_.back()->set(api::Severity::warning,
-                           {u"Schema Registry"_s,
-                            qt(cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>().problem),
-                            {{.text = tr("Show schemas"), .remedy = {}}}});
+        const ProblemText text{u"Schema Registry"_s,
+                               qt(rows.cluster.features.get<api::SchemaRegistryRow>().problem),
+                               {{.text = tr("Show schemas"), .remedy = {}}}};
+        const auto follow = [this](const ProblemLink&) { cluster_.go(u"schemas"_s); };
+        all.push_back({{text.title}, api::Severity::warning, text, follow});
     }
+
+    for (const api::PracticeFinding& finding : health.practices().findings)
+        all.push_back(practiceEntry(finding, cluster_, window()));
+
+    std::ranges::stable_sort(all, std::greater(), &ProblemEntry::severity);
+    return all;
+}
+
+void ProblemsDock::refresh() {
+    std::vector<ProblemEntry> all = entries();
+    const auto notices =
+        static_cast<int>(std::ranges::count(all, api::Severity::info, &ProblemEntry::severity));
+    const int problems = static_cast<int>(all.size()) - notices;
+
+    QString counts = problems > 0 ? tr("%n problem(s)", nullptr, problems) : tr("No problems");
+    if (notices > 0) counts += u" · "_s + tr("%n notice(s)", nullptr, notices);
+    title_->setText(counts);
+
+    list_->set(std::move(all), isHeld());
+    setOptionalText(unchecked_, uncheckedPracticesText(Health::of(cluster_.bridge()).practices().unchecked));
+    refreshPlaceholder();
+    refreshMaintenance();
+    refreshFaults();
+}
+
+void ProblemsDock::refreshPlaceholder() {
+    title_->setVisible(!list_->isEmpty());
+    healthyPlaceholder_->setVisible(list_->isEmpty());
+    if (!list_->isEmpty()) return;
 
     const bool running = cluster_.isRunning();
-    title_->setText(tr("%n found, most urgent first", nullptr, static_cast<int>(count)));
-    title_->setVisible(count > 0);
-    healthyPlaceholder_->setVisible(count == 0);
-    if (count > 0) return;
-
     const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size();
     if (running && (alarms > 0 || !cluster_.bridge().faults().empty())) {
         healthyPlaceholder_->set(
@@ -423,30 +373,25 @@ void ProblemsDock::refresh() {
     }
 }
 
-void ProblemsDock::onLinkClicked(std::size_t card, int link) {
-    const auto& problems = Health::of(cluster_.bridge()).problems();
-    if (card >= problems.size()) {
-        const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
-        if (const std::size_t index = card - problems.size(); index < pipelines.size())
-            cluster_.navigator().open({cluster_.key(), u"pipelines"_s, {qt(pipelines[index]->arn)}});
-        else
-            cluster_.go(u"schemas"_s);
-        return;
-    }
-
-    const api::Problem problem = problems[card];
-    const ProblemText text = textOf(problem, cluster_.bridge().rows(), 0);
-    if (link < static_cast<int>(text.links.size()))
-        applyRemedy(cluster_, problem, text.links[static_cast<std::size_t>(link)], window());
-}
-
 void ProblemsDock::refreshFaults() {
-    for (QWidget* line : faultLines_) delete line;
-    faultLines_.clear();
-    shownFaults_.clear();
+    const auto& faults = cluster_.bridge().faults();
+    const bool held = isHeld();
+    if (held && faultLines_.empty()) return; // The column would push the problems' links aside.
 
-    for (const auto& [key, fault] : cluster_.bridge().faults()) {
-        shownFaults_.push_back(key);
+    std::erase_if(faultLines_, [&](const std::pair<const api::FaultKey, QWidget*>& entry) {
+        const auto& [key, line] = entry;
+        line->setEnabled(faults.contains(key));
+        if (held || faults.contains(key)) return false;
+
+        delete line;
+        return true;
+    });
+
+    for (const auto& [key, fault] : faults) {
+        if (const auto shown = faultLines_.find(key); shown != faultLines_.end()) {
+            shown->second->findChild<QLabel*>()->setText(faultMessage(fault));
+            continue;
+        }
 
         auto* line = new QFrame(this);
         line->setProperty("card", true);
@@ -468,13 +413,15 @@ void ProblemsDock::refreshFaults() {
         row->addWidget(text, 1);
         row->addWidget(undo);
         faultsLayout_->addWidget(line);
-        faultLines_.push_back(line);
+        faultLines_[key] = line;
     }
 
-    updateAutoHide();
-    columns_->setStretch(1, shownFaults_.empty() ? 0 : 1);
-    faultsTitle_->setVisible(!shownFaults_.empty());
-    undoAllButton_->setVisible(shownFaults_.size() > 1);
+    undoAllButton_->setEnabled(!faults.empty());
+    if (held) return;
+
+    columns_->setStretch(1, faults.empty() ? 0 : 1);
+    faultsTitle_->setVisible(!faults.empty());
+    undoAllButton_->setVisible(faults.size() > 1);
 }
 
 } // namespace ui

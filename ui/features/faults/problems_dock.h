@@ -1,11 +1,14 @@
 #pragma once
 // The Problems tab: current problems, most severe first, with links to remedies, and the injected faults
-// with Undo buttons. It becomes quiet a few seconds after the last one is gone. UI thread.
+// with Undo buttons. Nothing in it moves while the pointer is over it. UI thread.
 
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/features/faults/problem_list.h"
+
+#include <QDeadlineTimer>
 
 class QHBoxLayout;
 class QLabel;
@@ -17,42 +20,22 @@ namespace ui {
 
 class EmptyState;
 
-/// One problem: a bar in its severity's color, its title and detail, and links.
-class ProblemCard : public QWidget {
-    Q_OBJECT
-public:
-    explicit ProblemCard(QWidget* parent = nullptr);
-    void set(api::Severity severity, const ProblemText& text);
-
-signals:
-    void linkClicked(int link);
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    api::Severity severity_ = api::Severity::info;
-    QLabel* title_ = nullptr;
-    QLabel* detail_ = nullptr;
-    QLayout* linkColumn_ = nullptr;
-    std::vector<QPushButton*> links_;
-};
-
 class ProblemsDock : public Page {
     Q_OBJECT
 public:
     explicit ProblemsDock(ClusterContext& cluster, QWidget* parent = nullptr);
-    bool isQuiet() const override { return quiet_; }
+
+protected:
+    bool event(QEvent* event) override;
 
 private:
-    bool isEmpty() const;
-    void updateAutoHide();
-    void setQuiet(bool quiet);
+    bool isHeld() const;
+    std::vector<ProblemEntry> entries() const;
     void refresh();
     void refreshFaults();
     QWidget* buildMaintenance(QWidget* parent);
     void refreshMaintenance();
-    void onLinkClicked(std::size_t card, int link);
+    void refreshPlaceholder();
 
     ClusterContext& cluster_;
     QLabel* title_ = nullptr;
@@ -61,19 +44,18 @@ private:
     QLabel* maintenanceText_ = nullptr;
     QProgressBar* maintenanceBar_ = nullptr;
     QHBoxLayout* columns_ = nullptr; ///< Problems at the left, and injected faults at the right.
-    QVBoxLayout* problemsLayout_ = nullptr;
-    std::vector<ProblemCard*> cards_;
+    ProblemList* list_ = nullptr;
+    QLabel* unchecked_ = nullptr;
     QLabel* faultsTitle_ = nullptr;
     QPushButton* undoAllButton_ = nullptr;
     QVBoxLayout* faultsLayout_ = nullptr;
-    std::vector<api::FaultKey> shownFaults_;
-    std::vector<QWidget*> faultLines_;
+    std::map<api::FaultKey, QWidget*> faultLines_;
     QTimer tickTimer_;
-    QTimer hideTimer_; ///< Delays collapsing the panel after the last problem is gone.
-    bool quiet_ = false;
+    /// Runs from the pointer's last movement, so that one that is left here does not hold the tab forever.
+    QDeadlineTimer holdDeadline_;
 };
 
-/// The number of problems that the tab lists: those of the cluster, and then those of its pipelines.
+/// The number of problems that the tab lists, without notices and advice.
 int currentProblemCount(const ClusterContext& cluster);
 
 /// Performs the action behind a problem's link, such as undoing the fault or showing the partitions.

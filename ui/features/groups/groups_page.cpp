@@ -68,7 +68,8 @@ void GroupsPage::refresh() {
 
     for (api::Group& group : groups_) {
         const auto isAboutGroup = [&](const api::Problem& problem) {
-            return problem.client && problem.client->health.group == group.id;
+            if (problem.client) return problem.client->health.group == group.id;
+            return std::ranges::count(problem.groups, group.id, &api::StalledGroup::id) > 0;
         };
         if (isGroupHidden(group.id) &&
             std::ranges::none_of(Health::of(cluster_.bridge()).problems(), isAboutGroup))

@@ -5,6 +5,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/state_labels.h"
+#include "ui/features/topics/create_topic_dialog.h"
 
 #include <QDateTime>
 
@@ -87,7 +88,8 @@ Line clientLine(const api::Client& it, const api::Reach& reach) {
     health.order = rank;
 
     Line line(RowKey::of(it.name));
-    line[ClientColumn::client] = {clientTitle(it.name.id), QString::number(rank) + clientTitle(it.name.id),
+    line[ClientColumn::client] = {clientInstanceTitle(it.name),
+                                  QString::number(rank) + clientInstanceTitle(it.name),
                                   qt(it.name.id).left(500)};
     line[ClientColumn::health] = health;
     line[ClientColumn::findings] = {findings > 0 ? QString::number(findings) : none, findings};
@@ -135,8 +137,10 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     });
     groupButton_ = makeButton(tr("Show group"), "showGroup", this,
                               [this] { cluster_.go(u"group"_s, {qt(selected_.health.group)}); });
-    detail_->addActions(
-        {deniedButton_, groupButton_, makeButton(tr("Capture requests"), "inspectClient", this, capture)});
+    createButton_ = makeButton(tr("Create topic…"), "createMissingTopic", this,
+                               [this] { promptCreateTopic(cluster_, qt(selected_.health.topic), window()); });
+    detail_->addActions({createButton_, deniedButton_, groupButton_,
+                         makeButton(tr("Capture requests"), "inspectClient", this, capture)});
 
     detail_->body()->addWidget(cause_ = makeNote({}, detail_, style::Text::strong, style::Tone::normal));
     detail_->body()->addWidget(advice_ = makeNote({}, detail_));
@@ -165,7 +169,8 @@ void ClientsPage::open(const QStringList& path) {
     filter_->clear();
     refresh();
     for (const api::Client& client : Health::of(cluster_.bridge()).clients())
-        if (qt(client.name.id) == path.front()) return list_->select(RowKey::of(client.name));
+        if (clientPath(client.name).mid(0, path.size()) == path)
+            return list_->select(RowKey::of(client.name));
 }
 
 void ClientsPage::refresh() {
@@ -201,15 +206,17 @@ void ClientsPage::showDetail() {
     const bool isUnhealthy = health.state > api::ClientState::healthy;
 
     detail_->setHeading(
-        clientTitle(selected_.name.id),
+        clientInstanceTitle(selected_.name),
         isUnhealthy
             ? tr("began %1").arg(format::relativeTime(health.since_ms, QDateTime::currentMSecsSinceEpoch()))
             : QString());
     detail_->setStatus(!isUnhealthy                                ? text.label
+                       : health.has_exited                         ? tr("Exited")
                        : health.state == api::ClientState::failing ? tr("Failing")
                                                                    : tr("Degraded"),
                        stateColors(health.state));
     deniedButton_->setVisible(health.denial.has_value());
+    createButton_->setVisible(health.misses_topic());
     groupButton_->setVisible(!health.group.empty());
     setOptionalText(cause_, isUnhealthy ? u"%1: %2"_s.arg(text.label, text.cause) : QString());
 

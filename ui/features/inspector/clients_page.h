@@ -29,7 +29,7 @@ private:
     TableCard* list_;
     DetailPane* detail_;
     QLabel *cause_, *advice_;
-    QPushButton *deniedButton_, *groupButton_;
+    QPushButton *deniedButton_, *groupButton_, *createButton_;
 };
 
 } // namespace ui

@@ -163,6 +163,9 @@ void ListenersTab::refresh() {
 void ListenersTab::showProgress() {
     const auto& maintenance = cluster_.bridge().cluster().maintenance;
     if (!applying_ || !maintenance) return;
+    if (api::local_node(maintenance->broker).kind == api::NodeKind::controller)
+        return banner_->progress(tr("Restarting controller %1").arg(maintenance->broker));
+
     banner_->progress(tr("Restarting broker %1 with the new listeners (%2 of %3)")
                           .arg(maintenance->broker)
                           .arg(std::min(maintenance->done + 1, maintenance->total))

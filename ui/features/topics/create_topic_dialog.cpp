@@ -3,6 +3,7 @@
 #include "ui/core/editors/pair_table.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/topic_rules.h"
+#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/features/configuration/config_rules.h"
 #include "ui/features/configuration/quantity_edit.h"
@@ -181,6 +182,12 @@ void CreateTopicDialog::onResponse(const api::ResponseBody& response) {
     if (!fields.contains(failed->code)) return showError(failureMessage(*failed));
     form().showError(fields.at(failed->code), failureMessage(*failed));
     showError({});
+}
+
+void promptCreateTopic(ClusterContext& cluster, const QString& name, QWidget* window) {
+    auto* dialog = new CreateTopicDialog(cluster, window);
+    dialog->setName(name);
+    openDialog(cluster, dialog);
 }
 
 } // namespace ui

@@ -16,6 +16,7 @@ class CreateTopicDialog : public DialogFrame {
 public:
     explicit CreateTopicDialog(ClusterContext& cluster, QWidget* parent = nullptr);
 
+    void setName(const QString& name) { name_->setText(name); }
     /// The command that the "Create topic" button submits.
     api::CreateTopic command() const;
 
@@ -36,5 +37,8 @@ private:
     TieringFields* tiering_;
     PairTable* overrides_;
 };
+
+/// Opens the dialog with the name filled in.
+void promptCreateTopic(ClusterContext& cluster, const QString& name, QWidget* window);
 
 } // namespace ui

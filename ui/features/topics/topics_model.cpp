@@ -2,7 +2,9 @@
 
 #include "api/analysis/figures.h"
 #include "api/rows/layout.h"
+#include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/application_text.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/models/partition_text.h"
@@ -13,6 +15,7 @@
 
 #include <QDateTime>
 #include <cmath>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -39,6 +42,7 @@ QString retentionText(const api::TopicRow& row) {
 api::DataKind dataKindOfColumn(int column) {
     if (column == TopicsModel::records) return api::DataKind::offsets;
     if (column == TopicsModel::size) return api::DataKind::log_sizes;
+    if (column == TopicsModel::consumers) return api::DataKind::groups;
     return api::DataKind::metadata;
 }
 
@@ -46,10 +50,13 @@ api::DataKind dataKindOfColumn(int column) {
 std::pair<int, int> changedColumnRange(const api::TopicRow& a, const api::TopicRow& b) {
     const bool differs[TopicsModel::columns] = {
         a.internal != b.internal,
+        a.partitions != b.partitions, // The health shows their number too.
         a.partitions != b.partitions,
+        a.replication_factor != b.replication_factor,
         a.records != b.records || a.records_unknown != b.records_unknown,
         a.size != b.size || a.size_unknown != b.size_unknown || a.remote_size != b.remote_size,
         a.bytes_in_rate != b.bytes_in_rate || a.records_in_rate != b.records_in_rate,
+        false, // The consumers are not in the row.
         a.retention_ms != b.retention_ms || a.retention_bytes != b.retention_bytes ||
             a.cleanup_policy != b.cleanup_policy,
         a.cleanup_policy != b.cleanup_policy,
@@ -80,7 +87,38 @@ TopicsModel::TopicsModel(SessionBridge& bridge, QObject* parent)
 
             for (const std::string& topicName : affected) updateOutage(topicName);
         });
+
+    consumersTimer_.setSingleShot(true);
+    consumersTimer_.setInterval(1000);
+    connect(&consumersTimer_, &QTimer::timeout, this, &TopicsModel::updateConsumers);
+    connect(&bridge_, &SessionBridge::groupsChanged, this, [this] {
+        if (!consumersTimer_.isActive()) consumersTimer_.start();
+    });
+
+    if (const Health* judged = Health::find(bridge_))
+        connect(judged, &Health::changed, this, &TopicsModel::updateRisks);
     load();
+}
+
+void TopicsModel::updateConsumers() {
+    auto groups = api::groups_by_topic(std::views::values(bridge_.groups()));
+    if (groups == groups_) return;
+
+    groups_ = std::move(groups);
+    if (rows_.size() > 0) emit dataChanged(index(0, consumers), index(rows_.size() - 1, consumers));
+}
+
+void TopicsModel::updateRisks() {
+    const Health* judged = Health::find(bridge_);
+    if (!judged) return;
+
+    std::set<std::string> topics;
+    for (const api::PracticeFinding& finding : judged->practices().findings)
+        if (finding.is_problem) topics.insert(finding.topics.begin(), finding.topics.end());
+    if (topics == atRisk_) return;
+
+    atRisk_ = std::move(topics);
+    if (rows_.size() > 0) emit dataChanged(index(0, health), index(rows_.size() - 1, health));
 }
 
 void TopicsModel::updateOutages() {
@@ -96,13 +134,13 @@ void TopicsModel::updateOutage(const std::string& topicName) {
         if (state == worst.state) ++worst.count;
     }
 
-    const bool hasOutage = worst.state >= api::PartitionState::writes_wait;
+    const bool hasOutage = worst.state != api::PartitionState::healthy;
     const bool hasChanged =
         hasOutage ? std::exchange(outages_[topicName], worst) != worst : outages_.erase(topicName) > 0;
     if (!hasChanged) return;
 
     const auto place = rows_.find(api::TopicKey{topicName});
-    if (place.found) emit dataChanged(index(place.row, partitions), index(place.row, partitions));
+    if (place.found) emit dataChanged(index(place.row, health), index(place.row, health));
 }
 
 void TopicsModel::load() {
@@ -112,6 +150,8 @@ void TopicsModel::load() {
     for (const auto& [key, row] : bridge_.topics()) rows_.append(key, row);
     endResetModel();
     updateOutages();
+    updateConsumers();
+    updateRisks();
     updateScale();
 }
 
@@ -178,6 +218,11 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
         return readableName(row.name);
     case partitions:
         return format::number(row.partitions);
+    case replication:
+        return format::number(row.replication_factor);
+    case consumers:
+        if (!groups_.contains(row.name)) return tr("none");
+        return tr("%n group(s)", nullptr, static_cast<int>(groups_.at(row.name).size()));
     case records:
         if (row.records_unknown) return QString(format::none);
         return (api::is_record_count_upper_bound(bridge_.rows(), row) ? QStringLiteral("≤ ") : QString()) +
@@ -204,6 +249,9 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
     switch (column) {
     case name:
         return row.internal ? tr("Internal topic %1").arg(qt(row.name)) : QString();
+    case consumers:
+        if (groups_.contains(row.name)) return firstNamesText(groups_.at(row.name));
+        return dataUnavailableReason(bridge_.cluster(), api::DataKind::groups);
     case records:
         if (!api::is_record_count_upper_bound(bridge_.rows(), row)) return {};
         return tr("High watermark minus log start offset. Compaction and transaction markers leave gaps.");
@@ -229,6 +277,10 @@ QVariant TopicsModel::sortValue(const api::TopicRow& row, int column) const {
     switch (column) {
     case partitions:
         return row.partitions;
+    case replication:
+        return row.replication_factor;
+    case consumers:
+        return groups_.contains(row.name) ? static_cast<int>(groups_.at(row.name).size()) : 0;
     case records:
         return static_cast<qlonglong>(row.records);
     case size:
@@ -245,18 +297,37 @@ QVariant TopicsModel::sortValue(const api::TopicRow& row, int column) const {
     }
 }
 
+QVariant TopicsModel::healthData(const api::TopicRow& row, int role) const {
+    const api::ClusterRow& cluster = bridge_.cluster();
+    if (cluster.state != api::ClusterState::running ||
+        isMetadataStale(cluster, QDateTime::currentMSecsSinceEpoch()))
+        return role == Qt::DisplayRole ? QString(format::none) : QVariant();
+
+    const Outage outage = outages_.contains(row.name) ? outages_.at(row.name) : Outage();
+    const bool isOnlyAtRisk = outage.count == 0 && atRisk_.contains(row.name);
+
+    switch (role) {
+    case Qt::DisplayRole:
+        return isOnlyAtRisk ? tr("at risk") : displayName(outage.state);
+    case Qt::ToolTipRole:
+        return isOnlyAtRisk ? tr("Losing one broker or AZ would stop its clients. Problems has the fix.")
+                            : partitionStateHelp(outage.state);
+    case pillRole:
+        return pillValue(isOnlyAtRisk ? style::colors().warning : stateColors(outage.state));
+    case pillNoteRole:
+        if (outage.count == 0) return {};
+        return QStringLiteral("%1/%2").arg(format::number(outage.count), format::number(row.partitions));
+    case sortRole: // The worst comes first.
+        return isOnlyAtRisk ? -1 : -2 * static_cast<int>(outage.state);
+    }
+    return {};
+}
+
 QVariant TopicsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rows_.size()) return {};
 
     const api::TopicRow& row = rows_.at(index.row());
-    if (index.column() == partitions && outages_.contains(row.name)) {
-        const Outage& outage = outages_.at(row.name);
-        if (role == Qt::DisplayRole) return displayName(outage.state);
-        if (role == Qt::ToolTipRole) return partitionStateHelp(outage.state);
-        if (role == pillRole) return pillValue(stateColors(outage.state));
-        if (role == pillNoteRole)
-            return QStringLiteral("%1/%2").arg(format::number(outage.count), format::number(row.partitions));
-    }
+    if (index.column() == health) return healthData(row, role);
 
     switch (role) {
     case Qt::DisplayRole:
@@ -284,16 +355,26 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
             (section >= partitions && section <= rate ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
     }
 
+    if (role == Qt::ToolTipRole && section == replication) return tr("Replication factor");
+    if (role == Qt::ToolTipRole && section == consumers)
+        return tr("The groups that have committed offsets in the topic");
+
     if (role != Qt::DisplayRole) return {};
     switch (section) {
     case name:
         return tr("Name");
     case partitions:
         return tr("Partitions");
+    case health:
+        return tr("Health");
+    case replication:
+        return tr("Replicas");
+    case consumers:
+        return tr("Consumers");
     case records:
         return tr("Records");
     case size:
-        return bridge_.cluster().layout->tiered_storage ? tr("Local + remote") : tr("Size");
+        return bridge_.cluster().layout->tiered_storage ? tr("Local + remote") : tr("On disk");
     case rate:
         return tr("In");
     case retention:

@@ -8,13 +8,27 @@
 
 #include <QAbstractTableModel>
 #include <QSortFilterProxyModel>
+#include <set>
 
 namespace ui {
 
 class TopicsModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { name, partitions, records, size, rate, retention, cleanup, lastRecord, columns };
+    enum Column {
+        name,
+        health,
+        partitions,
+        replication,
+        records,
+        size,
+        rate,
+        consumers,
+        retention,
+        cleanup,
+        lastRecord,
+        columns
+    };
     /// The cell's raw numeric value, for sorting and for delegates.
     static constexpr int sortRole = Qt::UserRole;
     /// The incoming rate relative to the busiest topic's, from 0 to 1.
@@ -34,7 +48,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    /// The worst state in which a topic's clients fail, and how many partitions are in it.
+    /// The worst state of a topic's partitions, and how many are in it.
     struct Outage {
         api::PartitionState state = api::PartitionState::healthy;
         int count = 0;
@@ -47,14 +61,20 @@ private:
     void merge(const std::vector<api::TopicKey>& changed, const std::vector<api::TopicKey>& gone);
     void upsert(const api::TopicKey& key, const api::TopicRow& row);
     void updateScale();
+    void updateConsumers();
+    void updateRisks();
+    QVariant healthData(const api::TopicRow& row, int role) const;
     QString text(const api::TopicRow& row, int column) const;
     QString toolTip(const api::TopicRow& row, int column) const;
     QVariant sortValue(const api::TopicRow& row, int column) const;
 
     SessionBridge& bridge_;
     KeyedRows<api::TopicKey, api::TopicRow> rows_;
-    std::map<std::string, Outage> outages_; ///< By topic, for those that have one.
-    double fullScaleRate_ = 1000;           ///< The incoming rate of a full bar.
+    std::map<std::string, Outage> outages_;                  ///< By topic, for those that have one.
+    std::map<std::string, std::vector<std::string>> groups_; ///< By topic, for those that have any.
+    std::set<std::string> atRisk_; ///< The topics that a best-practice problem names.
+    QTimer consumersTimer_; ///< Every commit changes the groups, so the column is updated once per second.
+    double fullScaleRate_ = 1000; ///< The incoming rate of a full bar.
 };
 
 /// Filters topics by words in the name, and omits hidden topics (internal_items.h).

@@ -1,0 +1,14 @@
+#pragma once
+// Presents the findings of the best-practice check in the Problems tab, each with its fix. UI thread.
+
+#include "api/planner/best_practices.h"
+#include "ui/core/panes/cluster_context.h"
+#include "ui/features/faults/problem_list.h"
+
+namespace ui {
+
+ProblemEntry practiceEntry(const api::PracticeFinding& finding, ClusterContext& cluster, QWidget* window);
+/// Empty if everything was checked.
+QString uncheckedPracticesText(const std::vector<api::Practice>& unchecked);
+
+} // namespace ui
