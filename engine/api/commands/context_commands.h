@@ -21,6 +21,7 @@ struct RefreshCluster {
 struct SetPollingFocus {
     static constexpr Effect effect = Effect::reads;
     std::vector<std::string> topics, groups;
+    bool last_records = false; ///< TopicRow::last_record_ms is read only while this is set.
 };
 
 /// They are not part of AllCommands, because an external session never runs in another process.

@@ -122,6 +122,8 @@ using ConfigChanges = std::map<std::string, std::optional<std::string>>;
 
 /// The special timestamps of ListOffsets.
 inline constexpr std::int64_t latest = -1, earliest = -2, max_timestamp = -3;
+/// Older versions of ListOffsets take max_timestamp for a time, and return the first record (KIP-734).
+inline constexpr std::int16_t first_version_with_max_timestamp = 7;
 
 struct PartitionOffset {
     std::int32_t partition = 0;

@@ -58,6 +58,7 @@ public:
     Journal& journal() { return journal_; }
     bool is_running() const { return running_; }
     const std::filesystem::path& folder() const { return run_.folder; }
+    const std::vector<api::Alarm>& alarms() const { return settings_.alarms; }
     bool open_monitoring() const { return settings_.open_monitoring || run_.open_monitoring; }
 
     /// The caller must own the folder from now on.

@@ -15,16 +15,17 @@ struct DeleteTopicDialog {
     Q_DECLARE_TR_FUNCTIONS(ui::DeleteTopicDialog)
 };
 
-/// The name need not be typed for a temporary cluster or an empty topic, except in production or if a service
-/// keeps its state in the topic.
+/// The name need not be typed for a temporary cluster or an empty local topic, except in production or if a
+/// service keeps its state in the topic.
 QWidget* openTopicDeletion(DialogFrame* dialog, ClusterContext& cluster, const api::TopicRow& topic,
                            const QString& verb, std::function<api::Command()> command) {
     const QString warning = serviceTopicWarning(topic.name), name = qt(topic.name);
     dialog->addText(warning, style::Tone::bad);
 
-    const bool isTyped =
-        cluster.isProduction() || !warning.isEmpty() ||
-        (!cluster.bridge().cluster().data_dir_is_temporary && (topic.records > 0 || topic.records_unknown));
+    // An idle topic of an external cluster may have received records since it was polled.
+    const bool mayHaveRecords = topic.records > 0 || topic.records_unknown || cluster.isExternal();
+    const bool isTyped = cluster.isProduction() || !warning.isEmpty() ||
+                         (!cluster.bridge().cluster().data_dir_is_temporary && mayHaveRecords);
     const auto send = [=, &cluster] {
         api::Command deletion = command();
         if (isTyped) deletion.confirm();
