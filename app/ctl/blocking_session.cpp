@@ -1,6 +1,7 @@
 #include "app/ctl/blocking_session.h"
 
 #include "api/analysis/ineffective_configs.h"
+#include "api/commands/bulk_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/context_commands.h"
 #include "api/commands/record_commands.h"
@@ -36,6 +37,10 @@ std::set<std::string> no_effect_warnings(const api::Command& command) {
     }
     if (const auto* create = command.get_if<api::CreateTopic>())
         for (const auto& [key, value] : create->configs) check(key);
+    if (const auto* create = command.get_if<api::CreateTopics>()) {
+        for (const api::CreateTopic& topic : create->topics)
+            for (const auto& [key, value] : topic.configs) check(key);
+    }
     if (const auto* plan = command.get_if<api::PlanResources>(); plan && plan->resources.topics) {
         for (const api::TopicSpec& topic : *plan->resources.topics)
             for (const auto& [key, value] : topic.config) check(key);

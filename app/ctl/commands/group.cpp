@@ -1,6 +1,7 @@
 // ripariumctl group list, describe and delete.
 
 #include "api/analysis/progress.h"
+#include "api/commands/bulk_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/output.h"
@@ -37,6 +38,13 @@ struct GroupLag {
         return api::lag_between(own->second, end->second);
     }
 
+    /// Its keys are the partitions that have a commit or an owner.
+    Offsets partitions() const {
+        Offsets all = committed;
+        for (const auto& [key, member] : owners) all.try_emplace(key);
+        return all;
+    }
+
     bool is_empty(const TopicPartition& key) const {
         return starts.contains(key) && ends.contains(key) && starts.at(key) == ends.at(key);
     }
@@ -59,31 +67,55 @@ json::value lag_json(std::optional<std::int64_t> lag) {
     return lag ? json::value(*lag) : json::value();
 }
 
-/// The lag stays unknown where the end offsets cannot be fetched.
-GroupLag fetch_group_lag(BlockingSession& cluster, const api::Group& group,
-                         const api::TopicsResponse& topics) {
+GroupLag without_log_offsets(const api::Group& group) {
     GroupLag details{group, offsets_by_partition(group.offsets), {}, {}, {}};
     for (const api::GroupOffset& commit : group.offsets)
         details.states[{commit.topic, commit.partition}] = commit.state;
     for (const api::GroupMember& member : group.members)
         for (const auto& [topic, partition] : member.partitions) details.owners[{topic, partition}] = member;
+    return details;
+}
 
-    // Deleted and offline partitions are skipped, so that the others can still be reported.
-    Offsets online;
-    for (const api::TopicMetadata& topic : topics.topics) {
-        for (const api::PartitionMetadata& partition : topic.partitions) {
-            if (const TopicPartition key(topic.name, partition.index);
-                partition.leader >= 0 && (details.committed.contains(key) || details.owners.contains(key)))
-                online[key] = 0;
+/// The lag stays unknown where the end offsets cannot be fetched.
+std::vector<GroupLag> fetch_group_lags(BlockingSession& cluster, const std::vector<api::Group>& groups) {
+    std::vector<GroupLag> lags;
+    Offsets wanted;
+    for (const api::Group& group : groups)
+        wanted.merge(lags.emplace_back(without_log_offsets(group)).partitions());
+
+    const Offsets ends = available_offsets_at(cluster, wanted, api::latest_timestamp);
+    const Offsets starts = available_offsets_at(cluster, ends, api::earliest_timestamp);
+
+    for (GroupLag& details : lags) {
+        for (const auto& [key, offset] : details.partitions()) {
+            if (ends.contains(key)) details.ends[key] = ends.at(key);
+            if (starts.contains(key)) details.starts[key] = starts.at(key);
         }
     }
+    return lags;
+}
 
-    auto ends = offsets_at(cluster, online, api::latest_timestamp);
-    if (!ends) return details;
-    details.ends = std::move(*ends);
-    if (auto starts = offsets_at(cluster, online, api::earliest_timestamp))
-        details.starts = std::move(*starts);
-    return details;
+/// Prints the error and returns nullopt if one of the groups cannot be described.
+std::optional<std::vector<api::Group>> describe_named_groups(BlockingSession& cluster,
+                                                             const std::vector<std::string>& ids) {
+    // Reading all groups takes fewer round trips than reading three, but it needs every broker.
+    std::map<std::string, api::Group> listed;
+    if (ids.size() >= 3) {
+        if (const auto all = cluster.request<api::GroupsResponse>(api::DescribeGroups{}))
+            for (const api::Group& group : all->groups) listed[group.id] = group;
+    }
+
+    std::vector<api::Group> groups;
+    for (const std::string& id : ids) {
+        const auto group =
+            listed.contains(id) ? base::Result<api::Group>(listed[id]) : describe_group(cluster, id);
+        if (!group) {
+            report_group_error(group.error(), id);
+            return std::nullopt;
+        }
+        groups.push_back(*group);
+    }
+    return groups;
 }
 
 std::string total_lag_text(const api::LagSum& total) {
@@ -187,12 +219,12 @@ json::object json_of(const GroupLag& details) {
 int group_list(const Invocation& call) {
     BlockingSession cluster(call);
     const auto groups = cluster.send_request<api::GroupsResponse>(api::DescribeGroups{});
-    const auto topics = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
-    if (!groups || !topics) return cluster.exit_code();
+    if (!groups) return cluster.exit_code();
+
     json::array all;
     Table table{"GROUP", "STATE", "TYPE", "MEMBERS", "LAG"};
-    for (const api::Group& group : groups->groups) {
-        const GroupLag details = fetch_group_lag(cluster, group, *topics);
+    for (const GroupLag& details : fetch_group_lags(cluster, groups->groups)) {
+        const api::Group& group = details.group;
         table.row({group.id, group.state, group.type, std::to_string(group.members.size()),
                    lag_text(details.lag()) + (details.lag() && details.is_partial() ? "+" : "")});
         all.push_back({{"group", group.id},
@@ -218,16 +250,13 @@ int group_list(const Invocation& call) {
 
 int group_describe(const Invocation& call) {
     BlockingSession cluster(call);
-    const auto topics = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
-    if (!topics) return cluster.exit_code();
+    if (!cluster) return cluster.exit_code();
+    const auto groups = describe_named_groups(cluster, call.arguments);
+    if (!groups) return exit_failed;
 
     std::string text;
     json::array all;
-    for (const std::string& id : call.arguments) {
-        const auto group = describe_group(cluster, id);
-        if (!group) return report_group_error(group.error(), id);
-
-        const GroupLag details = fetch_group_lag(cluster, *group, *topics);
+    for (const GroupLag& details : fetch_group_lags(cluster, *groups)) {
         text += (text.empty() ? "" : "\n") + text_of(details);
         all.push_back(json_of(details));
     }
@@ -238,16 +267,23 @@ int group_describe(const Invocation& call) {
 int group_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+
+    const api::DeleteGroups command{call.arguments};
     if (!confirm(call, fmt::format("Delete {} and the committed offsets?", fmt::join(call.arguments, ", ")),
-                 impacts_for_arguments<api::DeleteGroup>(call)))
+                 {command.impact()}))
         return exit_failed;
 
+    const auto response = cluster.send_request<api::RejectionsResponse>(command);
+    if (!response) return cluster.exit_code();
+
+    int code = 0;
     for (const std::string& id : call.arguments) {
-        if (const auto deleted = cluster.request(api::DeleteGroup{id}); !deleted)
-            return report_group_error(deleted.error(), id);
-        report_done(fmt::format("Deleted group {}.", id));
+        if (response->rejected.contains(id))
+            code = report_group_error(response->rejected.at(id), id);
+        else
+            report_done(fmt::format("Deleted group {}.", id));
     }
-    return 0;
+    return code;
 }
 
 } // namespace

@@ -31,6 +31,15 @@ inline base::Result<Offsets> offsets_at(BlockingSession& cluster, const Offsets&
     return offsets_by_partition(found->offsets);
 }
 
+/// Like offsets_at(), but omits the partitions that cannot be read, such as offline and deleted ones.
+inline Offsets available_offsets_at(BlockingSession& cluster, const Offsets& partitions,
+                                    std::int64_t timestamp) {
+    const api::FindOffsets query{
+        .places = offset_list(partitions), .timestamp_ms = timestamp, .skips_unavailable = true};
+    const auto found = cluster.request<api::OffsetsResponse>(query);
+    return found ? offsets_by_partition(found->offsets) : Offsets();
+}
+
 /// Fails with GROUP_ID_NOT_FOUND if there is no such group.
 inline base::Result<api::Group> describe_group(BlockingSession& cluster, const std::string& id) {
     auto found = cluster.request<api::GroupsResponse>(api::DescribeGroups{id});

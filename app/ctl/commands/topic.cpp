@@ -4,11 +4,13 @@
 #include "api/analysis/figures.h"
 #include "api/analysis/internal.h"
 #include "api/analysis/partition_state.h"
+#include "api/commands/bulk_commands.h"
 #include "api/commands/cleanup_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/commands/schemas_topic_guard.h"
 #include "app/ctl/health_report.h"
 #include "app/ctl/option_values.h"
@@ -86,44 +88,61 @@ std::int64_t count_on_full_volumes(const api::TopicMetadata& topic, const api::R
     });
 }
 
-/// Returns nullopt if the topic's configuration cannot be read.
-std::optional<std::int32_t> fetch_min_isr(BlockingSession& cluster, const std::string& topic) {
-    const auto row = cluster.rows().partitions.find({topic, 0});
-    if (row != cluster.rows().partitions.end() && row->second.min_insync_replicas)
-        return row->second.min_insync_replicas;
-
-    const auto configs =
-        cluster.request<api::ConfigResponse>(api::DescribeConfig{{api::ConfigResource::topic, topic}});
-    if (!configs) return std::nullopt;
-    for (const api::ConfigEntry& entry : configs->entries)
-        if (entry.name == "min.insync.replicas" && entry.value) return std::atoi(entry.value->c_str());
-    return std::nullopt;
+bool has_shrunk(const api::PartitionMetadata& partition) {
+    return partition.leader >= 0 && partition.isr.size() < partition.replicas.size();
 }
 
-/// Returns nullopt if the minimum is unknown. It is requested only for a topic with a shrunken ISR.
-std::optional<std::int64_t> count_under_min_isr(const api::TopicMetadata& topic, BlockingSession& cluster) {
-    const auto has_shrunk = [](const api::PartitionMetadata& it) {
-        return it.leader >= 0 && it.isr.size() < it.replicas.size();
-    };
+/// What a topic's health depends on, besides its metadata.
+struct TopicHealthFacts {
+    const api::RowStore& rows;
+    std::map<std::string, std::int32_t> min_isr; ///< Of the topics with a shrunken ISR, where it can be read.
+};
+
+TopicHealthFacts fetch_health_facts(BlockingSession& cluster, const std::vector<api::TopicMetadata>& topics) {
+    TopicHealthFacts facts{cluster.rows(), {}};
+    api::DescribeTopicConfigs query{{}, {"min.insync.replicas"}};
+    for (const api::TopicMetadata& topic : topics) {
+        if (std::ranges::none_of(topic.partitions, has_shrunk)) continue;
+
+        const auto row = facts.rows.partitions.find({topic.name, 0});
+        if (row != facts.rows.partitions.end() && row->second.min_insync_replicas)
+            facts.min_isr[topic.name] = *row->second.min_insync_replicas;
+        else
+            query.topics.push_back(topic.name);
+    }
+
+    const auto configs = cluster.request<api::TopicConfigsResponse>(query);
+    if (!configs) return facts;
+
+    for (const auto& [topic, entries] : configs->entries) {
+        for (const api::ConfigEntry& entry : entries)
+            if (entry.name == query.keys[0] && entry.value)
+                facts.min_isr[topic] = std::atoi(entry.value->c_str());
+    }
+    return facts;
+}
+
+/// Returns nullopt if the minimum is unknown.
+std::optional<std::int64_t> count_under_min_isr(const api::TopicMetadata& topic,
+                                                const TopicHealthFacts& facts) {
     if (std::ranges::none_of(topic.partitions, has_shrunk)) return 0;
+    if (!facts.min_isr.contains(topic.name)) return std::nullopt;
 
-    const auto min_isr = fetch_min_isr(cluster, topic.name);
-    if (!min_isr) return std::nullopt;
-
+    const std::int32_t min_isr = facts.min_isr.at(topic.name);
     return std::ranges::count_if(topic.partitions, [&](const api::PartitionMetadata& it) {
         const api::PartitionRow listed{.replicas = it.replicas, .min_insync_replicas = min_isr};
         return has_shrunk(it) && std::ssize(it.isr) < api::effective_min_isr(listed);
     });
 }
 
-std::string state_of(const api::TopicMetadata& topic, BlockingSession& cluster) {
-    const api::RowStore& rows = cluster.rows();
+std::string state_of(const api::TopicMetadata& topic, const TopicHealthFacts& facts) {
+    const api::RowStore& rows = facts.rows;
     if (const auto offline = count_partitions(topic, has_no_leader))
         return fmt::format("{} offline", offline);
     if (const auto full = count_on_full_volumes(topic, rows))
         return fmt::format("{} refusing writes (volume full)", full);
 
-    const auto under_min_isr = count_under_min_isr(topic, cluster);
+    const auto under_min_isr = count_under_min_isr(topic, facts);
     if (under_min_isr > 0) return fmt::format("{} under min ISR", *under_min_isr);
     if (const auto behind = count_under_replicated(topic, rows))
         return fmt::format("{} under-replicated{}", behind, under_min_isr ? "" : " (min ISR not known)");
@@ -145,37 +164,9 @@ struct OffsetRange {
 };
 using OffsetRanges = std::map<std::int32_t, OffsetRange>;
 
-/// Prints the error and returns nullopt on failure.
-std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const api::TopicMetadata& topic,
-                                                bool tiered) {
-    constexpr std::int64_t earliest_local_timestamp = -4; // KIP-405
-
-    OffsetRanges extents;
-    std::vector<api::GroupOffset> online;
-    for (const api::PartitionMetadata& partition : topic.partitions) {
-        extents[partition.index] = {};
-        if (!has_no_leader(partition)) online.push_back({topic.name, partition.index, 0});
-    }
-
-    for (const auto& [timestamp, bound] : {std::pair(api::earliest_timestamp, &OffsetRange::first),
-                                           std::pair(api::latest_timestamp, &OffsetRange::end)}) {
-        const auto found = cluster.send_request<api::OffsetsResponse>(api::FindOffsets{online, timestamp},
-                                                                      "topic " + topic.name);
-        if (!found) return std::nullopt;
-        for (const api::GroupOffset& one : found->offsets) extents[one.partition].*bound = one.offset;
-    }
-
-    if (!tiered) return extents;
-    // Brokers before Kafka 3.5 cannot answer this.
-    if (const auto found =
-            cluster.request<api::OffsetsResponse>(api::FindOffsets{online, earliest_local_timestamp}))
-        for (const api::GroupOffset& one : found->offsets) extents[one.partition].first_local = one.offset;
-    return extents;
-}
-
-json::object json_of(const api::TopicMetadata& topic, BlockingSession& cluster) {
-    const auto under_min_isr = count_under_min_isr(topic, cluster);
-    const api::RowStore& rows = cluster.rows();
+json::object json_of(const api::TopicMetadata& topic, const TopicHealthFacts& facts) {
+    const auto under_min_isr = count_under_min_isr(topic, facts);
+    const api::RowStore& rows = facts.rows;
 
     return {{"name", topic.name},
             {"id", topic.id.text()},
@@ -196,7 +187,71 @@ struct TopicDescription {
     bool are_settings_denied = false;
 };
 
-std::string text_of(const TopicDescription& description, BlockingSession& cluster) {
+/// Prints the error and returns nullopt on failure. A denial is only a warning.
+std::optional<std::vector<TopicDescription>>
+fetch_topic_settings(BlockingSession& cluster, const std::vector<api::TopicMetadata>& topics) {
+    api::DescribeTopicConfigs query;
+    for (const api::TopicMetadata& topic : topics) query.topics.push_back(topic.name);
+    auto configs = cluster.send_request<api::TopicConfigsResponse>(query);
+    if (!configs) return std::nullopt;
+
+    for (const auto& [name, error] : configs->rejected) {
+        if (error.code != ErrorCode::topic_authorization_failed) {
+            report_error(error, "topic " + name);
+            return std::nullopt;
+        }
+        report_done(
+            printable(fmt::format("Warning: The configs of {} are not shown. {}", name, error.detail)));
+    }
+
+    std::vector<TopicDescription> descriptions;
+    for (const api::TopicMetadata& topic : topics) {
+        TopicDescription& description = descriptions.emplace_back();
+        description.topic = topic;
+        description.are_settings_denied = configs->rejected.contains(topic.name);
+
+        for (const api::ConfigEntry& entry : configs->entries[topic.name]) {
+            description.tiered |= entry.name == "remote.storage.enable" && entry.value == "true";
+            if (entry.source == api::ConfigSource::topic) description.settings.push_back(entry);
+        }
+    }
+    return descriptions;
+}
+
+base::Result<> add_offset_ranges(BlockingSession& cluster, std::vector<TopicDescription>& descriptions) {
+    constexpr std::int64_t earliest_local_timestamp = -4; // KIP-405
+
+    Offsets online, tiered;
+    for (const TopicDescription& description : descriptions) {
+        for (const api::PartitionMetadata& partition : description.topic.partitions) {
+            if (has_no_leader(partition)) continue;
+
+            const TopicPartition key(description.topic.name, partition.index);
+            online.try_emplace(key);
+            if (description.tiered) tiered.try_emplace(key);
+        }
+    }
+
+    const auto starts = offsets_at(cluster, online, api::earliest_timestamp);
+    if (!starts) return starts.error();
+    const auto ends = offsets_at(cluster, online, api::latest_timestamp);
+    if (!ends) return ends.error();
+    // Brokers before Kafka 3.5 cannot answer this.
+    const Offsets local_starts = available_offsets_at(cluster, tiered, earliest_local_timestamp);
+
+    for (TopicDescription& description : descriptions) {
+        for (const api::PartitionMetadata& partition : description.topic.partitions) {
+            const TopicPartition key(description.topic.name, partition.index);
+            const auto from = [&](const Offsets& offsets) {
+                return offsets.contains(key) ? offsets.at(key) : -1;
+            };
+            description.extents[partition.index] = {from(*starts), from(*ends), from(local_starts)};
+        }
+    }
+    return {};
+}
+
+std::string text_of(const TopicDescription& description, const TopicHealthFacts& facts) {
     std::int64_t records = 0;
     for (const auto& [partition, extent] : description.extents) records += extent.end - extent.first;
 
@@ -206,7 +261,7 @@ std::string text_of(const TopicDescription& description, BlockingSession& cluste
         pluralize(replicas_of(description.topic), "replica"),
         pluralize(records, "record") +
             (count_partitions(description.topic, has_no_leader) > 0 ? " in online partitions" : ""),
-        state_of(description.topic, cluster));
+        state_of(description.topic, facts));
     for (const api::ConfigEntry& setting : description.settings)
         out += fmt::format("  {}={}\n", setting.name, setting.value.value_or("(hidden)"));
 
@@ -229,8 +284,8 @@ std::string text_of(const TopicDescription& description, BlockingSession& cluste
     return out + table.text();
 }
 
-json::object json_of(const TopicDescription& description, BlockingSession& cluster) {
-    json::object out = json_of(description.topic, cluster);
+json::object json_of(const TopicDescription& description, const TopicHealthFacts& facts) {
+    json::object out = json_of(description.topic, facts);
     json::object& settings = out["config"].emplace_object();
     for (const api::ConfigEntry& setting : description.settings)
         settings[setting.name] = setting.value ? json::value(*setting.value) : json::value();
@@ -288,13 +343,20 @@ int topic_list(const Invocation& call) {
     }
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
 
+    if (call.has("--names") && !call.wants_json()) {
+        std::string names;
+        for (const api::TopicMetadata& topic : topics) names += topic.name + '\n';
+        return print(names);
+    }
+
+    const TopicHealthFacts facts = fetch_health_facts(cluster, topics);
     TopicConsumers consumers;
     if (!call.has("--names") && !topics.empty()) consumers = fetch_consumers(call, cluster);
 
     if (call.wants_json()) {
         json::array all;
         for (const api::TopicMetadata& topic : topics) {
-            json::object entry = json_of(topic, cluster);
+            json::object entry = json_of(topic, facts);
             entry["groups"] =
                 consumers.is_complete ? json::value_from(consumers.groups[topic.name]) : json::value();
             all.push_back(std::move(entry));
@@ -302,18 +364,12 @@ int topic_list(const Invocation& call) {
         return print_json(all);
     }
 
-    if (call.has("--names")) {
-        std::string names;
-        for (const api::TopicMetadata& topic : topics) names += topic.name + '\n';
-        return print(names);
-    }
-
     if (topics.empty())
         return print("There are no topics. Create one with 'ripariumctl topic create NAME'.\n");
     Table table{"TOPIC", "PARTITIONS", "REPLICAS", "STATE", "CONSUMER GROUPS"};
     for (const api::TopicMetadata& topic : topics) {
         table.row({topic.name, std::to_string(topic.partitions.size()), std::to_string(replicas_of(topic)),
-                   state_of(topic, cluster),
+                   state_of(topic, facts),
                    consumers_text(consumers.groups[topic.name], consumers.is_complete)});
     }
     return print(table.text());
@@ -333,23 +389,22 @@ int topic_create(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
 
-    Impacts impacts;
-    for (const api::CreateTopic& topic : topics) impacts.push_back(topic.impact());
-    if (!confirm_in_production(call, impacts)) return exit_failed;
+    const api::CreateTopics command{topics};
+    if (!confirm_in_production(call, {command.impact()})) return exit_failed;
+    const auto response = cluster.send_request<api::RejectionsResponse>(command);
+    if (!response) return cluster.exit_code();
 
+    int code = 0;
     for (const api::CreateTopic& topic : topics) {
-        const auto created = cluster.request(topic);
-        const bool existed = !created && created.error().code == ErrorCode::topic_already_exists;
-        if (!created && !(existed && call.has("--if-not-exists")))
-            return report_error(created.error(), "topic " + topic.name);
-        report_done(existed ? fmt::format("Topic {} already exists.", topic.name)
-                            : fmt::format("Created topic {}.", topic.name));
+        const auto rejection = response->rejected.find(topic.name);
+        if (rejection == response->rejected.end())
+            report_done(fmt::format("Created topic {}.", topic.name));
+        else if (rejection->second.code == ErrorCode::topic_already_exists && call.has("--if-not-exists"))
+            report_done(fmt::format("Topic {} already exists.", topic.name));
+        else
+            code = report_error(rejection->second, "topic " + topic.name);
     }
-    for (const api::CreateTopic& topic : topics) {
-        if (!cluster.send_request(api::AwaitTopic{topic.name}, "topic " + topic.name))
-            return cluster.exit_code();
-    }
-    return 0;
+    return code;
 }
 
 int topic_describe(const Invocation& call) {
@@ -357,31 +412,17 @@ int topic_describe(const Invocation& call) {
     const auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{call.arguments});
     if (!response) return cluster.exit_code();
 
+    auto descriptions = fetch_topic_settings(cluster, response->topics);
+    if (!descriptions) return exit_failed;
+    if (const auto added = add_offset_ranges(cluster, *descriptions); !added)
+        return report_error(added.error());
+    const TopicHealthFacts facts = fetch_health_facts(cluster, response->topics);
+
     std::string text;
     json::array all;
-    for (const api::TopicMetadata& topic : response->topics) {
-        auto configs = cluster.request<api::ConfigResponse>(
-            api::DescribeConfig{{api::ConfigResource::topic, topic.name}});
-        const bool is_denied = !configs && configs.error().code == ErrorCode::topic_authorization_failed;
-        if (is_denied) {
-            report_done(printable(fmt::format("Warning: The configs of {} are not shown. {}", topic.name,
-                                              configs.error().detail)));
-            configs = api::ConfigResponse();
-        }
-        if (!configs) return report_error(configs.error(), "topic " + topic.name);
-
-        const bool tiered = std::ranges::any_of(configs->entries, [](const api::ConfigEntry& entry) {
-            return entry.name == "remote.storage.enable" && entry.value == "true";
-        });
-        auto extents = fetch_offset_ranges(cluster, topic, tiered);
-        if (!extents) return cluster.exit_code();
-
-        std::erase_if(configs->entries,
-                      [](const api::ConfigEntry& entry) { return entry.source != api::ConfigSource::topic; });
-        const TopicDescription description{topic, std::move(*extents), std::move(configs->entries), tiered,
-                                           is_denied};
-        text += (text.empty() ? "" : "\n") + text_of(description, cluster);
-        all.push_back(json_of(description, cluster));
+    for (const TopicDescription& description : *descriptions) {
+        text += (text.empty() ? "" : "\n") + text_of(description, facts);
+        all.push_back(json_of(description, facts));
     }
 
     return call.wants_json() ? print_json(all) : print(text);
@@ -417,20 +458,26 @@ int topic_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
 
+    const api::DeleteTopics command{call.arguments};
     if (std::ranges::count(call.arguments, api::schemas_topic) > 0) warn_about_schemas_topic();
     if (!confirm(call, fmt::format("Delete {} with all records?", fmt::join(call.arguments, ", ")),
-                 impacts_for_arguments<api::DeleteTopic>(call)))
+                 {command.impact()}))
         return exit_failed;
 
+    const auto response = cluster.send_request<api::RejectionsResponse>(command);
+    if (!response) return cluster.exit_code();
+
+    int code = 0;
     for (const std::string& name : call.arguments) {
-        const auto deleted = cluster.request(api::DeleteTopic{name});
-        const bool missing = !deleted && deleted.error().code == ErrorCode::unknown_topic_or_partition;
-        if (!deleted && !(missing && call.has("--if-exists")))
-            return report_error(deleted.error(), "topic " + name);
-        report_done(missing ? fmt::format("Topic {} does not exist.", name)
-                            : fmt::format("Deleted topic {}.", name));
+        const auto rejection = response->rejected.find(name);
+        if (rejection == response->rejected.end())
+            report_done(fmt::format("Deleted topic {}.", name));
+        else if (rejection->second.code == ErrorCode::unknown_topic_or_partition && call.has("--if-exists"))
+            report_done(fmt::format("Topic {} does not exist.", name));
+        else
+            code = report_error(rejection->second, "topic " + name);
     }
-    return 0;
+    return code;
 }
 
 int topic_delete_records(const Invocation& call) {

@@ -29,23 +29,43 @@ std::string transaction_partitions_text(const api::Transaction& transaction) {
     return text;
 }
 
-/// Returns the hanging transactions, each of which covers one partition, or nullopt after printing the error.
-std::optional<std::vector<api::Transaction>> find_hanging(BlockingSession& cluster) {
-    auto response = cluster.send_request<api::TransactionsResponse>(api::DescribeTransactions{{}, true});
+/// Keeps the hanging transactions, each of which covers one partition. Returns nullopt after printing the
+/// error.
+std::optional<api::TransactionsResponse> find_hanging(BlockingSession& cluster,
+                                                      const api::DescribeTransactions& query) {
+    auto response = cluster.send_request<api::TransactionsResponse>(query);
     if (!response) return std::nullopt;
+
     std::erase_if(response->transactions,
                   [](const api::Transaction& transaction) { return !transaction.id.empty(); });
-    return std::move(response->transactions);
+    return response;
+}
+
+std::string unchecked_partitions_text(const api::TransactionsResponse& response) {
+    constexpr std::size_t max_named = 5;
+
+    std::vector<std::string> names;
+    for (const auto& [key, error] : response.unchecked)
+        if (names.size() < max_named)
+            names.push_back(fmt::format("{}-{} ({})", key.first, key.second, error));
+    if (response.unchecked.size() > max_named) names.emplace_back("and others");
+
+    return fmt::format("{} could not be checked: {}. A check needs the partition's leader, and the "
+                       "permission Read on its topic.",
+                       pluralize(std::ssize(response.unchecked), "partition"), fmt::join(names, ", "));
 }
 
 int transaction_find_hanging(const Invocation& call) {
     BlockingSession cluster(call);
-    const auto found = find_hanging(cluster);
+    const auto found = find_hanging(cluster, {{}, true});
     if (!found) return cluster.exit_code();
+
+    const bool is_partial = !found->unchecked.empty();
+    if (is_partial) report_done(printable("Warning: " + unchecked_partitions_text(*found)));
 
     boost::json::array all;
     Table table{"TOPIC", "PARTITION", "PRODUCER", "BEGINS AT", "LAST WRITE"};
-    for (const api::Transaction& transaction : *found) {
+    for (const api::Transaction& transaction : found->transactions) {
         const api::TransactionPartition& place = transaction.places.front();
         table.row({place.topic, fmt::format("{}", place.partition),
                    fmt::format("{}/{}", transaction.producer_id, transaction.producer_epoch),
@@ -59,33 +79,35 @@ int transaction_find_hanging(const Invocation& call) {
     }
 
     if (call.wants_json()) return print_json(all);
+    if (all.empty() && is_partial)
+        return print("The partitions that could be checked have no hanging transactions.\n");
     return print(all.empty() ? "There are no hanging transactions.\n" : table.text());
 }
 
 int transaction_abort_hanging(const Invocation& call) {
     const std::string& topic = call.arguments[0];
     const auto partition = integer(call.arguments[1]);
-    if (!partition) return usage_error(fmt::format("{} is not a partition number.", call.arguments[1]));
+    if (!partition || *partition < 0 || *partition > INT32_MAX)
+        return usage_error(fmt::format("{} is not a partition number.", call.arguments[1]));
 
     BlockingSession cluster(call);
-    auto found = find_hanging(cluster);
+    api::DescribeTransactions query;
+    query.held_back.emplace_back(topic, static_cast<std::int32_t>(*partition));
+    const auto found = find_hanging(cluster, query);
     if (!found) return cluster.exit_code();
 
-    std::erase_if(*found, [&](const api::Transaction& transaction) {
-        return transaction.places.front().topic != topic ||
-               transaction.places.front().partition != *partition;
-    });
-    if (found->empty())
+    if (!found->unchecked.empty()) return report_failure(unchecked_partitions_text(*found));
+    if (found->transactions.empty())
         return report_failure(fmt::format("There is no hanging transaction in {}-{}.", topic, *partition));
 
     if (!confirm(call,
                  fmt::format("Abort the hanging transactions in {}-{}? read_committed consumers will "
                              "never see their records.",
                              topic, *partition),
-                 Impacts(found->size(), api::AbortHangingTransaction{topic}.impact())))
+                 Impacts(found->transactions.size(), api::AbortHangingTransaction{topic}.impact())))
         return exit_failed;
 
-    for (const api::Transaction& transaction : *found) {
+    for (const api::Transaction& transaction : found->transactions) {
         const api::TransactionPartition& place = transaction.places.front();
         const api::AbortHangingTransaction command{place.topic, place.partition, transaction.producer_id,
                                                    transaction.producer_epoch, place.coordinator_epoch};
@@ -93,7 +115,8 @@ int transaction_abort_hanging(const Invocation& call) {
     }
 
     return report_done(fmt::format("Aborted {} in {}-{}.",
-                                   pluralize(std::ssize(*found), "hanging transaction"), topic, *partition));
+                                   pluralize(std::ssize(found->transactions), "hanging transaction"), topic,
+                                   *partition));
 }
 
 int transaction_list(const Invocation& call) {

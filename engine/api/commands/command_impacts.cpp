@@ -2,6 +2,7 @@
 
 #include "api/analysis/destructive_configs.h"
 #include "api/analysis/resource_diff.h"
+#include "api/commands/bulk_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
 #include "api/commands/record_commands.h"
@@ -37,6 +38,15 @@ bool reads_seed_file(const ApplyResources& command) {
 Impact CreateTopic::impact() const {
     if (has_internal_name(name)) return destructive(Risk::create_internal_topics, 1, {name});
     return {Effect::changes};
+}
+
+Impact CreateTopics::impact() const {
+    std::vector<std::string> internal;
+    for (const CreateTopic& topic : topics)
+        if (has_internal_name(topic.name)) internal.push_back(topic.name);
+
+    if (internal.empty()) return {Effect::changes};
+    return destructive(Risk::create_internal_topics, internal.size(), internal);
 }
 
 Impact AddAcls::impact() const {

@@ -62,6 +62,9 @@ struct FindOffsets {
     static constexpr Effect effect = Effect::reads;
     std::vector<GroupOffset> places; ///< The offsets are ignored.
     std::int64_t timestamp_ms = 0;
+    /// Omits the partitions that cannot be read, such as offline ones. Otherwise, one of them fails the
+    /// command.
+    bool skips_unavailable = false;
 };
 
 /// Finds the timestamp of the next record at each position. Response: RecordTimesResponse.

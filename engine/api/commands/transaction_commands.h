@@ -5,6 +5,7 @@
 #include "api/commands/command.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -65,6 +66,9 @@ struct Transaction {
 /// Hanging transactions first, then by ID. Completed ones are listed until their ID expires.
 struct TransactionsResponse {
     std::vector<Transaction> transactions;
+    /// The partitions that could not be checked for hanging transactions, each with the name of Kafka's
+    /// error.
+    std::map<std::pair<std::string, std::int32_t>, std::string> unchecked{};
 };
 
 using TransactionCommands = base::TypeList<DescribeTransactions, AbortTransaction, AbortHangingTransaction>;

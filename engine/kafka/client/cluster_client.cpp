@@ -1,8 +1,8 @@
 #include "kafka/client/cluster_client.h"
 
 #include "io/net/completion_token.h"
+#include "kafka/client/admin/offsets.h"
 #include "kafka/client/routing.h"
-#include "kafka/wire/messages/list_offsets.h"
 #include "kafka/wire/messages/metadata.h"
 
 #include <algorithm>
@@ -12,8 +12,6 @@ namespace client {
 namespace {
 
 constexpr std::size_t max_brokers = 2000, max_topic_name_length = 249;
-/// No log is this long, and sums and differences of smaller offsets do not overflow.
-constexpr std::int64_t max_plausible_offset = std::int64_t{1} << 53;
 
 /// Omits brokers whose ID or port is impossible, and repeated IDs.
 std::vector<Node> nodes_of(const wire::MetadataResponse& response) {
@@ -69,25 +67,6 @@ wire::MetadataRequest metadata_request(const std::optional<std::vector<std::stri
         topic.name = name;
         request.topics->push_back(std::move(topic));
     }
-    return request;
-}
-
-wire::ListOffsetsRequest offsets_request(const std::string& topic,
-                                         const std::vector<std::int32_t>& partitions, std::int64_t timestamp,
-                                         bool read_committed) {
-    wire::ListOffsetsRequest::ListOffsetsTopic in_topic;
-    in_topic.name = topic;
-    for (const std::int32_t partition : partitions) {
-        wire::ListOffsetsRequest::ListOffsetsPartition requested;
-        requested.partition_index = partition;
-        requested.timestamp = timestamp;
-        in_topic.partitions.push_back(requested);
-    }
-
-    wire::ListOffsetsRequest request;
-    request.isolation_level = read_committed ? 1 : 0;
-    request.timeout_ms = 30'000;
-    request.topics.push_back(std::move(in_topic));
     return request;
 }
 
@@ -299,15 +278,20 @@ void ClusterClient::close() {
     state_->close();
 }
 
-Awaitable<base::Result<Metadata>> ClusterClient::metadata(std::optional<std::vector<std::string>> topics) {
-    const auto state = state_;
-    Retry retry = state->retry();
+Awaitable<base::Result<Metadata>>
+ClusterClient::State::metadata(std::optional<std::vector<std::string>> names) {
+    const auto self = shared_from_this();
+    Retry retrying = retry();
     for (;;) {
-        auto refreshed = co_await state->refresh_metadata(topics);
+        auto refreshed = co_await refresh_metadata(names);
         if (refreshed) co_return std::move(*refreshed);
-        if (state->closed || !retry.allows(refreshed.error())) co_return refreshed.error();
-        co_await retry.pause();
+        if (closed || !retrying.allows(refreshed.error())) co_return refreshed.error();
+        co_await retrying.pause();
     }
+}
+
+Awaitable<base::Result<Metadata>> ClusterClient::metadata(std::optional<std::vector<std::string>> topics) {
+    return state_->metadata(std::move(topics));
 }
 
 namespace {
@@ -315,42 +299,22 @@ namespace {
 using Offsets = std::map<std::int32_t, PartitionOffset>;
 
 /// Sends one ListOffsets request and adds the results to `found`. Returns the last error, if any.
-Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> state, net::Endpoint endpoint,
-                                          const wire::ListOffsetsRequest& request, Offsets& found) {
-    const auto connection = co_await state->connection_to(std::move(endpoint));
-    if (!connection) co_return connection.error();
+Awaitable<base::Result<>> add_topic_offsets(std::shared_ptr<ClusterClient::State> state, net::Endpoint leader,
+                                            OffsetQuery query, Offsets& found) {
+    const OffsetListing listing = co_await list_offsets_once(state, leader, std::move(query));
+    for (const auto& [key, offset] : listing.found) found[key.second] = offset;
 
-    // Older brokers take max_timestamp for a time, and return their first record (KIP-734).
-    constexpr std::int16_t first_version_with_max_timestamp = 7;
-    const auto version = (*connection)->version_for(wire::ListOffsetsRequest::api);
-    if (version && *version < first_version_with_max_timestamp &&
-        request.topics[0].partitions[0].timestamp == max_timestamp) {
-        co_return base::Error(kafka::ErrorCode::unsupported_version,
-                              "looking up the largest timestamp needs Kafka 3.0 or later");
-    }
+    if (listing.errors.empty()) co_return base::Result<>();
+    co_return listing.errors.rbegin()->second;
+}
 
-    wire::ListOffsetsResponse response;
-    const auto done = co_await (*connection)->call(request, response);
-    if (!done) co_return done.error();
-
-    base::Result<> outcome;
-    for (const auto& topic : response.topics) {
-        for (const auto& entry : topic.partitions) {
-            if (entry.error_code != 0) {
-                outcome = broker_error(entry.error_code);
-                continue;
-            }
-            if (entry.offset < -1 || entry.offset > max_plausible_offset) continue;
-
-            PartitionOffset& offset = found[entry.partition_index];
-            offset.partition = entry.partition_index;
-            offset.offset = entry.offset;
-            offset.timestamp = std::max(base::no_timestamp, entry.timestamp);
-            offset.leader_epoch = entry.leader_epoch;
-        }
-    }
-
-    co_return outcome;
+OffsetQuery topic_offset_query(const std::string& topic, const std::vector<std::int32_t>& partitions,
+                               std::int64_t timestamp, bool read_committed) {
+    OffsetQuery query;
+    for (const std::int32_t partition : partitions) query.partitions.emplace(topic, partition);
+    query.timestamp = timestamp;
+    query.read_committed = read_committed;
+    return query;
 }
 
 } // namespace
@@ -385,11 +349,8 @@ ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int3
         }
 
         for (const auto& [endpoint, requested] : by_leader) {
-            const wire::ListOffsetsRequest request =
-                offsets_request(topic_name, requested, timestamp, read_committed);
-            Offsets answered;
-            const auto done = co_await request_offsets(self, endpoint, request, answered);
-            for (const std::int32_t partition : requested) found.insert(answered.extract(partition));
+            const OffsetQuery query = topic_offset_query(topic_name, requested, timestamp, read_committed);
+            const auto done = co_await add_topic_offsets(self, endpoint, query, found);
             if (!done) error = done.error();
         }
 
@@ -420,8 +381,8 @@ Awaitable<base::Result<>> ClusterClient::State::list_offsets_at(net::Endpoint en
                                                                 std::vector<std::int32_t> partitions,
                                                                 std::int64_t timestamp, Offsets& found) {
     const auto self = shared_from_this();
-    const wire::ListOffsetsRequest request = offsets_request(topic_name, partitions, timestamp, false);
-    co_return co_await request_offsets(self, endpoint, request, found);
+    const OffsetQuery query = topic_offset_query(topic_name, partitions, timestamp, false);
+    co_return co_await add_topic_offsets(self, endpoint, query, found);
 }
 
 Awaitable<base::Result<std::vector<PartitionOffset>>>

@@ -126,6 +126,20 @@ Awaitable<base::Result<>> read_epoch_ends(std::shared_ptr<Connection> leader, st
     co_return outcome;
 }
 
+Awaitable<EpochEnds> read_epoch_ends_at(std::shared_ptr<ClusterClient::State> cluster, std::int32_t leader,
+                                        std::set<EpochQuery> queries) {
+    EpochEnds ends;
+    const auto endpoint = cluster->endpoint_of(leader);
+    if (!endpoint) co_return ends;
+
+    const auto connection = co_await cluster->connection_to(*endpoint);
+    if (!connection) co_return ends;
+
+    [[maybe_unused]] const auto done =
+        co_await read_epoch_ends(*connection, std::move(queries), ends, nullptr);
+    co_return ends;
+}
+
 Awaitable<base::Result<PositionChecks>> check_positions_once(std::shared_ptr<ClusterClient::State> cluster,
                                                              std::string topic,
                                                              std::vector<LogPosition> positions) {

@@ -13,6 +13,9 @@ namespace client {
 /// partition. The number of requests is added to `*requests` unless it is null.
 Awaitable<base::Result<>> read_epoch_ends(std::shared_ptr<Connection> leader, std::set<EpochQuery> queries,
                                           EpochEnds& ends, int* requests);
+/// Makes one attempt on a broker of the cached metadata, and returns the answers that it gets.
+Awaitable<EpochEnds> read_epoch_ends_at(std::shared_ptr<ClusterClient::State> cluster, std::int32_t leader,
+                                        std::set<EpochQuery> queries);
 
 using PositionChecks = std::map<std::int32_t, PositionCheck>; ///< By partition.
 

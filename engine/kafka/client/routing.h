@@ -70,6 +70,8 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     /// Makes one attempt to fetch and cache the metadata of `topics`, or of all topics.
     Awaitable<base::Result<Metadata>> refresh_metadata(std::optional<std::vector<std::string>> topics,
                                                        bool may_create = false);
+    /// See ClusterClient::metadata().
+    Awaitable<base::Result<Metadata>> metadata(std::optional<std::vector<std::string>> names);
     /// Returns cached or freshly fetched metadata. Waits briefly for a topic that does not exist yet.
     Awaitable<base::Result<Topic>> topic(std::string name);
     /// Looks up a partition's leader. Errors: LEADER_NOT_AVAILABLE, UNKNOWN_TOPIC_OR_PARTITION.

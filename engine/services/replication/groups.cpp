@@ -3,6 +3,8 @@
 #include "kafka/client/admin/groups.h"
 #include "base/topics/service_topics.h"
 #include "kafka/client/admin/acls.h"
+#include "kafka/client/admin/group_batch.h"
+#include "kafka/client/concurrently.h"
 #include "services/replication/selection.h"
 #include "services/replication/steps.h"
 
@@ -11,32 +13,108 @@
 namespace replication {
 namespace {
 
+using CommitsByGroup = std::map<std::string, std::vector<client::GroupOffset>>;
+/// By topic and partition, and then by leader epoch. -1 if the end is unknown.
+using SourceEpochEnds = std::map<client::ClusterClient::TopicPartition, std::map<std::int32_t, std::int64_t>>;
+
+/// Groups share the requests. Each round asks for one epoch of every partition.
+SourceEpochEnds read_commit_epoch_ends(CopyState& state, const CommitsByGroup& groups) {
+    SourceEpochEnds all;
+    for (const auto& [group, commits] : groups)
+        for (const client::GroupOffset& commit : commits)
+            all[{commit.topic, commit.partition}][commit.leader_epoch] = -1;
+
+    for (std::ptrdiff_t round = 0;; ++round) {
+        std::vector<PartitionRef> partitions;
+        std::vector<std::int32_t> epochs;
+        std::vector<std::int64_t*> results;
+        for (auto& [key, by_epoch] : all) {
+            if (round >= std::ssize(by_epoch)) continue;
+
+            auto& [epoch, end] = *std::next(by_epoch.begin(), round);
+            partitions.push_back(state.source.locate(key.first, static_cast<std::size_t>(key.second)));
+            const bool is_over = epoch < partitions.back().leader_epoch;
+            epochs.push_back(is_over ? epoch : -1);
+            results.push_back(&end);
+        }
+        if (partitions.empty()) return all;
+
+        const std::vector<std::int64_t> ends = state.source.epoch_ends(partitions, epochs);
+        for (std::size_t i = 0; i < ends.size(); ++i) *results[i] = ends[i];
+    }
+}
+
 /// A consumer of the source would go back to where its log was truncated (KIP-320). On the target, it could
 /// not detect that.
-void rewind_truncated_commits(CopyState& state, const std::string& group,
-                              std::vector<client::GroupOffset>& commits) {
-    std::vector<PartitionRef> partitions;
-    std::vector<std::int32_t> epochs;
-    for (const client::GroupOffset& commit : commits) {
-        partitions.push_back(state.source.locate(commit.topic, static_cast<std::size_t>(commit.partition)));
-        const bool is_over = commit.leader_epoch < partitions.back().leader_epoch;
-        epochs.push_back(is_over ? commit.leader_epoch : -1);
+void rewind_truncated_commits(CopyState& state, CommitsByGroup& groups) {
+    const SourceEpochEnds ends = read_commit_epoch_ends(state, groups);
+    for (auto& [group, commits] : groups) {
+        for (client::GroupOffset& commit : commits) {
+            const std::int64_t end = ends.at({commit.topic, commit.partition}).at(commit.leader_epoch);
+            if (end < 0 || end >= commit.offset) continue;
+
+            state.warn(
+                fmt::format("Partition {}-{} was truncated below the committed offset of group {}. The group "
+                            "continues with the first record after the truncation.",
+                            commit.topic, commit.partition, group));
+            commit.offset = end;
+        }
+    }
+}
+
+struct ForwardCommit {
+    base::Result<> done;
+    std::set<std::string> topics_ahead; ///< The group had already committed a later offset there.
+
+    ForwardCommit() = default;
+};
+
+/// Commits those of the offsets that move the group forward.
+client::Awaitable<ForwardCommit>
+commit_forward(const client::ClusterClient& target, std::string group,
+               std::map<std::pair<std::string, std::size_t>, std::int64_t> offsets) {
+    ForwardCommit result;
+    auto present = co_await client::group_offsets(target, group);
+    if (!present && present.error().code == kafka::ErrorCode::group_id_not_found)
+        present = std::vector<client::GroupOffset>();
+    if (!present) {
+        result.done = present.error();
+        co_return result;
     }
 
-    const std::vector<std::int64_t> ends = state.source.epoch_ends(partitions, epochs);
-    for (std::size_t i = 0; i < commits.size(); ++i) {
-        if (ends[i] < 0 || ends[i] >= commits[i].offset) continue;
-        state.warn(fmt::format("Partition {} was truncated below the committed offset of group {}. The group "
-                               "continues with the first record after the truncation.",
-                               partitions[i].name(), group));
-        commits[i].offset = ends[i];
+    for (const client::GroupOffset& at : *present) {
+        const auto same = offsets.find({at.topic, static_cast<std::size_t>(at.partition)});
+        if (same == offsets.end() || at.offset < same->second) continue;
+
+        if (at.offset > same->second) result.topics_ahead.insert(at.topic);
+        offsets.erase(same);
     }
+
+    std::vector<client::GroupOffset> changes;
+    for (const auto& [key, offset] : offsets) {
+        client::GroupOffset& change = changes.emplace_back();
+        change.topic = key.first;
+        change.partition = static_cast<std::int32_t>(key.second);
+        change.offset = offset;
+    }
+
+    // The coordinator itself refuses this commit while the group has members, so there is no race.
+    const client::GroupIdentity admin;
+    if (!changes.empty())
+        result.done = co_await client::commit_group_offsets(target, group, std::move(changes), admin);
+    co_return result;
+}
+
+bool is_refused_for_members(const base::Error& error) {
+    using enum kafka::ErrorCode;
+    return error.code == unknown_member_id || error.code == rebalance_in_progress ||
+           error.code == illegal_generation || error.code == stale_member_epoch;
 }
 
 } // namespace
 
 std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() {
-    std::map<std::string, GroupOffsets> found;
+    CommitsByGroup copied;
     const client::ClusterClient& source = state_.source.client();
 
     // ListGroups omits the groups of an offline partition without an error. With `follow`, a later round gets
@@ -45,8 +123,9 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
         for (std::size_t i = 0; i < log->partitions.size(); ++i) state_.source.locate(log->name, i);
 
     const auto groups =
-        value_or_throw(state_.loop().wait(client::list_groups(source)), "list the groups of the source");
-    for (const client::GroupRow& group : groups) {
+        value_or_throw(state_.loop().wait(client::read_all_groups(source)), "list the groups of the source");
+    for (const client::GroupSnapshot& snapshot : groups) {
+        const client::GroupRow& group = snapshot.row;
         // A service's offsets belong to its state, which is not copied.
         if (base::is_service_topic(group.id)) continue;
         if (group.type == "share" || group.protocol == "share") {
@@ -54,7 +133,9 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
             continue;
         }
 
-        const auto offsets = state_.loop().wait(client::group_offsets(source, group.id));
+        base::Result<std::vector<client::GroupOffset>> offsets = snapshot.offsets;
+        if (snapshot.error != kafka::ErrorCode::none)
+            offsets = state_.loop().wait(client::group_offsets(source, group.id));
         if (!offsets && offsets.error().code == kafka::ErrorCode::group_authorization_failed) {
             state_.warn(
                 fmt::format("Group {} is not copied, because the source denies access to it.", group.id));
@@ -64,21 +145,22 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
         if (!offsets)
             throw_error(offsets.error(), fmt::format("read the offsets of group {} on the source", group.id));
 
-        std::vector<client::GroupOffset> copied;
         for (const client::GroupOffset& at : *offsets) {
             const auto topic = state_.topics.find(at.topic);
             const auto partition = static_cast<std::size_t>(at.partition);
             if (topic != state_.topics.end() && partition < topic->second.partitions.size())
-                copied.push_back(at);
-        }
-
-        rewind_truncated_commits(state_, group.id, copied);
-        for (const client::GroupOffset& at : copied) {
-            found[group.id][{at.topic, static_cast<std::size_t>(at.partition)}] =
-                std::min(at.offset, max_offset);
+                copied[group.id].push_back(at);
         }
     }
 
+    rewind_truncated_commits(state_, copied);
+
+    std::map<std::string, GroupOffsets> found;
+    for (const auto& [group, commits] : copied) {
+        for (const client::GroupOffset& at : commits)
+            found[group][{at.topic, static_cast<std::size_t>(at.partition)}] =
+                std::min(at.offset, max_offset);
+    }
     return found;
 }
 
@@ -155,52 +237,35 @@ void GroupSync::translate(Translations& wanted) {
     for (const auto& [key, offset] : reusable) counted_[key][offset] = wanted[key][offset];
 }
 
-void GroupSync::commit(const std::string& group, const GroupOffsets& offsets) {
-    if (const auto last = committed_.find(group); last != committed_.end() && last->second == offsets) return;
+/// OffsetCommit takes one group, so the groups share only the round trips.
+void GroupSync::commit(std::map<std::string, GroupOffsets> groups) {
+    std::erase_if(groups, [this](const auto& entry) {
+        const auto last = committed_.find(entry.first);
+        return last != committed_.end() && last->second == entry.second;
+    });
 
-    const client::ClusterClient& target = state_.target.client();
-    const std::string action = fmt::format("commit the offsets of group {} on the target", group);
-    auto present = state_.loop().wait(client::group_offsets(target, group));
-    if (!present && present.error().code != kafka::ErrorCode::group_id_not_found)
-        throw_error(present.error(), action);
+    std::vector<client::Awaitable<ForwardCommit>> commits;
+    for (const auto& [group, offsets] : groups)
+        commits.push_back(commit_forward(state_.target.client(), group, offsets));
+    const auto results = state_.loop().wait(client::collect_concurrently(std::move(commits)));
 
-    GroupOffsets ahead = offsets;
-    for (const client::GroupOffset& at : present ? *present : std::vector<client::GroupOffset>()) {
-        const auto same = ahead.find({at.topic, static_cast<std::size_t>(at.partition)});
-        if (same == ahead.end() || at.offset < same->second) continue;
-
-        if (at.offset > same->second) {
+    for (std::size_t index = 0; const auto& [group, offsets] : groups) {
+        const ForwardCommit& result = results[index++];
+        for (const std::string& topic : result.topics_ahead)
             state_.warn(fmt::format("Group {} is further ahead in {} on the target, and is not moved back.",
-                                    group, at.topic));
+                                    group, topic));
+
+        if (!result.done && is_refused_for_members(result.done.error())) {
+            state_.warn(fmt::format("Group {} has members on the target, so its offsets were not "
+                                    "changed. Stop them and run the copy again.",
+                                    group));
+            continue;
         }
-        ahead.erase(same);
+        value_or_throw(result.done, fmt::format("commit the offsets of group {} on the target", group));
+
+        committed_[group] = offsets;
+        state_.progress.groups = static_cast<std::int32_t>(committed_.size());
     }
-
-    std::vector<client::GroupOffset> changes;
-    for (const auto& [key, offset] : ahead) {
-        client::GroupOffset& change = changes.emplace_back();
-        change.topic = key.first;
-        change.partition = static_cast<std::int32_t>(key.second);
-        change.offset = offset;
-    }
-
-    if (!changes.empty()) {
-        // The coordinator itself refuses this commit while the group has members, so there is no race.
-        const auto done = state_.loop().wait(client::commit_group_offsets(target, group, std::move(changes)));
-
-        using kafka::ErrorCode;
-        const ErrorCode code = done ? ErrorCode::none : done.error().code;
-        if (code == ErrorCode::unknown_member_id || code == ErrorCode::rebalance_in_progress ||
-            code == ErrorCode::illegal_generation || code == ErrorCode::stale_member_epoch) {
-            return state_.warn(fmt::format("Group {} has members on the target, so its offsets were not "
-                                           "changed. Stop them and run the copy again.",
-                                           group));
-        }
-        value_or_throw(done, action);
-    }
-
-    committed_[group] = offsets;
-    state_.progress.groups = static_cast<std::int32_t>(committed_.size());
 }
 
 void GroupSync::sync_offsets() {
@@ -214,8 +279,8 @@ void GroupSync::sync_offsets() {
     for (auto& [group, offsets] : groups) {
         groups_.insert(group);
         for (auto& [key, offset] : offsets) offset = translations[key][offset];
-        commit(group, offsets);
     }
+    commit(std::move(groups));
 }
 
 void GroupSync::sync_acls() {

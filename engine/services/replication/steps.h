@@ -53,7 +53,7 @@ private:
 
     std::map<std::string, GroupOffsets> read_source_offsets();
     void translate(Translations& wanted);
-    void commit(const std::string& group, const GroupOffsets& offsets);
+    void commit(std::map<std::string, GroupOffsets> groups);
 
     CopyState& state_;
     Translations counted_; ///< The last results for acknowledged records, from which counting can continue.

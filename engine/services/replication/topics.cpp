@@ -2,6 +2,8 @@
 
 #include "kafka/wire/messages/admin/topics.h"
 #include "kafka/client/admin/acls.h"
+#include "kafka/client/admin/bulk.h"
+#include "kafka/client/admin/topics.h"
 #include "kafka/wire/messages/metadata.h"
 #include "services/replication/selection.h"
 #include "services/replication/steps.h"
@@ -18,16 +20,28 @@ using kafka::ErrorCode;
 /// Brokers apply a config change shortly after the controller has acknowledged it.
 constexpr auto config_propagation_time = std::chrono::seconds(1);
 
-TopicConfigs describe_configs(CopyState& state, Cluster& cluster, const std::string& topic) {
-    auto configs = state.loop().wait(cluster.client().describe_topic_config(topic));
-    if (configs || configs.error().code != ErrorCode::topic_authorization_failed) {
-        return value_or_throw(std::move(configs),
-                              fmt::format("read the configuration of {} on the {}", topic, cluster.role()));
+std::map<std::string, TopicConfigs> describe_configs(CopyState& state, Cluster& cluster,
+                                                     const std::vector<std::string>& topics) {
+    if (topics.empty()) return {};
+    auto described =
+        value_or_throw(state.loop().wait(client::describe_topic_configs(cluster.client(), topics, {})),
+                       fmt::format("read the configuration of the topics on the {}", cluster.role()));
+
+    std::map<std::string, TopicConfigs> all;
+    for (auto& [topic, configs] : described) {
+        if (configs || configs.error().code != ErrorCode::topic_authorization_failed) {
+            all[topic] =
+                value_or_throw(std::move(configs),
+                               fmt::format("read the configuration of {} on the {}", topic, cluster.role()));
+            continue;
+        }
+
+        all[topic] = {};
+        state.warn(fmt::format(
+            "The configuration of {} is not copied or checked, because the {} denies DescribeConfigs.", topic,
+            cluster.role()));
     }
-    state.warn(fmt::format(
-        "The configuration of {} is not copied or checked, because the {} denies DescribeConfigs.", topic,
-        cluster.role()));
-    return {};
+    return all;
 }
 
 bool is_config_refusal(ErrorCode code) {
@@ -95,8 +109,9 @@ void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
     for (const auto& [name, value] : postponed) try_set_config(state, topic.name, name, value);
 }
 
-void create_target_topic(CopyState& state, CheckpointStore& store, const std::string& name,
-                         std::size_t partitions) {
+/// Also saves the configs that are to be restored after the copy.
+client::NewTopic prepare_target_topic(CopyState& state, CheckpointStore& store, const std::string& name,
+                                      const TopicConfigs& configs) {
     const client::Topic* original = state.source.find(name);
     if (!original || original->partitions.empty()) {
         throw_error(base::Error(ErrorCode::unknown_topic_or_partition),
@@ -114,10 +129,9 @@ void create_target_topic(CopyState& state, CheckpointStore& store, const std::st
             brokers, replicas));
     }
 
-    const TopicConfigs configs = describe_configs(state, state.source, name);
     client::NewTopic topic;
     topic.name = name;
-    topic.partitions = static_cast<std::int32_t>(partitions);
+    topic.partitions = static_cast<std::int32_t>(state.topics.at(name).partitions.size());
     topic.replication_factor =
         static_cast<std::int16_t>(std::max<std::size_t>(1, std::min(replicas, brokers)));
     topic.configs = initial_configs(configs, replicas <= brokers);
@@ -130,7 +144,26 @@ void create_target_topic(CopyState& state, CheckpointStore& store, const std::st
     if (!to_restore.empty() || store.overridden_configs().contains(name))
         store.save_overridden_configs(name, to_restore);
 
-    create_with_accepted_configs(state, std::move(topic));
+    return topic;
+}
+
+void create_missing_topics(CopyState& state, CheckpointStore& store) {
+    std::vector<std::string> missing;
+    for (const auto& [name, topic] : state.topics)
+        if (!topic.exists && !state.target.find(name)) missing.push_back(name);
+    if (missing.empty()) return;
+
+    std::vector<client::NewTopic> topics;
+    for (const auto& [name, configs] : describe_configs(state, state.source, missing))
+        topics.push_back(prepare_target_topic(state, store, name, configs));
+    const client::Rejections rejections =
+        value_or_throw(state.loop().wait(client::create_topics(state.target.client(), topics, false)),
+                       "create the topics on the target");
+
+    for (const std::string& name : missing)
+        if (!rejections.contains(name)) state.progress.created_topics.push_back(name);
+    for (const client::NewTopic& topic : topics)
+        if (rejections.contains(topic.name)) create_with_accepted_configs(state, topic);
 }
 
 /// Returns whether a config was changed.
@@ -156,11 +189,11 @@ bool override_timestamp_configs(CopyState& state, CheckpointStore& store, const 
 }
 
 /// Returns whether a config was changed.
-bool configure_topic(CopyState& state, CheckpointStore& store, const std::string& name, TopicCopy& topic) {
+bool configure_topic(CopyState& state, CheckpointStore& store, const std::string& name,
+                     const TopicConfigs& source, const TopicConfigs& target) {
+    TopicCopy& topic = state.topics.at(name);
     state.target.locate(name, 0);
     const std::size_t replicas = state.target.find(name)->partitions[0].replicas.size();
-    const TopicConfigs source = describe_configs(state, state.source, name),
-                       target = describe_configs(state, state.target, name);
 
     bool changed = override_timestamp_configs(state, store, name, target, topic.timestamps_rejected);
     if (const auto saved = store.overridden_configs().find(name); saved != store.overridden_configs().end()) {
@@ -322,12 +355,13 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
 }
 
 void create_topics(CopyState& state, CheckpointStore& store) {
+    create_missing_topics(state, store);
+
     bool changed = false;
     for (auto& [name, topic] : state.topics) {
         const client::Topic* copy = state.target.find(name);
         const std::size_t wanted = topic.partitions.size(), present = copy ? copy->partitions.size() : 0;
 
-        if (!copy && !topic.exists) create_target_topic(state, store, name, wanted);
         topic.exists = true;
         changed = changed || present < wanted;
 
@@ -349,10 +383,16 @@ void create_topics(CopyState& state, CheckpointStore& store) {
 }
 
 void configure_topics(CopyState& state, CheckpointStore& store) {
+    std::vector<std::string> names;
+    for (const auto& [name, topic] : state.topics)
+        if (!topic.configured) names.push_back(name);
+    const auto at_source = describe_configs(state, state.source, names);
+    const auto at_target = describe_configs(state, state.target, names);
+
     std::vector<TopicCopy*> changed;
     for (auto& [name, topic] : state.topics) {
         if (topic.configured) continue;
-        if (configure_topic(state, store, name, topic))
+        if (configure_topic(state, store, name, at_source.at(name), at_target.at(name)))
             changed.push_back(&topic);
         else
             topic.configured = true;

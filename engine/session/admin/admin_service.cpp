@@ -7,6 +7,7 @@
 #include "kafka/client/admin/users.h"
 #include "kafka/client/drop_connections.h"
 #include "session/admin/admin_connection_state.h"
+#include "session/admin/bulk_admin.h"
 #include "session/admin/commit_verification.h"
 #include "session/admin/config_admin.h"
 #include "session/admin/group_admin.h"
@@ -27,12 +28,7 @@ using client::ClusterClient;
 namespace {
 
 Awaitable<base::Result<>> create_topic(ClusterClient& client, const api::CreateTopic& command) {
-    client::NewTopic topic;
-    topic.name = command.name;
-    topic.partitions = command.partitions;
-    topic.replication_factor = command.replication_factor;
-    topic.configs = command.configs;
-    return client.create_topic(std::move(topic));
+    return client.create_topic(to_new_topic(command));
 }
 
 Awaitable<base::Result<api::TopicsResponse>> describe_topics(ClusterClient& client,
@@ -181,11 +177,14 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
         return client.create_partitions(command.topic, command.total);
     });
 
+    add_query<api::CreateTopics>(router, create_many_topics);
+    add_query<api::DeleteTopics>(router, delete_many_topics);
     add_action<api::DeleteRecords>(router, delete_records);
     add_handler<api::ReassignPartitions>(router, reassign_partitions);
     add_action<api::ElectLeaders>(router, elect_leaders);
 
     add_query<api::DescribeConfig>(router, describe_config);
+    add_query<api::DescribeTopicConfigs>(router, describe_many_configs);
     add_action<api::AlterConfig>(router, alter_config);
 
     add_query<api::DumpResources>(router, dump_resources);
@@ -226,6 +225,7 @@ void AdminService::register_group_commands(router::CommandRouter& router) {
     add_query<api::FindOffsets>(router, find_offsets);
     add_query<api::FindRecordTimes>(router, query_record_times);
     add_action<api::ResetGroup>(router, reset_group);
+    add_query<api::DeleteGroups>(router, delete_many_groups);
     add_action<api::DeleteGroup>(router, [](ClusterClient& client, const api::DeleteGroup& command) {
         return client::delete_group(client, command.id);
     });

@@ -1,5 +1,6 @@
 #include "session/admin/commit_verification.h"
 
+#include "kafka/client/concurrently.h"
 #include "kafka/client/position_check.h"
 
 #include <map>
@@ -40,35 +41,14 @@ std::map<std::int32_t, CommitsByQuery> sort_commits(const std::vector<api::Group
     return by_leader;
 }
 
-/// Takes one query of each partition of the first topic. REQUIRES: `waiting` is not empty.
-CommitsByQuery take_commit_round(CommitsByQuery& waiting) {
-    const std::string topic = waiting.begin()->first.topic;
-    CommitsByQuery round;
-    for (auto next = waiting.begin(); next != waiting.end() && next->first.topic == topic;) {
-        const auto entry = next++;
-        if (round.empty() || round.rbegin()->first.partition != entry->first.partition)
-            round.insert(waiting.extract(entry));
-    }
-    return round;
-}
+Awaitable<void> verify_at_leader(ClusterClient& cluster, std::int32_t leader, const CommitsByQuery& waiting) {
+    std::set<client::EpochQuery> queries;
+    for (const auto& [query, commits] : waiting) queries.insert(query);
 
-/// Stops at the first failure, so that a dead leader costs one timeout.
-Awaitable<void> verify_at_leader(ClusterClient& cluster, CommitsByQuery& waiting) {
-    while (!waiting.empty()) {
-        const CommitsByQuery round = take_commit_round(waiting);
-        std::vector<client::LogPosition> positions;
-        for (const auto& [query, commits] : round)
-            positions.push_back({.partition = query.partition, .leader_epoch = query.epoch});
-
-        const std::string& topic = round.begin()->first.topic;
-        const auto checks = co_await client::check_positions_once(cluster.state(), topic, positions);
-        if (!checks) co_return;
-
-        for (const auto& [query, commits] : round) {
-            for (api::GroupOffset* commit : commits)
-                commit->check_against(checks->at(query.partition).epoch_end.value_or(-1));
-        }
-    }
+    const client::EpochEnds ends =
+        co_await client::read_epoch_ends_at(cluster.state(), leader, std::move(queries));
+    for (const auto& [query, end] : ends)
+        for (api::GroupOffset* commit : waiting.at(query)) commit->check_against(end);
 }
 
 } // namespace
@@ -92,9 +72,11 @@ Awaitable<void> verify_commits(ClusterClient& cluster, std::vector<api::Group>& 
     if (!metadata) metadata = co_await cluster.metadata(std::nullopt);
     if (!metadata) co_return;
 
-    auto by_leader = sort_commits(commits, *metadata);
-    for (auto& [leader, waiting] : by_leader)
-        if (leader >= 0) co_await verify_at_leader(cluster, waiting);
+    const auto by_leader = sort_commits(commits, *metadata);
+    std::vector<Awaitable<void>> checks;
+    for (const auto& [leader, waiting] : by_leader)
+        checks.push_back(verify_at_leader(cluster, leader, waiting));
+    co_await client::run_concurrently(std::move(checks));
 }
 
 } // namespace admin

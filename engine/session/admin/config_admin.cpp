@@ -1,8 +1,10 @@
 #include "session/admin/config_admin.h"
 
+#include "kafka/client/admin/topics.h"
 #include "kafka/metadata/configs/config_definition.h"
 #include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
+#include "session/admin/permissions.h"
 
 #include <algorithm>
 
@@ -97,6 +99,25 @@ Awaitable<base::Result<api::ConfigResponse>> describe_config(client::ClusterClie
     for (client::TopicConfig& config : *configs) {
         if (of_all) drop_broker_override(config);
         response.entries.push_back(to_api_entry(config, own_source(command.owner)));
+    }
+    co_return std::move(response);
+}
+
+Awaitable<base::Result<api::TopicConfigsResponse>> describe_many_configs(client::ClusterClient& client,
+                                                                         api::DescribeTopicConfigs command) {
+    auto all = co_await client::describe_topic_configs(client, command.topics, command.keys);
+    if (!all) co_return all.error();
+
+    api::TopicConfigsResponse response;
+    for (auto& [topic, configs] : *all) {
+        if (!configs) {
+            response.rejected[topic] =
+                api::Failed{with_needed_permission(typeid(api::DescribeConfig), configs.error())};
+            continue;
+        }
+
+        std::vector<api::ConfigEntry>& entries = response.entries[topic];
+        for (client::TopicConfig& config : *configs) entries.push_back(to_api_entry(config, own_source({})));
     }
     co_return std::move(response);
 }

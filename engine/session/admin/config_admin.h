@@ -2,7 +2,7 @@
 // Describes and alters topic and broker configuration. Runs on the ClusterClient's thread and returns its
 // errors. The client must outlive the call.
 
-#include "api/commands/config_commands.h"
+#include "api/commands/bulk_commands.h"
 #include "kafka/client/cluster_client.h"
 
 namespace admin {
@@ -11,6 +11,8 @@ namespace admin {
 /// returns only the keys that were set.
 client::Awaitable<base::Result<api::ConfigResponse>> describe_config(client::ClusterClient& client,
                                                                      api::DescribeConfig command);
+client::Awaitable<base::Result<api::TopicConfigsResponse>>
+describe_many_configs(client::ClusterClient& client, api::DescribeTopicConfigs command);
 client::Awaitable<base::Result<>> alter_config(client::ClusterClient& client,
                                                const api::AlterConfig& command);
 

@@ -1,6 +1,8 @@
 #include "session/admin/group_admin.h"
 
 #include "kafka/client/admin/group_batch.h"
+#include "kafka/client/admin/offsets.h"
+#include "kafka/client/concurrently.h"
 #include "kafka/client/scan/record_time.h"
 
 #include <algorithm>
@@ -9,6 +11,20 @@
 namespace admin {
 
 using client::Awaitable;
+
+namespace {
+
+Awaitable<base::Result<api::Group>> describe_one_group(const client::ClusterClient& client,
+                                                       client::GroupRow row) {
+    auto details = co_await client::describe_group(client, row.id);
+    if (!details) co_return details.error();
+
+    const auto offsets = co_await client::group_offsets(client, row.id);
+    if (!offsets) co_return offsets.error();
+    co_return to_api_group(row, *details, *offsets);
+}
+
+} // namespace
 
 api::Group to_api_group(const client::GroupRow& row, client::GroupDetails& details,
                         const std::vector<client::GroupOffset>& offsets) {
@@ -46,9 +62,10 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
     api::GroupsResponse response;
     std::vector<client::GroupRow> rows; // The groups to read one by one, with retries.
 
-    base::Result<std::vector<client::GroupSnapshot>> snapshots = base::Error();
-    if (command.id.empty()) snapshots = co_await client::read_all_groups(client);
-    if (snapshots) {
+    if (command.id.empty()) {
+        auto snapshots = co_await client::read_all_groups(client);
+        if (!snapshots) co_return snapshots.error();
+
         for (client::GroupSnapshot& group : *snapshots) {
             if (group.error == kafka::ErrorCode::none)
                 response.groups.push_back(to_api_group(group.row, group.details, group.offsets));
@@ -59,20 +76,20 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
         auto listed = co_await client::list_groups(client);
         if (!listed) co_return listed.error();
         for (client::GroupRow& row : *listed)
-            if (command.id.empty() || row.id == command.id) rows.push_back(std::move(row));
+            if (row.id == command.id) rows.push_back(std::move(row));
     } else {
         rows.emplace_back().id = command.id;
     }
 
-    for (const client::GroupRow& row : rows) {
-        auto details = co_await client::describe_group(client, row.id);
-        // The group does not exist, or is not a consumer group.
-        if (!details && details.error().code == kafka::ErrorCode::group_id_not_found) continue;
-        if (!details) co_return details.error();
+    std::vector<Awaitable<base::Result<api::Group>>> reads;
+    for (const client::GroupRow& row : rows) reads.push_back(describe_one_group(client, row));
+    auto groups = co_await client::collect_concurrently(std::move(reads));
 
-        const auto offsets = co_await client::group_offsets(client, row.id);
-        if (!offsets) co_return offsets.error();
-        response.groups.push_back(to_api_group(row, *details, *offsets));
+    for (base::Result<api::Group>& group : groups) {
+        // The group does not exist, or is not a consumer group.
+        if (!group && group.error().code == kafka::ErrorCode::group_id_not_found) continue;
+        if (!group) co_return group.error();
+        response.groups.push_back(std::move(*group));
     }
 
     std::ranges::sort(response.groups, {}, &api::Group::id);
@@ -88,26 +105,33 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
 
 Awaitable<base::Result<api::OffsetsResponse>> find_offsets(client::ClusterClient& client,
                                                            api::FindOffsets command) {
-    std::map<std::string, std::vector<std::int32_t>> topics;
-    for (const api::GroupOffset& place : command.places) topics[place.topic].push_back(place.partition);
+    client::OffsetQuery query;
+    for (const api::GroupOffset& place : command.places)
+        query.partitions.emplace(place.topic, place.partition);
+    query.timestamp = command.timestamp_ms;
+    query.waits_for_leaders = !command.skips_unavailable;
+
+    const auto listing = co_await client::list_many_offsets(client, std::move(query));
+    if (!listing) co_return listing.error();
+    if (!command.skips_unavailable && !listing->errors.empty()) co_return listing->errors.begin()->second;
 
     api::OffsetsResponse response;
-    for (const auto& [topic, partitions] : topics) {
-        const auto found = co_await client.list_offsets(topic, partitions, command.timestamp_ms);
-        if (!found) co_return found.error();
-        for (const client::PartitionOffset& result : *found)
-            if (result.offset >= 0) response.offsets.push_back({topic, result.partition, result.offset});
-    }
-
+    for (const auto& [key, result] : listing->found)
+        if (result.offset >= 0) response.offsets.push_back({key.first, key.second, result.offset});
     co_return std::move(response);
 }
 
 Awaitable<api::RecordTimesResponse> find_record_times(const client::ClusterClient& client,
                                                       api::FindRecordTimes command) {
+    std::set<client::RecordPlace> places;
+    for (const api::GroupOffset& place : command.places)
+        places.emplace(std::pair(place.topic, place.partition), place.offset);
+    const client::RecordTimestamps times = co_await client::read_timestamps(client, std::move(places));
+
     api::RecordTimesResponse response;
     for (const api::GroupOffset& place : command.places) {
-        const auto time = co_await client::record_time(client, place.topic, place.partition, place.offset);
-        if (time) response.times.push_back({place, *time});
+        const auto time = times.find({{place.topic, place.partition}, place.offset});
+        if (time != times.end()) response.times.push_back({place, time->second});
     }
     co_return response;
 }

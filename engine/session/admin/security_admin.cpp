@@ -2,6 +2,7 @@
 
 #include "base/rng.h"
 #include "kafka/client/admin/acls.h"
+#include "kafka/client/admin/bulk.h"
 #include "kafka/client/admin/users.h"
 
 #include <algorithm>
@@ -37,19 +38,6 @@ api::Acl to_api_acl(const security::Acl& from) {
 }
 
 namespace {
-
-client::AclQuery exact_acl_query(const security::Acl& acl) {
-    client::AclQuery query;
-    query.resource = acl.resource;
-    query.name = acl.name;
-    query.pattern = acl.pattern;
-    query.principal = acl.principal;
-    query.host = acl.host;
-    query.operation = acl.operation;
-    query.permission = acl.permission;
-
-    return query;
-}
 
 const std::string* setting(const std::vector<client::TopicConfig>& configs, std::string_view key) {
     const auto found = std::ranges::find(configs, key, &client::TopicConfig::name);
@@ -172,12 +160,9 @@ Awaitable<base::Result<>> add_acls(client::ClusterClient& client, api::AddAcls c
 }
 
 Awaitable<base::Result<>> remove_acls(client::ClusterClient& client, api::RemoveAcls command) {
-    for (const api::Acl& acl : command.acls) {
-        client::AclQuery query = exact_acl_query(to_kafka_acl(acl));
-        const auto gone = co_await client::delete_acls(client, std::move(query));
-        if (!gone) co_return gone.error();
-    }
-    co_return base::Result<>();
+    std::vector<security::Acl> acls;
+    for (const api::Acl& acl : command.acls) acls.push_back(to_kafka_acl(acl));
+    co_return co_await client::delete_exact_acls(client, acls);
 }
 
 Awaitable<base::Result<api::AccessResponse>> check_access(client::ClusterClient& client,

@@ -89,12 +89,13 @@ api::TransactionsResponse merge_transactions(const std::vector<TransactionRow>& 
 
 Awaitable<base::Result<api::TransactionsResponse>> describe_transactions(client::ClusterClient& client,
                                                                          api::DescribeTransactions command) {
+    client::PartitionErrors unchecked;
     if (command.find_held_back) {
-        auto partitions = co_await client::unstable_partitions(client);
+        auto partitions = co_await client::unstable_partitions(client, unchecked);
         if (!partitions) co_return partitions.error();
         command.held_back = std::move(*partitions);
     }
-    const auto before = co_await client::open_producers(client, command.held_back);
+    const auto before = co_await client::open_producers(client, command.held_back, unchecked);
     if (!before) co_return explain_missing_api(before.error());
     const auto known = co_await client::list_transactions(client);
     if (!known) co_return explain_missing_api(known.error());
@@ -108,9 +109,14 @@ Awaitable<base::Result<api::TransactionsResponse>> describe_transactions(client:
                               "is offline. Try again when its brokers are back.");
     }
 
-    const auto after = co_await client::open_producers(client, command.held_back);
+    const auto after = co_await client::open_producers(client, command.held_back, unchecked);
     if (!after) co_return after.error();
-    co_return merge_transactions(*known, *before, *after);
+
+    api::TransactionsResponse response = merge_transactions(*known, *before, *after);
+    for (const auto& [key, error] : unchecked)
+        if (error.code != kafka::ErrorCode::unknown_topic_or_partition)
+            response.unchecked[key] = kafka::name(error.code);
+    co_return std::move(response);
 }
 
 Awaitable<base::Result<>> abort_transaction(const client::ClusterClient& client,

@@ -84,6 +84,7 @@ private slots:
             const bool end =
                 call.body<wire::ListOffsetsRequest>().topics[0].partitions[0].timestamp == client::latest;
             response.topics.emplace_back().partitions.emplace_back().offset = end ? 10 : 0;
+            response.topics[0].name = call.body<wire::ListOffsetsRequest>().topics[0].name;
             call.answer(response);
         });
         broker.on(wire::FetchRequest::api,

@@ -278,6 +278,7 @@ private slots:
             topic.partitions.push_back(result);
             wire::ListOffsetsResponse response;
             response.topics.push_back(std::move(topic));
+            response.topics[0].name = call.template body<wire::ListOffsetsRequest>().topics[0].name;
             call.answer(response);
         });
 

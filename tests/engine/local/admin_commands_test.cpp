@@ -173,7 +173,8 @@ private slots:
         const api::Transaction hanging = transactions(watch).at(0);
 
         client::WaitingClient client(support::options_for(watch.cluster.bootstrap));
-        const auto held = client.wait(client::unstable_partitions(*client));
+        client::PartitionErrors unchecked;
+        const auto held = client.wait(client::unstable_partitions(*client, unchecked));
         QVERIFY(held);
         QCOMPARE(*held, (client::TopicPartitions{{"orders", 0}}));
 

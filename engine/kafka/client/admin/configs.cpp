@@ -1,6 +1,7 @@
 // Topic configs, per-broker configs and cluster-wide broker defaults.
 
 #include "kafka/wire/messages/admin/configs.h"
+#include "kafka/client/admin/topics.h"
 #include "kafka/client/admin_call.h"
 
 #include <algorithm>
@@ -68,6 +69,14 @@ TopicConfig config_of(const DescribedConfig& from, std::int8_t own_source) {
     return config;
 }
 
+std::vector<TopicConfig> sorted_configs_of(const std::vector<DescribedConfig>& described,
+                                           std::int8_t own_source) {
+    std::vector<TopicConfig> configs;
+    for (const DescribedConfig& config : described) configs.push_back(config_of(config, own_source));
+    std::ranges::sort(configs, {}, &TopicConfig::name);
+    return configs;
+}
+
 std::string_view resource_label(const ConfigResource& owner) {
     return owner.type == topic_resource ? "the topic" : "the broker's configuration";
 }
@@ -119,12 +128,7 @@ Awaitable<base::Result<std::vector<TopicConfig>>> ClusterClient::describe_config
         state, request, error_of, topic_timeout, node_of(owner));
     if (!done) co_return done.error();
 
-    std::vector<TopicConfig> configs;
-    for (const auto& config : done->results[0].configs)
-        configs.push_back(config_of(config, source_of(owner)));
-    std::sort(configs.begin(), configs.end(),
-              [](const TopicConfig& a, const TopicConfig& b) { return a.name < b.name; });
-    co_return configs;
+    co_return sorted_configs_of(done->results[0].configs, source_of(owner));
 }
 
 Awaitable<base::Result<>> ClusterClient::alter_config(ConfigResource owner, ConfigChanges changes,
@@ -162,6 +166,53 @@ Awaitable<base::Result<>> ClusterClient::alter_topic_config(std::string topic, C
 }
 Awaitable<base::Result<>> ClusterClient::alter_broker_config(std::int32_t broker, ConfigChanges changes) {
     return alter_config(ConfigResource::broker(broker), std::move(changes));
+}
+
+Awaitable<base::Result<ConfigsByTopic>> describe_topic_configs(const ClusterClient& cluster,
+                                                               std::vector<std::string> names,
+                                                               std::vector<std::string> keys) {
+    constexpr std::size_t topics_per_request = 250;
+    const auto state = cluster.state();
+
+    ConfigsByTopic all;
+    std::vector<wire::DescribeConfigsRequest> requests;
+    for (const std::string& name : names) {
+        if (!all.try_emplace(name, missing_in_response("topic " + name)).second) continue;
+        if (requests.empty() || requests.back().resources.size() == topics_per_request)
+            requests.emplace_back().include_synonyms = true;
+
+        auto& resource = requests.back().resources.emplace_back();
+        resource.resource_type = topic_resource;
+        resource.resource_name = name;
+        if (!keys.empty()) resource.configuration_keys = keys;
+    }
+
+    // A broker may not know a new topic yet. When the wait for it is over, the error is only that topic's.
+    const Retry patience = state->retry();
+    const auto error_of = [&patience](const wire::DescribeConfigsResponse& response, bool) {
+        for (const auto& result : response.results) {
+            if (result.error_code != 0 && patience.allows(broker_error(result.error_code)))
+                return broker_error(result.error_code);
+        }
+        return no_error();
+    };
+
+    for (const auto& request : requests) {
+        const auto done = co_await call_with_retries<wire::DescribeConfigsResponse>(
+            state, request, error_of, state->options.operation_timeout);
+        if (!done) co_return done.error();
+
+        for (const auto& result : done->results) {
+            const auto entry = all.find(result.resource_name);
+            if (entry == all.end()) continue;
+
+            if (result.error_code == 0)
+                entry->second = sorted_configs_of(result.configs, topic_source);
+            else
+                entry->second = broker_error(result.error_code, result.error_message);
+        }
+    }
+    co_return all;
 }
 
 } // namespace client

@@ -2,6 +2,7 @@
 
 #include "kafka/client/admin/group_details.h"
 #include "kafka/client/admin/streams_groups.h"
+#include "kafka/client/concurrently.h"
 #include "kafka/client/coordinators.h"
 #include "kafka/wire/messages/groups/group_offsets.h"
 #include "kafka/wire/messages/groups/share_group_offsets.h"
@@ -95,6 +96,7 @@ private:
         if (!snapshot) return;
         for (const auto& topic : topics) {
             for (const auto& it : topic.partitions) {
+                if (it.error_code != 0) snapshot->error = static_cast<ErrorCode>(it.error_code);
                 add_offset(*snapshot, topic.name, it.partition_index, it.committed_offset,
                            it.committed_leader_epoch);
             }
@@ -155,18 +157,24 @@ private:
         co_return done;
     }
 
+    Awaitable<base::Result<>> fetch_offsets_of(std::string id) {
+        wire::OffsetFetchRequest request;
+        request.group_id = id;
+
+        wire::OffsetFetchResponse response;
+        ++requests;
+        const auto done = co_await broker_->call(request, response);
+        if (done) add_committed(accept(id, response.error_code), response.topics);
+        co_return done;
+    }
+
     Awaitable<base::Result<>> fetch_offsets_singly() {
-        for (const GroupSnapshot& snapshot : snapshots) {
-            wire::OffsetFetchRequest request;
-            request.group_id = snapshot.row.id;
+        std::vector<Awaitable<base::Result<>>> fetches;
+        for (const GroupSnapshot& snapshot : snapshots) fetches.push_back(fetch_offsets_of(snapshot.row.id));
 
-            wire::OffsetFetchResponse response;
-            ++requests;
-            const auto done = co_await broker_->call(request, response);
+        const auto results = co_await collect_concurrently(std::move(fetches));
+        for (const base::Result<>& done : results)
             if (!done) co_return done;
-
-            add_committed(accept(request.group_id, response.error_code), response.topics);
-        }
         co_return base::Result<>();
     }
 
@@ -200,6 +208,38 @@ private:
     std::map<std::string, std::size_t> index_;
 };
 
+using GroupSnapshots = base::Result<std::vector<GroupSnapshot>>;
+
+Awaitable<GroupSnapshots> read_coordinated_groups(StatePtr state, net::Endpoint endpoint) {
+    const auto broker = co_await state->connection_to(endpoint);
+    if (!broker) co_return broker.error();
+
+    auto listed = co_await list_coordinated_groups(*broker);
+    if (!listed) co_return listed.error();
+
+    co_return co_await read_groups(*broker, std::move(*listed), nullptr);
+}
+
+Awaitable<GroupSnapshots> read_all_groups_once(StatePtr state) {
+    const std::vector<std::string> no_topics;
+    const auto metadata = co_await state->refresh_metadata(no_topics);
+    if (!metadata) co_return metadata.error();
+
+    std::vector<Awaitable<GroupSnapshots>> reads;
+    for (const Node& node : metadata->nodes) reads.push_back(read_coordinated_groups(state, node.endpoint));
+    auto results = co_await collect_concurrently(std::move(reads));
+
+    std::vector<GroupSnapshot> all;
+    for (GroupSnapshots& snapshots : results) {
+        if (!snapshots) co_return snapshots.error();
+        std::ranges::move(*snapshots, std::back_inserter(all));
+    }
+
+    std::ranges::sort(all,
+                      [](const GroupSnapshot& a, const GroupSnapshot& b) { return a.row.id < b.row.id; });
+    co_return all;
+}
+
 } // namespace
 
 Awaitable<base::Result<std::vector<GroupRow>>> list_coordinated_groups(std::shared_ptr<Connection> broker) {
@@ -232,26 +272,12 @@ Awaitable<base::Result<std::vector<GroupSnapshot>>> read_groups(std::shared_ptr<
 
 Awaitable<base::Result<std::vector<GroupSnapshot>>> read_all_groups(const ClusterClient& cluster) {
     const StatePtr state = cluster.state();
-    const std::vector<std::string> no_topics;
-    const auto metadata = co_await state->refresh_metadata(no_topics);
-    if (!metadata) co_return metadata.error();
-
-    std::vector<GroupSnapshot> all;
-    for (const Node& node : metadata->nodes) {
-        const auto broker = co_await state->connection_to(node.endpoint);
-        if (!broker) co_return broker.error();
-
-        auto listed = co_await list_coordinated_groups(*broker);
-        if (!listed) co_return listed.error();
-
-        auto snapshots = co_await read_groups(*broker, std::move(*listed), nullptr);
-        if (!snapshots) co_return snapshots.error();
-        std::ranges::move(*snapshots, std::back_inserter(all));
+    Retry retry = state->retry();
+    for (;;) {
+        auto all = co_await read_all_groups_once(state);
+        if (all || state->closed || !retry.allows(all.error())) co_return std::move(all);
+        co_await retry.pause();
     }
-
-    std::ranges::sort(all,
-                      [](const GroupSnapshot& a, const GroupSnapshot& b) { return a.row.id < b.row.id; });
-    co_return all;
 }
 
 Awaitable<bool> lacks_offsets_topic(const ClusterClient& cluster) {

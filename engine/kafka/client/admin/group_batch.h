@@ -1,7 +1,7 @@
 #pragma once
 // Reads many groups with few requests. It asks each broker for the groups that it coordinates, and never uses
-// FindCoordinator, which creates __consumer_offsets on a cluster without groups. Nothing is retried. One
-// thread. Source: KIP-518, KIP-709, KIP-848, KIP-932.
+// FindCoordinator, which creates __consumer_offsets on a cluster without groups. One thread.
+// Source: KIP-518, KIP-709, KIP-848, KIP-932.
 
 #include "kafka/client/admin/groups.h"
 
@@ -24,7 +24,7 @@ bool reads_groups_in_batches(const Connection& broker);
 /// null.
 Awaitable<base::Result<std::vector<GroupSnapshot>>> read_groups(std::shared_ptr<Connection> broker,
                                                                 std::vector<GroupRow> groups, int* requests);
-/// Reads the groups of all brokers, sorted by ID. Fails if any broker does.
+/// Reads the groups of all brokers, sorted by ID. Only this function retries, until every broker answers.
 Awaitable<base::Result<std::vector<GroupSnapshot>>> read_all_groups(const ClusterClient& cluster);
 /// Whether a broker says that __consumer_offsets does not exist.
 Awaitable<bool> lacks_offsets_topic(const ClusterClient& cluster);

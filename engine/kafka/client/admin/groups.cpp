@@ -3,6 +3,7 @@
 #include "kafka/client/admin/group_details.h"
 #include "kafka/client/admin/share_groups.h"
 #include "kafka/client/admin/streams_groups.h"
+#include "kafka/client/concurrently.h"
 #include "kafka/client/coordinators.h"
 #include "kafka/wire/messages/groups/consumer_groups.h"
 #include "kafka/wire/messages/groups/group_admin.h"
@@ -35,18 +36,47 @@ Awaitable<base::Result<>> add_leader_epochs(StatePtr state, std::vector<GroupOff
     std::map<std::string, std::vector<GroupOffset*>> by_topic;
     for (GroupOffset& offset : offsets)
         if (offset.leader_epoch < 0) by_topic[offset.topic].push_back(&offset);
+    if (by_topic.empty()) co_return base::Result<>();
 
-    for (const auto& [name, of_topic] : by_topic) {
-        state->invalidate_topic(name);
-        const auto topic = co_await state->topic(name);
-        if (!topic) co_return topic.error();
+    std::vector<std::string> names;
+    for (const auto& [name, of_topic] : by_topic) names.push_back(name);
+    const auto metadata = co_await state->metadata(names);
+    if (!metadata) co_return metadata.error();
 
-        for (GroupOffset* offset : of_topic) {
-            const auto partition = std::ranges::find(topic->partitions, offset->partition, &Partition::index);
-            if (partition != topic->partitions.end()) offset->leader_epoch = partition->leader_epoch;
+    for (const Topic& topic : metadata->topics) {
+        for (GroupOffset* offset : by_topic[topic.name]) {
+            const auto index = static_cast<std::size_t>(offset->partition);
+            if (index < topic.partitions.size()) offset->leader_epoch = topic.partitions[index].leader_epoch;
         }
     }
     co_return base::Result<>();
+}
+
+using GroupOutcomes = std::map<std::string, base::Error>; ///< A success has the code `none`.
+
+/// The broker deletes the groups that it coordinates, and answers NOT_COORDINATOR for the others.
+Awaitable<void> delete_coordinated_groups(StatePtr state, net::Endpoint endpoint,
+                                          const std::vector<std::string>& ids, GroupOutcomes& outcomes) {
+    const auto broker = co_await state->connection_to(endpoint);
+    if (!broker) co_return;
+
+    wire::DeleteGroupsRequest request;
+    request.groups_names = ids;
+    wire::DeleteGroupsResponse response;
+    const auto done = co_await (*broker)->call(request, response);
+    if (!done) co_return;
+
+    for (const auto& result : response.results) {
+        if (result.error_code == 0)
+            outcomes[result.group_id] = no_error();
+        else if (!kafka::retriable(static_cast<kafka::ErrorCode>(result.error_code)))
+            outcomes.try_emplace(result.group_id, broker_error(result.error_code));
+    }
+}
+
+Awaitable<void> delete_at_coordinator(const ClusterClient& cluster, std::string id, GroupOutcomes& outcomes) {
+    const auto done = co_await delete_group(cluster, id);
+    if (!done) outcomes[id] = done.error();
 }
 
 } // namespace
@@ -193,6 +223,28 @@ Awaitable<base::Result<>> delete_group(const ClusterClient& cluster, std::string
                                                                             request, error_of);
     if (!done) co_return done.error();
     co_return base::Result<>();
+}
+
+Awaitable<GroupOutcomes> delete_groups(const ClusterClient& cluster, std::vector<std::string> ids) {
+    const StatePtr state = cluster.state();
+    const std::vector<std::string> no_topics;
+    const auto metadata = co_await state->refresh_metadata(no_topics);
+
+    GroupOutcomes outcomes;
+    if (metadata && ids.size() > metadata->nodes.size()) {
+        std::vector<Awaitable<void>> requests;
+        for (const Node& node : metadata->nodes)
+            requests.push_back(delete_coordinated_groups(state, node.endpoint, ids, outcomes));
+        co_await run_concurrently(std::move(requests));
+    }
+
+    std::vector<Awaitable<void>> remaining;
+    for (const std::string& id : ids)
+        if (!outcomes.contains(id)) remaining.push_back(delete_at_coordinator(cluster, id, outcomes));
+    co_await run_concurrently(std::move(remaining));
+
+    std::erase_if(outcomes, [](const auto& entry) { return entry.second.code == kafka::ErrorCode::none; });
+    co_return outcomes;
 }
 
 } // namespace client

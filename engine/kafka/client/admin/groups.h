@@ -64,4 +64,8 @@ Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std
 /// Deletes an empty group. Fails with NON_EMPTY_GROUP or GROUP_ID_NOT_FOUND.
 Awaitable<base::Result<>> delete_group(const ClusterClient& cluster, std::string id);
 
+/// Deletes many groups with one request per broker. Returns the errors by group; the others were deleted.
+Awaitable<std::map<std::string, base::Error>> delete_groups(const ClusterClient& cluster,
+                                                            std::vector<std::string> ids);
+
 } // namespace client

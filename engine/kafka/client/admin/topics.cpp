@@ -2,6 +2,7 @@
 
 #include "kafka/client/admin/topics.h"
 
+#include "kafka/client/admin/offsets.h"
 #include "kafka/client/admin_call.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/admin/topics.h"
@@ -130,6 +131,10 @@ Awaitable<base::Result<std::int64_t>> ClusterClient::delete_records(std::string 
 }
 
 Awaitable<base::Result<>> await_topic(ClusterClient& cluster, std::string name) {
+    return await_topics(cluster, {std::move(name)});
+}
+
+Awaitable<base::Result<>> await_topics(ClusterClient& cluster, std::vector<std::string> names) {
     constexpr base::Duration propagation_timeout = std::chrono::seconds(5);
 
     const auto state = cluster.state();
@@ -138,11 +143,13 @@ Awaitable<base::Result<>> await_topic(ClusterClient& cluster, std::string name) 
     if (!brokers) co_return brokers.error();
 
     wire::MetadataRequest request;
-    request.topics.emplace().emplace_back().name = name;
+    request.topics.emplace();
+    for (const std::string& name : names) request.topics->emplace_back().name = name;
     request.allow_auto_topic_creation = false;
     const auto error_of = [](const wire::MetadataResponse& response, bool) {
-        if (response.topics.size() != 1) return missing_in_response("the topic");
-        return response.topics[0].error_code == 0 ? no_error() : broker_error(response.topics[0].error_code);
+        for (const auto& topic : response.topics)
+            if (topic.error_code != 0) return broker_error(topic.error_code);
+        return no_error();
     };
 
     for (const Node& node : brokers->nodes) {
@@ -152,9 +159,14 @@ Awaitable<base::Result<>> await_topic(ClusterClient& cluster, std::string name) 
         if (!known && state->closed) co_return known.error();
     }
 
-    const std::vector<std::int32_t> all_partitions;
-    const auto offsets = co_await cluster.list_offsets(name, all_partitions, latest);
+    const auto metadata = co_await cluster.metadata(names);
+    if (!metadata) co_return metadata.error();
+
+    OffsetQuery query;
+    query.partitions = partitions_in(*metadata);
+    const auto offsets = co_await list_many_offsets(cluster, std::move(query));
     if (!offsets) co_return offsets.error();
+    if (!offsets->errors.empty()) co_return offsets->errors.begin()->second;
     co_return base::Result<>();
 }
 

@@ -7,5 +7,13 @@ namespace client {
 
 /// Waits until every reachable broker has a new topic in its metadata, and every partition has a leader.
 Awaitable<base::Result<>> await_topic(ClusterClient& cluster, std::string name);
+Awaitable<base::Result<>> await_topics(ClusterClient& cluster, std::vector<std::string> names);
+
+using ConfigsByTopic = std::map<std::string, base::Result<std::vector<TopicConfig>>>;
+/// Like ClusterClient::describe_topic_config(), for many topics per request, and without documentation. Every
+/// topic has an entry. Empty `keys` means all.
+Awaitable<base::Result<ConfigsByTopic>> describe_topic_configs(const ClusterClient& cluster,
+                                                               std::vector<std::string> names,
+                                                               std::vector<std::string> keys);
 
 } // namespace client

@@ -1,5 +1,6 @@
 #include "kafka/client/admin/transactions.h"
 
+#include "kafka/client/concurrently.h"
 #include "kafka/client/coordinators.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/producer_ids.h"
@@ -62,16 +63,17 @@ Awaitable<base::Result<std::vector<TransactionRow>>> describe_at_coordinator(Sta
         state, transaction_coordinator, ids.front(), request, error_of);
     if (!done) co_return done.error();
 
+    constexpr auto expired = kafka::ErrorCode::transactional_id_not_found; // Since it was listed.
+    std::vector<Awaitable<base::Result<TransactionRow>>> repeated;
     for (const Described& entry : done->transaction_states) {
-        // It may have expired since.
-        constexpr auto expired = kafka::ErrorCode::transactional_id_not_found;
-        if (entry.error_code == static_cast<std::int16_t>(expired)) continue;
-        if (entry.error_code == 0) {
+        if (entry.error_code == 0)
             rows.push_back(row_of(entry));
-            continue;
-        }
+        else if (entry.error_code != static_cast<std::int16_t>(expired))
+            repeated.push_back(describe_transaction_by_id(state, entry.transactional_id));
+    }
 
-        auto moved = co_await describe_transaction_by_id(state, entry.transactional_id);
+    auto results = co_await collect_concurrently(std::move(repeated));
+    for (auto& moved : results) {
         if (!moved && moved.error().code == expired) continue;
         if (!moved) co_return moved.error();
         rows.push_back(std::move(*moved));
@@ -88,11 +90,13 @@ void add_partition(wire::DescribeProducersRequest& request, const std::string& n
     topic.partition_indexes.push_back(partition);
 }
 
-void collect_open_producers(const wire::DescribeProducersResponse& response, ClusterClient::State& state,
+void collect_open_producers(const wire::DescribeProducersResponse& response, PartitionErrors& unchecked,
                             std::vector<OpenProducer>& found) {
     for (const auto& topic : response.topics) {
         for (const auto& partition : topic.partitions) {
-            if (partition.error_code != 0) state.invalidate_topic(topic.name); // The leader may have changed.
+            if (partition.error_code != 0)
+                unchecked[{topic.name, partition.partition_index}] = broker_error(partition.error_code);
+
             for (const auto& entry : partition.active_producers) {
                 if (entry.current_txn_start_offset < 0) continue;
 
@@ -165,46 +169,56 @@ Awaitable<base::Result<>> abort_transaction(const ClusterClient& cluster, std::s
     co_return base::Result<>();
 }
 
-Awaitable<base::Result<TopicPartitions>> unstable_partitions(ClusterClient& cluster) {
+Awaitable<base::Result<TopicPartitions>> unstable_partitions(ClusterClient& cluster,
+                                                             PartitionErrors& unchecked) {
     const auto known = co_await cluster.metadata();
     if (!known) co_return known.error();
 
+    OffsetQuery query;
+    query.waits_for_leaders = false;
+    query.partitions = partitions_in(*known);
+
+    // The ends are read first, so that records that arrive meanwhile do not look like an open transaction.
+    auto ends = co_await list_many_offsets(cluster, query);
+    if (!ends) co_return ends.error();
+
+    query.read_committed = true;
+    for (const auto& [key, error] : ends->errors) query.partitions.erase(key);
+    auto stable = co_await list_many_offsets(cluster, query);
+    if (!stable) co_return stable.error();
+
+    unchecked.merge(ends->errors);
+    unchecked.merge(stable->errors);
+
     TopicPartitions found;
-    const std::vector<std::int32_t> all_of_them;
-    for (const Topic& topic : known->topics) {
-        const auto stable = co_await cluster.list_offsets(topic.name, all_of_them, latest, true);
-        if (!stable) co_return stable.error();
-
-        const auto ends = co_await cluster.list_offsets(topic.name, all_of_them, latest, false);
-        if (!ends) co_return ends.error();
-
-        for (std::size_t i = 0; i < stable->size() && i < ends->size(); ++i) {
-            if ((*stable)[i].offset < (*ends)[i].offset)
-                found.emplace_back(topic.name, (*stable)[i].partition);
-        }
-    }
+    for (const auto& [key, last_stable] : stable->found)
+        if (last_stable.offset < ends->found.at(key).offset) found.push_back(key);
     co_return found;
 }
 
-Awaitable<base::Result<std::vector<OpenProducer>>> open_producers(const ClusterClient& cluster,
-                                                                  TopicPartitions partitions) {
+Awaitable<base::Result<std::vector<OpenProducer>>>
+open_producers(const ClusterClient& cluster, TopicPartitions partitions, PartitionErrors& unchecked) {
     const StatePtr state = cluster.state();
-
-    std::map<net::Endpoint, wire::DescribeProducersRequest> by_leader;
-    for (const auto& [topic, partition] : partitions) {
-        const auto leader = co_await state->find_leader(topic, partition);
-        if (leader) add_partition(by_leader[leader->endpoint], topic, partition);
-    }
+    const PartitionSet wanted(partitions.begin(), partitions.end());
+    auto leaders = co_await find_leaders(state, wanted);
+    if (!leaders) co_return leaders.error();
+    unchecked.merge(leaders->errors);
 
     std::vector<OpenProducer> found;
-    for (const auto& [endpoint, request] : by_leader) {
+    for (const auto& [endpoint, led] : leaders->by_leader) {
         const auto connection = co_await state->connection_to(endpoint);
-        if (!connection) continue; // The broker is down; a new leader will follow.
+        if (!connection) {
+            for (const auto& key : led) unchecked[key] = connection.error();
+            continue;
+        }
+
+        wire::DescribeProducersRequest request;
+        for (const auto& [topic, partition] : led) add_partition(request, topic, partition);
 
         wire::DescribeProducersResponse response;
         const auto done = co_await (*connection)->call(request, response);
         if (!done) co_return done.error();
-        collect_open_producers(response, *state, found);
+        collect_open_producers(response, unchecked, found);
     }
 
     co_return found;

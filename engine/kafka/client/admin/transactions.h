@@ -1,7 +1,7 @@
 #pragma once
 // Transaction administration (KIP-664). Threading, retries and errors are those of ClusterClient.
 
-#include "kafka/client/cluster_client.h"
+#include "kafka/client/admin/offsets.h"
 
 namespace client {
 
@@ -38,10 +38,12 @@ Awaitable<base::Result<>> abort_transaction(const ClusterClient& cluster, std::s
 
 using TopicPartitions = std::vector<std::pair<std::string, std::int32_t>>;
 /// Returns the partitions whose last stable offset is behind the high watermark. Queries all topics.
-Awaitable<base::Result<TopicPartitions>> unstable_partitions(ClusterClient& cluster);
-/// Sends DescribeProducers to the leaders. Deleted and leaderless partitions are skipped.
-Awaitable<base::Result<std::vector<OpenProducer>>> open_producers(const ClusterClient& cluster,
-                                                                  TopicPartitions partitions);
+/// Those that cannot be read are added to `unchecked`, which must outlive the call.
+Awaitable<base::Result<TopicPartitions>> unstable_partitions(ClusterClient& cluster,
+                                                             PartitionErrors& unchecked);
+/// Sends DescribeProducers to the leaders. `unchecked` is as above.
+Awaitable<base::Result<std::vector<OpenProducer>>>
+open_producers(const ClusterClient& cluster, TopicPartitions partitions, PartitionErrors& unchecked);
 /// Aborts a hanging transaction by writing the marker directly, bypassing the coordinator (KIP-664).
 Awaitable<base::Result<>> abort_hanging(const ClusterClient& cluster, OpenProducer producer);
 

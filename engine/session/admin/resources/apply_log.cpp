@@ -2,6 +2,7 @@
 
 #include "base/topics/service_topics.h"
 #include "kafka/client/admin/topics.h"
+#include "kafka/client/concurrently.h"
 #include "session/admin/awaitables.h"
 
 #include <fmt/format.h>
@@ -133,10 +134,14 @@ Awaitable<base::Result<api::ApplyLogResponse>> read_apply_log(client::ClusterCli
 
     api::ApplyLogResponse response;
     command.topics.emplace_back();
-    for (const std::string& topic : command.topics) {
-        if (!ids->contains(topic)) continue;
+    std::erase_if(command.topics, [&](const std::string& topic) { return !ids->contains(topic); });
 
-        const auto count = co_await sum_end_offsets(client, topic);
+    std::vector<Awaitable<base::Result<std::int64_t>>> sums;
+    for (const std::string& topic : command.topics) sums.push_back(sum_end_offsets(client, topic));
+    const auto counts = co_await client::collect_concurrently(std::move(sums));
+
+    for (std::size_t index = 0; const std::string& topic : command.topics) {
+        const base::Result<std::int64_t>& count = counts[index++];
         if (!count) co_return count.error();
         response.record_counts[topic] = *count;
 

@@ -1,0 +1,32 @@
+#pragma once
+// Runs operations at the same time, so that their requests share a round trip. Use it for the requests to
+// several brokers, and where Kafka's protocol takes only one item per request. One thread.
+
+#include "kafka/client/connection.h"
+
+namespace client {
+
+/// Returns when all tasks have ended, and then rethrows the first exception. At most 100 run at a time.
+Awaitable<void> run_concurrently(std::vector<Awaitable<void>> tasks);
+
+template <class T>
+Awaitable<void> store_result_of(Awaitable<T> operation, std::optional<T>& result) {
+    auto value = co_await std::move(operation);
+    result.emplace(std::move(value));
+}
+
+/// Like run_concurrently(), and returns the results in the order of the operations.
+template <class T>
+Awaitable<std::vector<T>> collect_concurrently(std::vector<Awaitable<T>> operations) {
+    std::vector<std::optional<T>> slots(operations.size());
+    std::vector<Awaitable<void>> tasks;
+    for (std::size_t i = 0; i < slots.size(); ++i)
+        tasks.push_back(store_result_of(std::move(operations[i]), slots[i]));
+    co_await run_concurrently(std::move(tasks));
+
+    std::vector<T> results;
+    for (std::optional<T>& slot : slots) results.push_back(std::move(*slot));
+    co_return results;
+}
+
+} // namespace client

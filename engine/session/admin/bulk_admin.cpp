@@ -1,0 +1,68 @@
+#include "session/admin/bulk_admin.h"
+
+#include "api/commands/group_commands.h"
+#include "kafka/client/admin/bulk.h"
+#include "kafka/client/admin/groups.h"
+#include "kafka/client/admin/topics.h"
+#include "session/admin/permissions.h"
+
+namespace admin {
+namespace {
+
+/// `single` is the command for one item, which needs the same permission.
+api::RejectionsResponse to_api_rejections(const client::Rejections& rejections, std::type_index single) {
+    api::RejectionsResponse response;
+    for (const auto& [name, error] : rejections)
+        response.rejected[name] = api::Failed{with_needed_permission(single, error)};
+    return response;
+}
+
+/// Kafka rejects a name that a request has twice.
+std::vector<std::string> without_repetitions(const std::vector<std::string>& names) {
+    const std::set<std::string> distinct(names.begin(), names.end());
+    return {distinct.begin(), distinct.end()};
+}
+
+} // namespace
+
+client::NewTopic to_new_topic(const api::CreateTopic& command) {
+    client::NewTopic topic;
+    topic.name = command.name;
+    topic.partitions = command.partitions;
+    topic.replication_factor = command.replication_factor;
+    topic.configs = command.configs;
+    return topic;
+}
+
+BulkResult create_many_topics(client::ClusterClient& client, api::CreateTopics command) {
+    std::vector<client::NewTopic> topics;
+    for (const api::CreateTopic& topic : command.topics) topics.push_back(to_new_topic(topic));
+    const auto rejections = co_await client::create_topics(client, topics, false);
+    if (!rejections) co_return rejections.error();
+
+    std::vector<std::string> created;
+    for (const client::NewTopic& topic : topics)
+        if (!rejections->contains(topic.name)) created.push_back(topic.name);
+
+    base::Result<> ready;
+    if (!created.empty()) ready = co_await client::await_topics(client, created);
+    if (!ready)
+        co_return base::Error(ready.error(),
+                              "The topics were created, but are not ready yet: " + ready.error().detail);
+
+    co_return to_api_rejections(*rejections, typeid(api::CreateTopic));
+}
+
+BulkResult delete_many_topics(client::ClusterClient& client, api::DeleteTopics command) {
+    const std::vector<std::string> names = without_repetitions(command.names);
+    const auto rejections = co_await client::delete_topics(client, names);
+    if (!rejections) co_return rejections.error();
+    co_return to_api_rejections(*rejections, typeid(api::DeleteTopic));
+}
+
+BulkResult delete_many_groups(client::ClusterClient& client, api::DeleteGroups command) {
+    const auto rejections = co_await client::delete_groups(client, without_repetitions(command.ids));
+    co_return to_api_rejections(rejections, typeid(api::DeleteGroup));
+}
+
+} // namespace admin
