@@ -2,6 +2,7 @@
 
 #include "api/analysis/destructive_configs.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/commands/schemas_topic_guard.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress_text.h"
@@ -24,7 +25,8 @@ constexpr std::string_view rolling_hint =
     "For a local cluster, 'ripariumctl config set --rolling KEY=VALUE' applies it with a rolling restart.";
 
 std::string source_text(api::ConfigSource source) {
-    constexpr const char* names[] = {"topic", "broker", "all brokers", "properties file", "default", "?"};
+    constexpr const char* names[] = {"topic",       "group",           "logger",  "broker",
+                                     "all brokers", "properties file", "default", "?"};
     return names[static_cast<std::size_t>(source)];
 }
 
@@ -47,7 +49,8 @@ base::Result<ConfigTarget, int> parse_config_target(const Invocation& call) {
 
     // Static configs always apply to the whole cluster, so --rolling needs no resource.
     const bool is_implied = call.has("--rolling") && call.arguments[0] != "cluster";
-    if (is_implied && (call.arguments[0] == "topic" || call.arguments[0] == "broker"))
+    constexpr std::string_view named_kinds[] = {"topic", "broker", "group", "broker-logger"};
+    if (is_implied && std::ranges::count(named_kinds, call.arguments[0]) > 0)
         return usage_error("--rolling applies to the whole cluster, not to one topic or broker.");
     const std::string kind = is_implied ? "cluster" : next();
 
@@ -59,19 +62,22 @@ base::Result<ConfigTarget, int> parse_config_target(const Invocation& call) {
 
     const std::string name = next();
     found.label = kind + ' ' + name;
-    if (kind == "topic" && !name.empty()) {
-        found.owner = {ConfigResource::topic, name};
+    if ((kind == "topic" || kind == "group") && !name.empty()) {
+        found.owner = {kind == "topic" ? ConfigResource::topic : ConfigResource::group, name};
         return found;
     }
 
     const auto id = integer(name);
-    if (kind == "broker" && id && *id >= 0 && *id <= std::numeric_limits<std::int32_t>::max()) {
-        found.owner = {ConfigResource::broker, std::to_string(*id)};
+    if ((kind == "broker" || kind == "broker-logger") && id && *id >= 0 &&
+        *id <= std::numeric_limits<std::int32_t>::max()) {
+        found.owner = {kind == "broker" ? ConfigResource::broker : ConfigResource::broker_logger,
+                       std::to_string(*id)};
         return found;
     }
 
     return usage_error(
-        fmt::format("{} requires a resource: topic NAME, broker ID or cluster.", call.command_name));
+        fmt::format("{} requires a resource: topic NAME, group ID, broker ID, broker-logger ID or cluster.",
+                    call.command_name));
 }
 
 /// A local cluster restarts to apply a static config, which must not happen without --rolling. Prints the
@@ -88,11 +94,25 @@ bool check_dynamic(BlockingSession& cluster, const api::AlterConfig& command) {
     return true;
 }
 
+/// Kafka keeps the configs of any group ID, so that they can be set before the first consumer starts.
+void warn_if_no_such_group(BlockingSession& cluster, const ConfigResource& owner) {
+    if (owner.kind != ConfigResource::group) return;
+
+    const auto group = describe_group(cluster, owner.name);
+    if (!group && group.error().code == kafka::ErrorCode::group_id_not_found)
+        report_done(printable(
+            fmt::format("Warning: There is no group {} yet. Its configs apply once it exists.", owner.name)));
+}
+
 int alter_configs(const Invocation& call, const ConfigTarget& target, const api::AlterConfig& command) {
     if (!confirm_schemas_policy(call, command)) return exit_failed;
     // Kafka accepts any key here because plugins define their own, so only warn.
     for (const auto& [key, value] : command.changes) {
-        if (!(command.owner.kind == ConfigResource::topic && value) && !admin::is_setting(key))
+        const ConfigResource::Kind kind = command.owner.kind;
+        const bool is_checked_by_kafka =
+            kind == ConfigResource::broker_logger ||
+            (value && (kind == ConfigResource::topic || kind == ConfigResource::group));
+        if (!is_checked_by_kafka && !admin::is_setting(key))
             std::cerr << fmt::format("ripariumctl: Apache Kafka has no setting {}: is it misspelt?\n", key);
     }
 
@@ -108,7 +128,11 @@ int alter_configs(const Invocation& call, const ConfigTarget& target, const api:
         return cluster.exit_code();
 
     const auto done = cluster.request(command);
-    if (done) return report_done(confirmation);
+    if (done) {
+        warn_if_no_such_group(cluster, command.owner);
+        return report_done(confirmation);
+    }
+
     if (done.error().detail.find("dynamically") == std::string::npos)
         return report_error(done.error(), target.label);
     return report_failure(fmt::format("{}. {}", done.error().detail, rolling_hint));
@@ -134,6 +158,7 @@ int config_describe(const Invocation& call) {
     auto response =
         cluster.send_request<api::ConfigResponse>(api::DescribeConfig{owner->owner}, owner->label);
     if (!response) return cluster.exit_code();
+    warn_if_no_such_group(cluster, owner->owner);
 
     std::vector<api::ConfigEntry>& settings = response->entries;
     const auto is_selected = [&](const api::ConfigEntry& setting) {
@@ -208,11 +233,12 @@ Commands config_commands() {
         {section::kafka,
          "config describe",
          "RESOURCE...",
-         "Show the configs of a topic, a broker or the cluster",
+         "Show the configs of a topic, group, broker or the cluster",
          Target::brokers,
          config_describe,
          {{"--all", "", "Include default values"}, output_option},
-         "RESOURCE is `topic NAME`, `broker ID`, or `cluster` for the cluster-wide broker defaults. "
+         "RESOURCE is `topic NAME`, `group ID`, `broker ID`, `broker-logger ID` for the log levels of an "
+         "Apache Kafka broker, or `cluster` for the cluster-wide broker defaults. "
          "Add config keys to show only those. "
          "Otherwise, the configs that differ from their defaults are shown.\n"
          "  ripariumctl config describe topic orders retention.ms"},
@@ -224,8 +250,11 @@ Commands config_commands() {
          Target::brokers,
          config_set,
          {rolling},
-         "RESOURCE is `topic NAME`, `broker ID`, or `cluster`. With --rolling, it can be omitted.\n"
+         "RESOURCE is `topic NAME`, `group ID`, `broker ID`, `broker-logger ID` or `cluster`. With "
+         "--rolling, it can be omitted.\n"
          "  ripariumctl config set topic orders retention.ms=3600000\n"
+         "  ripariumctl config set group billing consumer.session.timeout.ms=50000\n"
+         "  ripariumctl config set broker-logger 1 kafka.request.logger=DEBUG\n"
          "  ripariumctl config set --rolling auto.create.topics.enable=true"},
 
         {section::kafka,

@@ -1,4 +1,4 @@
-// ripariumctl group list, describe and delete.
+// ripariumctl group list, describe, delete and delete-offsets.
 
 #include "api/analysis/progress.h"
 #include "api/commands/bulk_commands.h"
@@ -286,6 +286,33 @@ int group_delete(const Invocation& call) {
     return code;
 }
 
+int group_delete_offsets(const Invocation& call) {
+    const auto topic = call.value("--topic");
+    if (!topic) return usage_error("group delete-offsets requires --topic TOPIC.");
+
+    BlockingSession cluster(call);
+    if (!cluster) return cluster.exit_code();
+
+    const std::string& id = call.arguments[0];
+    const auto group = describe_group(cluster, id);
+    if (!group) return report_group_error(group.error(), id);
+
+    const auto partitions = std::ranges::count(group->offsets, *topic, &api::GroupOffset::topic);
+    if (partitions == 0)
+        return report_failure(fmt::format(
+            "Group {0} has no committed offsets in topic {1}. 'ripariumctl group describe {0}' lists them.",
+            id, *topic));
+
+    const api::DeleteGroupOffsets command{id, *topic};
+    const std::string offsets =
+        fmt::format("the offsets of group {} in {} of {}", id, pluralize(partitions, "partition"), *topic);
+    if (!confirm(call, fmt::format("Delete {}?", offsets), {command.impact()})) return exit_failed;
+
+    if (const auto deleted = cluster.request(command); !deleted)
+        return report_group_error(deleted.error(), id);
+    return report_done(fmt::format("Deleted {}.", offsets));
+}
+
 } // namespace
 
 Commands group_commands() {
@@ -316,6 +343,16 @@ Commands group_commands() {
          group_delete,
          {yes_option},
          "  ripariumctl group rm billing"},
+
+        {section::kafka,
+         "group delete-offsets",
+         "GROUP",
+         "Delete a group's committed offsets in one topic",
+         Target::brokers,
+         group_delete_offsets,
+         {{"--topic", "TOPIC", "The topic that the group no longer consumes"}, yes_option},
+         "No member may subscribe to the topic. The offsets in other topics stay.\n"
+         "  ripariumctl group delete-offsets billing --topic orders"},
     };
 }
 

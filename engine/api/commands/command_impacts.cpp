@@ -59,6 +59,8 @@ Impact RemoveAcls::impact() const {
 
 Impact AlterConfig::impact() const {
     if (validate_only) return {Effect::reads};
+    if (owner.kind == ConfigResource::group)
+        return destructive(Risk::alter_configs, changes.size(), {owner.name});
     if (owner.kind != ConfigResource::topic) return destructive(Risk::alter_configs, changes.size());
 
     for (const auto& [key, value] : changes) {

@@ -1,5 +1,5 @@
 #pragma once
-// Commands and responses for topic and broker configuration. Values only; any thread.
+// Commands and responses for the configuration of topics, brokers and groups. Values only; any thread.
 
 #include "api/commands/command.h"
 
@@ -11,11 +11,12 @@
 
 namespace api {
 
-/// The topic or broker whose configuration is addressed.
+/// The resource whose configuration is addressed. Groups have one since Kafka 4.0 (KIP-848, KIP-932 and
+/// KIP-1071). The keys of `broker_logger` are a broker's loggers, and its values their levels (KIP-412).
 struct ConfigResource {
-    enum Kind { topic, broker, all_brokers };
+    enum Kind { topic, broker, all_brokers, group, broker_logger };
     Kind kind = topic;
-    std::string name; ///< The topic name or broker ID; empty for all_brokers.
+    std::string name; ///< The topic name, broker ID or group ID; empty for all_brokers.
     bool operator==(const ConfigResource&) const = default;
 };
 
@@ -42,12 +43,22 @@ struct AlterConfig {
 /// From highest to lowest precedence.
 enum class ConfigSource {
     topic,
+    group,
+    broker_logger,
     dynamic_broker,
     dynamic_default_broker,
     static_broker,
     default_value,
     unknown
 };
+
+/// The source of the values that are set on the resource itself.
+constexpr ConfigSource override_source(ConfigResource::Kind kind) {
+    constexpr ConfigSource by_kind[] = {ConfigSource::topic, ConfigSource::dynamic_broker,
+                                        ConfigSource::dynamic_default_broker, ConfigSource::group,
+                                        ConfigSource::broker_logger};
+    return static_cast<std::size_t>(kind) < std::size(by_kind) ? by_kind[kind] : ConfigSource::unknown;
+}
 
 struct ConfigEntry {
     std::string name;

@@ -57,6 +57,13 @@ struct DeleteGroup {
 
     Impact impact() const { return destructive(Risk::delete_groups, 1, {id}); }
 };
+/// Deletes the group's committed offsets in one topic (KIP-496). Fails if it has none there, or while a
+/// member subscribes to the topic. A share group must have no members.
+struct DeleteGroupOffsets {
+    std::string id, topic;
+
+    Impact impact() const { return destructive(Risk::delete_offsets, 1, {id}); }
+};
 /// Finds the first offset at or after the timestamp in each partition of `places`. Response: OffsetsResponse.
 struct FindOffsets {
     static constexpr Effect effect = Effect::reads;
@@ -118,7 +125,8 @@ struct RecordTimesResponse {
     std::vector<Time> times;
 };
 
-using GroupCommands = base::TypeList<DescribeGroups, ResetGroup, DeleteGroup, FindOffsets, FindRecordTimes>;
+using GroupCommands =
+    base::TypeList<DescribeGroups, ResetGroup, DeleteGroup, DeleteGroupOffsets, FindOffsets, FindRecordTimes>;
 template <base::ListedIn<GroupCommands> T>
 inline constexpr bool is_command<T> = true;
 

@@ -44,6 +44,10 @@ std::string counted_impact_text(const Impact& impact) {
                            counted("config"));
     case Risk::delete_groups:
         return fmt::format("This deletes {} with all committed offsets.", counted("group"));
+    case Risk::delete_offsets:
+        return fmt::format(
+            "This deletes the committed offsets in {}, so the group can skip or repeat records.",
+            counted("topic"));
     case Risk::reset_offsets:
         return fmt::format("This replaces {}, so the group can skip or repeat records.",
                            counted("committed offset"));

@@ -30,6 +30,7 @@ enum class Risk {
     unclean_election, ///< Counts partitions. 0 means every offline one.
     alter_configs,
     delete_groups,
+    delete_offsets, ///< Counts topics.
     reset_offsets,
     join_groups,
     write_records, ///< 0 means all of an input that has not been read yet.

@@ -83,8 +83,8 @@ struct NewTopic {
     NewTopic() = default;
 };
 
-/// A DescribeConfigs entry. `source`: 1 topic, 2 dynamic broker, 3 dynamic default, 4 static, 5 default.
-/// `type`: 1 bool, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list.
+/// A DescribeConfigs entry. `source`: 1 topic, 2 dynamic broker, 3 dynamic default, 4 static, 5 default,
+/// 6 broker logger, 8 group. `type`: 1 bool, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list.
 struct TopicConfig {
     /// A config synonym. It may have another name and unit, such as log.retention.hours.
     struct Layer {
@@ -106,15 +106,17 @@ struct TopicConfig {
     TopicConfig() = default;
 };
 
-/// The topic or broker that a config belongs to.
+/// The resource that a config belongs to.
 struct ConfigResource {
-    std::int8_t type = 2; ///< As in DescribeConfigs: 2 topic, 4 broker.
+    std::int8_t type = 2; ///< As in DescribeConfigs: 2 topic, 4 broker, 8 broker logger, 32 group.
     std::string name;     ///< For a broker, its id, or empty for the cluster-wide default.
 
     ConfigResource() = default;
     static ConfigResource topic(std::string name);
     static ConfigResource broker(std::int32_t id);
     static ConfigResource all_brokers();
+    static ConfigResource group(std::string id);
+    static ConfigResource broker_logger(std::string broker_id);
 };
 
 /// A value sets the key; nullopt deletes the override.

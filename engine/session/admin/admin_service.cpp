@@ -225,6 +225,10 @@ void AdminService::register_group_commands(router::CommandRouter& router) {
     add_query<api::FindOffsets>(router, find_offsets);
     add_query<api::FindRecordTimes>(router, query_record_times);
     add_action<api::ResetGroup>(router, reset_group);
+    add_action<api::DeleteGroupOffsets>(
+        router, [](ClusterClient& client, const api::DeleteGroupOffsets& command) {
+            return client::delete_group_offsets(client, command.id, command.topic);
+        });
     add_query<api::DeleteGroups>(router, delete_many_groups);
     add_action<api::DeleteGroup>(router, [](ClusterClient& client, const api::DeleteGroup& command) {
         return client::delete_group(client, command.id);

@@ -1,5 +1,5 @@
 #pragma once
-// Describes and alters topic and broker configuration. Runs on the ClusterClient's thread and returns its
+// Describes and alters configurations. Runs on the ClusterClient's thread and returns its
 // errors. The client must outlive the call.
 
 #include "api/commands/bulk_commands.h"
@@ -13,10 +13,9 @@ client::Awaitable<base::Result<api::ConfigResponse>> describe_config(client::Clu
                                                                      api::DescribeConfig command);
 client::Awaitable<base::Result<api::TopicConfigsResponse>>
 describe_many_configs(client::ClusterClient& client, api::DescribeTopicConfigs command);
-client::Awaitable<base::Result<>> alter_config(client::ClusterClient& client,
-                                               const api::AlterConfig& command);
+client::Awaitable<base::Result<>> alter_config(client::ClusterClient& client, api::AlterConfig command);
 
-/// Whether Apache Kafka has a topic or broker configuration with this key.
+/// Whether Apache Kafka has a topic, broker or group configuration with this key.
 bool is_setting(std::string_view key);
 
 } // namespace admin

@@ -44,6 +44,7 @@ const NeededOperations needed_operations[] = {
     {.command = typeid(api::DescribeGroups)},
     {.command = typeid(api::ResetGroup), .topic = "Read", .group = "Read"},
     {.command = typeid(api::DeleteGroup), .group = "Delete"},
+    {.command = typeid(api::DeleteGroupOffsets), .topic = "Read", .group = "Delete"},
     {.command = typeid(api::DescribeQuotas), .cluster = "DescribeConfigs"},
     {.command = typeid(api::AlterQuota), .cluster = "AlterConfigs"},
     {.command = typeid(api::DescribeUsers)},

@@ -57,6 +57,10 @@ QString ConfirmDeletion::countedText(const api::Impact& impact) {
                   count);
     case api::Risk::delete_groups:
         return tr("This deletes %Ln group(s) with all committed offsets.", nullptr, count);
+    case api::Risk::delete_offsets:
+        return tr(
+            "This deletes the committed offsets in %Ln topic(s), so the group can skip or repeat records.",
+            nullptr, count);
     case api::Risk::reset_offsets:
         return tr("This replaces %Ln committed offset(s), so the group can skip or repeat records.", nullptr,
                   count);

@@ -33,7 +33,9 @@ ConfigEditor::ConfigEditor(ClusterContext& cluster, api::ConfigResource owner, Q
     : QWidget(parent), cluster_(cluster), resource_(std::move(owner)), model_(resource_.kind) {
     filter_.setSourceModel(&model_);
 
-    QVBoxLayout* column = resource_.kind == api::ConfigResource::topic ? beginTab(this) : beginColumn(this);
+    const bool isTab =
+        resource_.kind == api::ConfigResource::topic || resource_.kind == api::ConfigResource::group;
+    QVBoxLayout* column = isTab ? beginTab(this) : beginColumn(this);
     column->addLayout(buildBar());
     column->addLayout(buildTable(), 1);
     column->addWidget(buildFoot());
@@ -179,7 +181,10 @@ QModelIndex ConfigEditor::current() const {
 QString ConfigEditor::unavailableReason() const {
     const QString reason =
         cluster_.isExternal() ? notRunningReason(cluster_) : topicAdminDisabledReason(cluster_);
-    if (!reason.isEmpty() || resource_.kind != api::ConfigResource::broker) return reason;
+    const bool isOfBroker =
+        resource_.kind == api::ConfigResource::broker || resource_.kind == api::ConfigResource::broker_logger;
+    if (!reason.isEmpty() || !isOfBroker) return reason;
+
     const auto broker = cluster_.bridge().brokers().find({qt(resource_.name).toInt()});
     const bool runs =
         broker != cluster_.bridge().brokers().end() && broker->second.state != api::NodeState::offline;
@@ -267,6 +272,9 @@ QString ConfigEditor::warning() const {
             return tr("%1 is read at startup. Saving triggers a rolling restart.").arg(qt(name));
     }
 
+    if (resource_.kind == api::ConfigResource::group && !model_.changes().empty())
+        return tr("Members that use the classic protocol ignore group configs.");
+
     if (resource_.kind != api::ConfigResource::topic) return {};
     const auto wanted = model_.changes().find("min.insync.replicas");
     const auto topic = cluster_.bridge().topics().find({resource_.name});
@@ -351,6 +359,9 @@ QString ConfigEditor::saveDisabledReason() const {
 // ---- Display
 
 void ConfigEditor::fillCategories() {
+    if (resource_.kind == api::ConfigResource::group || resource_.kind == api::ConfigResource::broker_logger)
+        return;
+
     std::set<int> used;
     for (int row = 0; row < model_.rowCount(); ++row)
         used.insert(model_.index(row, firstColumn).data(ConfigModel::categoryRole).toInt());
@@ -383,6 +394,7 @@ void ConfigEditor::describeCurrent() {
     }
 
     QString text = qt(it->documentation);
+    if (it->source == api::ConfigSource::broker_logger) text = sourceHelp(it->source);
     if (text.isEmpty()) text = tr("%1 has no description.").arg(qt(it->name));
 
     QString reason = unavailableReason_;

@@ -1,5 +1,5 @@
 #pragma once
-// Editor for the configuration of a topic, a broker or all brokers. The broker validates pending edits, which
+// Editor for the configuration of any api::ConfigResource. The broker validates pending edits, which
 // are saved together and can be undone. UI thread.
 
 #include "ui/core/panes/page_parts.h"

@@ -12,12 +12,7 @@
 namespace ui {
 
 ConfigModel::ConfigModel(api::ConfigResource::Kind owner, QObject* parent)
-    : QAbstractTableModel(parent), overrideSource_(static_cast<api::ConfigSource>(owner)) {
-    static_assert(static_cast<int>(api::ConfigSource::topic) == api::ConfigResource::topic &&
-                  static_cast<int>(api::ConfigSource::dynamic_broker) == api::ConfigResource::broker &&
-                  static_cast<int>(api::ConfigSource::dynamic_default_broker) ==
-                      api::ConfigResource::all_brokers);
-}
+    : QAbstractTableModel(parent), overrideSource_(api::override_source(owner)) {}
 
 void ConfigModel::setEntries(std::vector<api::ConfigEntry> entries) {
     // The values for all brokers are read from one of them.

@@ -1,5 +1,5 @@
 #pragma once
-// Table model of the configuration of a topic, a broker or all brokers. Edits are type-checked and held here
+// Table model of the configuration of any api::ConfigResource. Edits are type-checked and held here
 // until they are saved together. UI thread.
 
 #include "api/commands/command.h"

@@ -213,6 +213,10 @@ QString plainDocumentation(QString html) {
 }
 
 QStringList choicesOf(const api::ConfigEntry& entry) {
+    if (entry.source == api::ConfigSource::broker_logger)
+        return {u"FATAL"_s, u"ERROR"_s, u"WARN"_s, u"INFO"_s, u"DEBUG"_s, u"TRACE"_s};
+    if (entry.name == "share.isolation.level") return {u"read_uncommitted"_s, u"read_committed"_s};
+
     if (entry.type == booleanType) return {u"true"_s, u"false"_s};
     if (entry.name.ends_with("cleanup.policy")) {
         QStringList policies{u"delete"_s, u"compact"_s, u"compact,delete"_s};
@@ -315,6 +319,9 @@ QString sourceLabel(api::ConfigSource source) {
     switch (source) {
     case api::ConfigSource::topic:
         return ConfigRules::tr("Topic");
+    case api::ConfigSource::group:
+        return ConfigRules::tr("Group");
+    case api::ConfigSource::broker_logger:
     case api::ConfigSource::dynamic_broker:
         return ConfigRules::tr("Broker");
     case api::ConfigSource::dynamic_default_broker:
@@ -333,6 +340,10 @@ QString sourceHelp(api::ConfigSource source) {
     switch (source) {
     case api::ConfigSource::topic:
         return ConfigRules::tr("Set for this topic.");
+    case api::ConfigSource::group:
+        return ConfigRules::tr("Set for this group.");
+    case api::ConfigSource::broker_logger:
+        return ConfigRules::tr("The logger’s current level. A change lasts until the broker restarts.");
     case api::ConfigSource::dynamic_broker:
         return ConfigRules::tr("Dynamic setting of this broker.");
     case api::ConfigSource::dynamic_default_broker:

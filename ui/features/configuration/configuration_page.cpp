@@ -9,6 +9,18 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr QLatin1StringView logger_scope_prefix("loggers-");
+
+api::ConfigResource configResourceOfScope(const QString& scope) {
+    if (scope.isEmpty()) return {api::ConfigResource::all_brokers, {}};
+    if (!scope.startsWith(logger_scope_prefix)) return {api::ConfigResource::broker, scope.toStdString()};
+    return {api::ConfigResource::broker_logger, scope.mid(logger_scope_prefix.size()).toStdString()};
+}
+
+} // namespace
+
 ConfigurationPage::ConfigurationPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster) {
     auto* what = makeSummary(this);
@@ -36,7 +48,18 @@ void ConfigurationPage::listBrokers() {
                                          : tr("Broker %1 · AZ %2").arg(key.id).arg(qt(row.az)),
                           QString::number(key.id));
     }
+
+    // The log levels of a local cluster are on the Logs page.
+    if (cluster_.isExternal()) {
+        for (const auto& [key, row] : cluster_.bridge().brokers())
+            items.emplaceBack(tr("Log levels of broker %1").arg(key.id),
+                              QString(logger_scope_prefix + QString::number(key.id)));
+    }
     brokerCombo_->setItems(items);
+
+    // The page may have been opened before the brokers were known.
+    for (const auto& [scope, editor] : editors_)
+        if (editor == stack_->currentWidget()) brokerCombo_->choose(scope);
 }
 
 void ConfigurationPage::open(const QStringList& path) {
@@ -45,20 +68,23 @@ void ConfigurationPage::open(const QStringList& path) {
 }
 
 QStringList ConfigurationPage::crumbs(const QStringList& path) const {
-    return path.value(0).isEmpty() ? QStringList() : QStringList{tr("Broker %1").arg(path.front())};
+    const api::ConfigResource resource = configResourceOfScope(path.value(0));
+    if (resource.kind == api::ConfigResource::all_brokers) return {};
+
+    const QString title =
+        resource.kind == api::ConfigResource::broker ? tr("Broker %1") : tr("Log levels of broker %1");
+    return {title.arg(qt(resource.name))};
 }
 
-void ConfigurationPage::showResourceEditor(const QString& broker) {
-    ConfigEditor*& editor = editors_[broker];
+void ConfigurationPage::showResourceEditor(const QString& scope) {
+    ConfigEditor*& editor = editors_[scope];
     if (!editor) {
-        using Owner = api::ConfigResource;
-        editor = new ConfigEditor(
-            cluster_, {broker.isEmpty() ? Owner::all_brokers : Owner::broker, broker.toStdString()}, stack_);
+        editor = new ConfigEditor(cluster_, configResourceOfScope(scope), stack_);
         stack_->addWidget(editor);
     }
 
     stack_->setCurrentWidget(editor);
-    brokerCombo_->setCurrentIndex(std::max(0, brokerCombo_->findData(broker)));
+    brokerCombo_->setCurrentIndex(std::max(0, brokerCombo_->findData(scope)));
 }
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #pragma once
-// The Configuration page for all brokers (path {}) or one broker (path {"2"}). UI thread.
+// The Configuration page for all brokers (path {}), one broker (path {"2"}) or its log levels
+// (path {"loggers-2"}). UI thread.
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
@@ -22,12 +23,12 @@ public:
 
 private:
     void listBrokers();
-    void showResourceEditor(const QString& broker);
+    void showResourceEditor(const QString& scope);
 
     ClusterContext& cluster_;
     Choice* brokerCombo_ = nullptr;
     QStackedWidget* stack_ = nullptr;
-    std::map<QString, ConfigEditor*> editors_; ///< By broker. Kept to preserve unsaved edits.
+    std::map<QString, ConfigEditor*> editors_; ///< By scope. Kept to preserve unsaved edits.
 };
 
 } // namespace ui

@@ -24,7 +24,7 @@ void addConfigurationPanes(PaneRegistry& registry) {
                           .parent = u"brokers"_s,
                           .icon = u"settings"_s,
                           .create = makePage<ConfigurationPage>,
-                          .keywords = u"broker configs, server.properties, settings"_s,
+                          .keywords = u"broker configs, server.properties, settings, log4j loggers"_s,
                           .needs = &api::Capabilities::manage_topics,
                           .data = {}}); // The editor shows when it read its entries.
 

@@ -4,6 +4,8 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/features/configuration/config_editor.h"
+#include "ui/features/groups/delete_offsets_dialog.h"
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/group_partitions_tab.h"
 #include "ui/features/groups/rebalances_tab.h"
@@ -23,12 +25,14 @@ GroupPage::GroupPage(ClusterContext& cluster, QWidget* parent)
           return api::DescribeGroups{name_.toStdString()};
       })) {
     resetButton_ = makeButton(tr("Reset offsets…"), "resetGroup", this, [this] { reset(); });
+    deleteOffsetsButton_ =
+        makeButton(tr("Delete offsets…"), "deleteOffsets", this, [this] { deleteOffsets(); });
     deleteButton_ = makeButton(tr("Delete…"), "deleteGroup", this, [this] { confirmDelete(); });
 
     QVBoxLayout* column = beginColumn(this);
     column->addLayout(lineOf(
         {title_ = makeItemTitle(this), state_ = new StatusPill(this), summaryLabel_ = makeSummary(this)},
-        {resetButton_, deleteButton_}));
+        {resetButton_, deleteOffsetsButton_, deleteButton_}));
 
     stack_ = new QStackedWidget(this);
     tabs_ = makeTabs("groupTabs", stack_);
@@ -36,6 +40,11 @@ GroupPage::GroupPage(ClusterContext& cluster, QWidget* parent)
     rebalances_ = new RebalancesTab(cluster_, tabs_);
     tabs_->addTab(partitionsTab_, tr("Partitions"));
     tabs_->addTab(rebalances_, tr("Rebalances"));
+
+    configTab_ = new QStackedWidget(tabs_);
+    configTab_->setObjectName(u"groupConfiguration"_s);
+    tabs_->addTab(configTab_, tr("Configuration"));
+    connect(tabs_, &QTabWidget::currentChanged, this, &GroupPage::showConfigEditor);
 
     if (cluster_.isExternal()) {
         tabs_->setTabEnabled(rebalancesTab, false);
@@ -66,7 +75,11 @@ void GroupPage::open(const QStringList& path) {
     title_->setText(name_);
     rebalances_->setGroup(name_);
     if (isOther) poller_->restart();
-    if (path.size() > 1 && !cluster_.isExternal())
+
+    showConfigEditor();
+    if (path.value(1) == "configuration"_L1)
+        tabs_->setCurrentWidget(configTab_);
+    else if (path.size() > 1 && !cluster_.isExternal())
         tabs_->setCurrentIndex(path[1] == "rebalances"_L1 ? rebalancesTab : readingTab);
     refresh();
 }
@@ -84,7 +97,7 @@ void GroupPage::refresh() {
     // The rebalance history remains available after the group is deleted.
     const bool isGone = !it && poller_->hasResponse();
     const bool hasContent = it || (isGone && rebalances_->count() > 0);
-    tabs_->setTabEnabled(readingTab, !isGone);
+    tabs_->setTabEnabled(readingTab, !isGone || !hasContent);
     tabs_->setTabToolTip(readingTab, isGone ? tr("There is no such group now.") : QString());
     stack_->setCurrentWidget(hasContent ? static_cast<QWidget*>(tabs_) : emptyState_);
 
@@ -121,6 +134,13 @@ void GroupPage::refreshActions(const api::Group* group) {
     const bool never = group && reason.isEmpty() && group->offsets.empty();
     enableUnless(resetButton_, never ? tr("The group has no committed offsets.") : reason,
                  tr("Change the group's committed offsets"));
+
+    // The members may keep consuming the group's other topics.
+    QString offsetsReason = group ? topicAdminDisabledReason(cluster_) : unknown;
+    if (offsetsReason.isEmpty() && group->offsets.empty())
+        offsetsReason = tr("The group has no committed offsets.");
+    enableUnless(deleteOffsetsButton_, offsetsReason,
+                 tr("Delete the group's committed offsets in one topic"));
 }
 
 void GroupPage::showEmptyState() {
@@ -140,6 +160,26 @@ void GroupPage::reset() {
     if (partitionsTab_->isVisible() && !selected.empty()) dialog->checkOnly(selected);
     connect(dialog, &QDialog::accepted, poller_, &Poller::poll);
     openDialog(cluster_, dialog);
+}
+
+void GroupPage::deleteOffsets() {
+    const api::Group* it = group();
+    if (!it || it->offsets.empty()) return;
+
+    const std::vector<api::PartitionKey> selected = partitionsTab_->selectedPartitions();
+    const std::string topic = selected.empty() ? std::string() : selected.front().topic;
+    connect(promptDeleteOffsets(cluster_, *it, topic, window()), &QDialog::accepted, poller_, &Poller::poll);
+}
+
+void GroupPage::showConfigEditor() {
+    if (tabs_->currentWidget() != configTab_ || name_.isEmpty()) return;
+
+    QWidget*& editor = configEditors_[name_];
+    if (!editor) {
+        editor = new ConfigEditor(cluster_, {api::ConfigResource::group, name_.toStdString()}, configTab_);
+        configTab_->addWidget(editor);
+    }
+    configTab_->setCurrentWidget(editor);
 }
 
 void GroupPage::confirmDelete() {

@@ -17,7 +17,7 @@ class GroupPage : public Page {
 public:
     explicit GroupPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    /// The path is {name} or {name, "rebalances"}.
+    /// The path is {name}, {name, "rebalances"} or {name, "configuration"}.
     void open(const QStringList& path) override;
 
 private:
@@ -28,6 +28,8 @@ private:
     void refreshActions(const api::Group* group);
     void showEmptyState();
     void reset();
+    void deleteOffsets();
+    void showConfigEditor();
     void confirmDelete();
     void remove();
     /// Null if the group is not loaded yet or does not exist.
@@ -41,11 +43,14 @@ private:
     StatusPill* state_ = nullptr;
     ElidedLabel* summaryLabel_ = nullptr;
     QPushButton* resetButton_ = nullptr;
+    QPushButton* deleteOffsetsButton_ = nullptr;
     QPushButton* deleteButton_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     QTabWidget* tabs_ = nullptr;
     GroupPartitionsTab* partitionsTab_ = nullptr;
     RebalancesTab* rebalances_ = nullptr;
+    QStackedWidget* configTab_ = nullptr;
+    std::map<QString, QWidget*> configEditors_; ///< By group. Kept to preserve unsaved edits.
     EmptyState* emptyState_ = nullptr;
 };
 

@@ -42,7 +42,8 @@ void addGroupPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"group"_s,
                           .title = GroupPanes::tr("Consumer group"),
                           .help = "groups.md#check-consumer-lag",
-                          .tabHelp = {{"ui::RebalancesTab", "groups.md#find-out-why-a-group-rebalanced"}},
+                          .tabHelp = {{"ui::RebalancesTab", "groups.md#find-out-why-a-group-rebalanced"},
+                                      {"groupConfiguration", "groups.md#configure-a-group"}},
                           .area = PaneArea::child_page,
                           .parent = u"groups"_s,
                           .icon = u"groups"_s,
@@ -52,6 +53,13 @@ void addGroupPanes(PaneRegistry& registry) {
     registry.add(resourceAction(ResourceType::group, u"group.reset"_s, GroupPanes::tr("Reset offsets…"),
                                 u"consumer group offsets, seek, rewind, replay, earliest, latest, shift by"_s,
                                 {}, u"resetGroup"_s));
+
+    registry.add(resourceAction(ResourceType::group, u"group.delete_offsets"_s,
+                                GroupPanes::tr("Delete a group’s offsets in a topic…"),
+                                u"OffsetDelete, unsubscribe"_s, {}, u"deleteOffsets"_s));
+    registry.add(resourceAction(ResourceType::group, u"group.configuration"_s,
+                                GroupPanes::tr("Group configuration"), u"group configs, KIP-848"_s,
+                                {u"configuration"_s}));
 
     ActionInfo rebalances =
         resourceAction(ResourceType::group, u"group.rebalances"_s, GroupPanes::tr("Rebalance history"),

@@ -1,4 +1,4 @@
-// Topic configs, per-broker configs and cluster-wide broker defaults.
+// Topic configs, group configs, log levels, per-broker configs and cluster-wide broker defaults.
 
 #include "kafka/wire/messages/admin/configs.h"
 #include "kafka/client/admin/topics.h"
@@ -10,8 +10,9 @@
 namespace client {
 namespace {
 
-constexpr std::int8_t topic_resource = 2, broker_resource = 4;
-constexpr std::int8_t topic_source = 1, broker_source = 2, all_brokers_source = 3;
+constexpr std::int8_t topic_resource = 2, broker_resource = 4, logger_resource = 8, group_resource = 32;
+constexpr std::int8_t topic_source = 1, broker_source = 2, all_brokers_source = 3, logger_source = 6,
+                      group_source = 8;
 
 using DescribedConfig = wire::DescribeConfigsResponse::DescribeConfigsResourceResult;
 
@@ -37,6 +38,8 @@ std::string convert_synonym_unit(const std::string& key,
 /// Returns the config source of an override on this resource.
 std::int8_t source_of(const ConfigResource& owner) {
     if (owner.type == topic_resource) return topic_source;
+    if (owner.type == logger_resource) return logger_source;
+    if (owner.type == group_resource) return group_source;
     return owner.name.empty() ? all_brokers_source : broker_source;
 }
 
@@ -64,7 +67,7 @@ TopicConfig config_of(const DescribedConfig& from, std::int8_t own_source) {
     }
 
     const auto next = std::ranges::find_if(
-        config.layers, [&](const TopicConfig::Layer& layer) { return layer.source > own_source; });
+        config.layers, [&](const TopicConfig::Layer& layer) { return layer.source != own_source; });
     if (next != config.layers.end()) config.default_value = next->value;
     return config;
 }
@@ -78,13 +81,14 @@ std::vector<TopicConfig> sorted_configs_of(const std::vector<DescribedConfig>& d
 }
 
 std::string_view resource_label(const ConfigResource& owner) {
+    if (owner.type == group_resource) return "the group";
     return owner.type == topic_resource ? "the topic" : "the broker's configuration";
 }
 
 /// A broker's configs must be described and altered on that broker.
 std::optional<std::int32_t> node_of(const ConfigResource& owner) {
     std::int32_t id = -1;
-    if (owner.type != broker_resource || owner.name.empty()) return {};
+    if ((owner.type != broker_resource && owner.type != logger_resource) || owner.name.empty()) return {};
     std::from_chars(owner.name.data(), owner.name.data() + owner.name.size(), id);
     return id;
 }
@@ -100,6 +104,18 @@ ConfigResource ConfigResource::broker(std::int32_t id) {
     ConfigResource owner;
     owner.type = broker_resource;
     owner.name = std::to_string(id);
+    return owner;
+}
+ConfigResource ConfigResource::group(std::string id) {
+    ConfigResource owner;
+    owner.type = group_resource;
+    owner.name = std::move(id);
+    return owner;
+}
+ConfigResource ConfigResource::broker_logger(std::string broker_id) {
+    ConfigResource owner;
+    owner.type = logger_resource;
+    owner.name = std::move(broker_id);
     return owner;
 }
 ConfigResource ConfigResource::all_brokers() {

@@ -10,6 +10,7 @@
 #include "kafka/wire/messages/groups/group_offsets.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace client {
 namespace {
@@ -17,7 +18,8 @@ namespace {
 // Later versions ask for several groups at once, or name topics by id.
 constexpr std::int16_t max_single_group_version = 7, max_commit_by_name_version = 9;
 
-base::Error first_rejection(const wire::OffsetCommitResponse& response) {
+template <class Response>
+base::Error first_rejected_offset(const Response& response) {
     for (const auto& topic : response.topics) {
         for (const auto& partition : topic.partitions)
             if (partition.error_code != 0) return broker_error(partition.error_code);
@@ -199,7 +201,7 @@ Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std
     }
 
     const auto error_of = [](const wire::OffsetCommitResponse& response) {
-        return first_rejection(response);
+        return first_rejected_offset(response);
     };
     const auto done = co_await call_coordinator<wire::OffsetCommitResponse>(
         state, group_coordinator, id, request, error_of, max_commit_by_name_version);
@@ -207,6 +209,41 @@ Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std
         co_return co_await alter_share_group_offsets(cluster, id, std::move(offsets));
     if (!done) co_return done.error();
     co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> delete_group_offsets(const ClusterClient& cluster, std::string id,
+                                               std::string topic) {
+    const StatePtr state = cluster.state();
+    const auto committed = co_await group_offsets(cluster, id);
+    if (!committed) co_return committed.error();
+
+    wire::OffsetDeleteRequest request;
+    request.group_id = id;
+    auto& requested = request.topics.emplace_back();
+    requested.name = topic;
+    for (const GroupOffset& offset : *committed)
+        if (offset.topic == topic) requested.partitions.emplace_back().partition_index = offset.partition;
+    if (requested.partitions.empty())
+        co_return base::Error(base::ErrorCategory::not_found,
+                              fmt::format("Group {} has no committed offsets in topic {}.", id, topic));
+
+    const auto error_of = [](const wire::OffsetDeleteResponse& response) {
+        return response.error_code == 0 ? first_rejected_offset(response) : broker_error(response.error_code);
+    };
+    const auto done = co_await call_coordinator<wire::OffsetDeleteResponse>(state, group_coordinator, id,
+                                                                            request, error_of);
+    if (done) co_return base::Result<>();
+
+    const base::Error& error = done.error();
+    if (error.code == kafka::ErrorCode::group_subscribed_to_topic)
+        co_return base::Error(
+            error, fmt::format("A member of group {} subscribes to topic {}. Stop or unsubscribe it first.",
+                               id, topic));
+    if (error.code != kafka::ErrorCode::group_id_not_found) co_return error;
+
+    const auto shared = co_await delete_share_group_offsets(cluster, id, topic);
+    if (!shared && is_of_other_type(shared.error())) co_return error;
+    co_return shared;
 }
 
 Awaitable<base::Result<>> delete_group(const ClusterClient& cluster, std::string id) {

@@ -61,6 +61,10 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
 /// Its offsets get their partitions' current leader epochs, so that consumers detect a later truncation.
 Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std::string id,
                                                std::vector<GroupOffset> offsets, GroupIdentity who = {});
+/// Deletes the committed offsets in a topic. Fails with GROUP_SUBSCRIBED_TO_TOPIC, NON_EMPTY_GROUP, or
+/// `not_found` if there are none.
+Awaitable<base::Result<>> delete_group_offsets(const ClusterClient& cluster, std::string id,
+                                               std::string topic);
 /// Deletes an empty group. Fails with NON_EMPTY_GROUP or GROUP_ID_NOT_FOUND.
 Awaitable<base::Result<>> delete_group(const ClusterClient& cluster, std::string id);
 

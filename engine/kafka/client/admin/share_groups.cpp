@@ -88,4 +88,21 @@ Awaitable<base::Result<>> alter_share_group_offsets(const ClusterClient& cluster
     co_return base::Result<>();
 }
 
+Awaitable<base::Result<>> delete_share_group_offsets(const ClusterClient& cluster, std::string id,
+                                                     std::string topic) {
+    const StatePtr state = cluster.state();
+    wire::DeleteShareGroupOffsetsRequest request;
+    request.group_id = id;
+    request.topics.emplace_back().topic_name = topic;
+
+    const auto error_of = [](const wire::DeleteShareGroupOffsetsResponse& response) {
+        if (response.error_code != 0) return broker_error(response.error_code, response.error_message);
+        return first_error(response.responses, "the topic");
+    };
+    const auto done = co_await call_coordinator<wire::DeleteShareGroupOffsetsResponse>(
+        state, group_coordinator, id, request, error_of);
+    if (!done) co_return done.error();
+    co_return base::Result<>();
+}
+
 } // namespace client

@@ -14,4 +14,8 @@ Awaitable<base::Result<std::vector<GroupOffset>>> share_group_offsets(const Clus
 Awaitable<base::Result<>> alter_share_group_offsets(const ClusterClient& cluster, std::string id,
                                                     std::vector<GroupOffset> offsets);
 
+/// Deletes the start offsets in a topic. Fails with NON_EMPTY_GROUP if the group has members.
+Awaitable<base::Result<>> delete_share_group_offsets(const ClusterClient& cluster, std::string id,
+                                                     std::string topic);
+
 } // namespace client
