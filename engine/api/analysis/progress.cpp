@@ -18,13 +18,6 @@ double unreported_records(const RowStore& rows, const std::string& name) {
     return topic->second.records_in_rate * static_cast<double>(max_age_ms) / 1000;
 }
 
-/// A partition that none of its replicas leads keeps its last reported end, which the next leader may not
-/// have.
-bool is_log_end_unknown(const PartitionRow& row) {
-    const bool is_offline = row.leader < 0 && !row.replicas.empty();
-    return row.offsets_unknown || is_offline;
-}
-
 bool may_have_records(const RowStore& rows, const PartitionKey& key) {
     const auto found = rows.partitions.find(key);
     if (found == rows.partitions.end()) return false;
@@ -54,6 +47,11 @@ std::optional<std::int64_t> last_known_lag(const RowStore& rows, const LoadGener
 }
 
 } // namespace
+
+bool is_log_end_unknown(const PartitionRow& row) {
+    const bool is_offline = row.leader < 0 && !row.replicas.empty();
+    return row.offsets_unknown || is_offline;
+}
 
 void LagSum::add(std::optional<std::int64_t> lag) {
     is_partial_ |= !lag;

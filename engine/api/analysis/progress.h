@@ -5,6 +5,10 @@
 
 namespace api {
 
+/// A partition that none of its replicas leads keeps its last reported end, which the next leader may not
+/// have.
+bool is_log_end_unknown(const PartitionRow& row);
+
 /// A sum of lags, some of which may be unknown.
 class LagSum {
 public:

@@ -328,6 +328,7 @@ std::optional<qint64> FlowGroup::lag() const {
     api::LagSum sum;
     for (const auto& [name, topic] : topics)
         if (topic.lag || topic.commitRate) sum.add(topic.lag);
+    if (isLagPartial()) sum.add(std::nullopt);
     return sum.records();
 }
 

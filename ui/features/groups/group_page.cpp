@@ -1,6 +1,7 @@
 #include "ui/features/groups/group_page.h"
 
 #include "api/analysis/progress.h"
+#include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
@@ -115,8 +116,10 @@ void GroupPage::showFacts() {
 
     const api::LagSum lag = api::lag_of(cluster_.bridge().rows(), *it);
     QString behind = totalLagText(lag);
-    if (const auto ms = partitionsTab_->behindMs(); ms && lag.records() > 0)
-        behind = tr("%1, %2").arg(behind, format::durationMs(*ms < 1000 ? *ms : *ms / 1000 * 1000));
+    if (const auto ms = partitionsTab_->behindMs(); ms && lag.records() > 0) {
+        const QString time = format::durationMs(*ms < 1000 ? *ms : *ms / 1000 * 1000);
+        behind = tr("%1, %2").arg(behind, sumText(time, partitionsTab_->isTimeLagPartial()));
+    }
 
     QStringList summaryParts{memberCount(it->members.size()), behind};
     if (const auto unknown = groupOffsetsOf(cluster_, *it).size() - it->offsets.size(); unknown > 0)

@@ -212,6 +212,15 @@ std::optional<qint64> GroupPartitionsTab::behindMs() const {
     return std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - *oldest);
 }
 
+bool GroupPartitionsTab::isTimeLagPartial() const {
+    const api::RowStore& rows = cluster_.bridge().rows();
+    const auto lacksTime = [&](const api::GroupOffset& place) {
+        const auto next = nextRecords_.find({place.topic, place.partition});
+        return api::lag_of(rows, place) > 0 && (next == nextRecords_.end() || !next->second.timeMs);
+    };
+    return api::lag_of(rows, group_).is_partial() || std::ranges::any_of(group_.offsets, lacksTime);
+}
+
 void GroupPartitionsTab::openPartition(const QModelIndex& at) {
     const auto key = rowKeyAt(at).as<api::PartitionKey>();
     const QModelIndex committed = at.siblingAtColumn(columnIndex(GroupPartitionColumn::committed));

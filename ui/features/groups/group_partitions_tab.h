@@ -14,6 +14,8 @@ public:
     void setGroup(const api::Group& group);
     /// The largest time lag of any partition. Nullopt if there is no lag or it is unknown.
     std::optional<qint64> behindMs() const;
+    /// Whether behindMs() is a lower bound, because the time lag of a partition is unknown.
+    bool isTimeLagPartial() const;
     std::vector<api::PartitionKey> selectedPartitions() const;
 
 signals:

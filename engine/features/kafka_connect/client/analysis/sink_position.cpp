@@ -55,9 +55,10 @@ SinkPosition position_of(const ConnectorReport& report, const RowLookup& rows) {
                 found != committed.end() && found->second.offset > end && row->bytes_in_rate == 0;
             const bool is_invalid =
                 found != committed.end() && found->second.state != api::CommitState::valid;
-            total.add(is_beyond_end || is_invalid ? std::nullopt : std::optional(lag));
+            const bool is_offline = api::is_log_end_unknown(*row);
+            total.add(is_beyond_end || is_invalid || is_offline ? std::nullopt : std::optional(lag));
             position.committed += next;
-            position.backlog += std::max<std::int64_t>(0, lag - explained);
+            if (!is_offline) position.backlog += std::max<std::int64_t>(0, lag - explained);
         }
         if (key.partition == 0) position.missing_topics.push_back(topic);
     }
