@@ -159,8 +159,14 @@ void DataFlowPage::refresh() {
     updating_ = true;
     stop_ = {};
 
+    FlowInputs current = sources_->inputs();
+    for (const api::TopicRow& topic : current.topics)
+        if (topic.records_in_rate > 0 || liveTopics_.contains(topic.name))
+            current.liveTopics.insert(topic.name);
+    liveTopics_ = current.liveTopics;
+
     const FlowFilter filter{filter_->text().trimmed(), focusId_, problemsOnly_->isChecked()};
-    auto work = [inputs = sources_->inputs(), filter, before = view_->graphLayout(),
+    auto work = [inputs = std::move(current), filter, before = view_->graphLayout(),
                  stop = stop_.get_token()] {
         FlowGraph matching = filterGraph(buildFlowGraph(inputs), filter);
         const int unused = filter.text.isEmpty() ? removeUnusedTopics(matching) : 0;

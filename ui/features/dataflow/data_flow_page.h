@@ -55,6 +55,7 @@ private:
     FlowDetail* detail_ = nullptr;
     QPushButton *open_ = nullptr, *focus_ = nullptr, *trace_ = nullptr, *export_ = nullptr;
     QString focusId_;
+    std::set<std::string> liveTopics_; ///< A topic stays here, so that a pause moves no node.
     QTimer timer_;
     std::stop_source stop_;
     bool updating_ = false;

@@ -85,6 +85,9 @@ public:
                 rate && fetched > 0 ? std::optional(*edge.bytesRate * *rate / fetched) : std::nullopt;
         }
 
+        for (const std::string& name : inputs_.liveTopics)
+            if (hasTopic(qt(name))) graph_.nodes[topicNodeId(qt(name))].isLive = true;
+
         return std::move(graph_);
     }
 

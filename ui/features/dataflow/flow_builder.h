@@ -37,6 +37,7 @@ struct FlowInputs {
     std::vector<api::Client> clients; ///< The least healthy first.
     /// The topics with a partition that takes no writes, each with the number of those by state.
     std::map<std::string, std::map<api::PartitionState, int>> unavailable;
+    std::set<std::string> liveTopics; ///< See FlowNode::isLive.
 };
 
 /// Omits internal topics, clients and groups that use no other topic, what the window itself reads, and the

@@ -73,7 +73,7 @@ int removeUnusedTopics(FlowGraph& graph) {
     std::set<QString> used;
     for (const auto& [ends, edge] : graph.edges) used.insert({ends.first, ends.second});
     const auto isUnused = [&used](const auto& entry) {
-        return entry.second.kind == FlowKind::topic && !used.contains(entry.first);
+        return entry.second.kind == FlowKind::topic && !entry.second.isLive && !used.contains(entry.first);
     };
     if (used.empty() || std::ranges::count_if(graph.nodes, isUnused) <= max_unused) return 0;
     return static_cast<int>(std::erase_if(graph.nodes, isUnused));
@@ -84,11 +84,13 @@ FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes) {
 
     // Rates play no part in the order, because every change of the selection would move the nodes.
     std::map<QString, int> degrees;
-    std::multimap<std::pair<bool, int>, FlowEdgeKey> ranked;
+    std::multimap<std::tuple<bool, bool, int>, FlowEdgeKey> ranked;
     for (const auto& [key, edge] : graph.edges) {
-        ranked.emplace(
-            std::pair(edge.health == FlowHealth::ok, std::max(++degrees[key.first], ++degrees[key.second])),
-            key);
+        constexpr int max_preferred_edges = 8; // Of one live topic, which must not displace all others.
+        const int turn = std::max(++degrees[key.first], ++degrees[key.second]);
+        const bool isLive = graph.nodes[key.first].isLive || graph.nodes[key.second].isLive;
+        ranked.emplace(std::tuple(edge.health == FlowHealth::ok, !isLive || turn > max_preferred_edges, turn),
+                       key);
     }
 
     FlowGraph limited;
@@ -96,6 +98,9 @@ FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes) {
         if (node.second.health != FlowHealth::ok && limited.nodes.size() < maxNodes / 2)
             limited.nodes.insert(node);
     }
+
+    for (const auto& node : graph.nodes)
+        if (node.second.isLive && limited.nodes.size() < maxNodes / 2) limited.nodes.insert(node);
 
     for (const auto& [rank, key] : ranked) {
         const std::size_t added = 2 - limited.nodes.count(key.first) - limited.nodes.count(key.second);

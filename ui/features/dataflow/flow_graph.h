@@ -25,7 +25,8 @@ struct FlowNode {
     QString problem;
     QString page; ///< The page that shows it, if any.
     QStringList path;
-    QString statement; ///< Of a SQL query, as one line.
+    QString statement;   ///< Of a SQL query, as one line.
+    bool isLive = false; ///< A topic that has received records since the page was opened.
     bool operator==(const FlowNode&) const = default;
 };
 
@@ -67,8 +68,8 @@ FlowGraph filterGraph(FlowGraph graph, const FlowFilter& filter);
 /// flows. Returns how many it removed.
 int removeUnusedTopics(FlowGraph& graph);
 
-/// Keeps at most `maxNodes` nodes and twice as many edges. Problems come first. Topics then take turns, so
-/// that one with thousands of clients does not displace the others.
+/// Keeps at most `maxNodes` nodes and twice as many edges. Problems come first, then live topics. Topics then
+/// take turns, so that one with thousands of clients does not displace the others.
 FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes);
 
 /// Returns a name as one line of limited length, without control characters.

@@ -23,7 +23,15 @@ struct FlowComponent {
     FlowLayout layout;
 };
 
-/// Returns those with a failure first, so that they are in view, and the other single nodes last.
+/// Whether live topics could be out of view unless they come first.
+bool needsLiveTopicsFirst(const FlowGraph& graph) {
+    constexpr std::size_t nodes_in_view = 24;
+    return graph.nodes.size() > nodes_in_view &&
+           std::ranges::any_of(graph.nodes, [](const auto& entry) { return entry.second.isLive; });
+}
+
+/// Returns those with a failure or a live topic first, so that they are in view, and the other single nodes
+/// last.
 std::vector<FlowComponent> componentsOf(const FlowGraph& graph) {
     std::multimap<QString, FlowEdgeKey> incident;
     for (const auto& [key, edge] : graph.edges) incident.insert({{key.first, key}, {key.second, key}});
@@ -48,6 +56,12 @@ std::vector<FlowComponent> componentsOf(const FlowGraph& graph) {
     }
 
     std::ranges::stable_partition(components, [](const FlowComponent& part) { return !part.edges.empty(); });
+    if (needsLiveTopicsFirst(graph)) {
+        std::ranges::stable_partition(components, [&graph](const FlowComponent& part) {
+            return std::ranges::any_of(part.nodes,
+                                       [&graph](const QString& id) { return graph.find(id)->isLive; });
+        });
+    }
     std::ranges::stable_partition(components, [&graph](const FlowComponent& part) {
         return std::ranges::any_of(
             part.nodes, [&graph](const QString& id) { return graph.find(id)->health == FlowHealth::failed; });
@@ -252,6 +266,8 @@ QPainterPath FlowLayout::Route::path() const {
 }
 
 bool FlowLayout::matches(const FlowGraph& graph) const {
+    if (hasLiveTopicsFirst != needsLiveTopicsFirst(graph)) return false;
+
     const auto sameKey = [](const auto& a, const auto& b) { return a.first == b.first; };
     return std::ranges::equal(nodes, graph.nodes, sameKey) && std::ranges::equal(edges, graph.edges, sameKey);
 }
@@ -279,6 +295,7 @@ FlowLayout layOutFlow(const FlowGraph& graph, const FlowLayoutOptions& options) 
     }
 
     FlowLayout layout = packComponents(components);
+    layout.hasLiveTopicsFirst = needsLiveTopicsFirst(graph);
     if (failed) {
         layout.problem = output ? DataFlow::tr("Graphviz failed or timed out, so the layout is simplified. "
                                                "Use the filter to show fewer nodes.")

@@ -20,8 +20,10 @@ struct FlowLayout {
     std::map<FlowEdgeKey, Route> edges;
     QRectF bounds;
     QString problem; ///< Set if Graphviz failed, so that the nodes are in plain columns.
+    bool hasLiveTopicsFirst = false;
 
-    /// Whether it has exactly the graph's nodes and edges.
+    /// Whether it has exactly the graph's nodes and edges. Of the topics that become live, only the first
+    /// one of a large graph makes it outdated, so that the nodes do not keep moving.
     bool matches(const FlowGraph& graph) const;
 };
 

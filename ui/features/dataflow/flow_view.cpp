@@ -82,10 +82,14 @@ void FlowView::fit(bool readable) {
     qreal next = std::min(byWidth, (height() - bar) / layout_.bounds.height());
     // Scrolling down is better than losing the rates.
     if (readable) next = std::max({next, readable_flow_zoom, std::min(byWidth, detailed_flow_zoom)});
+    const bool showsLiveTopics = readable && layout_.hasLiveTopicsFirst && byWidth < readable_flow_zoom;
+    if (showsLiveTopics) next = detailed_flow_zoom; // The graph does not fit anyway.
     next = std::clamp(next, min_flow_zoom, 1.0);
 
+    const bool changesZoom = !qFuzzyCompare(next, zoom());
     autoFit_ = readable;
     setTransform(QTransform::fromScale(next, next));
+    if (showsLiveTopics && changesZoom) scrollTo(layout_.bounds.topLeft(), {});
     select(selected_);
 }
 
