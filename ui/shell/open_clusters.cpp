@@ -128,6 +128,11 @@ QString OpenClusters::contextKey(const QString& name) {
     return context_key_prefix + name;
 }
 
+bool OpenClusters::isRemovedContext(const QString& key) const {
+    return key.startsWith(context_key_prefix) && contexts_.failure().isEmpty() &&
+           !contexts_.find(key.mid(context_key_prefix.size()));
+}
+
 ClusterContext* OpenClusters::openContext(const QString& name) {
     if (ClusterContext* already = find(contextKey(name))) return already;
 

@@ -50,6 +50,8 @@ public:
 
     /// The ClusterContext::key() of a saved context. It differs from every absolute path.
     static QString contextKey(const QString& name);
+    /// Whether the key is that of a context which is known to be no longer saved.
+    bool isRemovedContext(const QString& key) const;
     /// A document's default data folder: `<name>.data` beside it.
     static QString defaultDataDir(const QString& document);
 

@@ -47,6 +47,8 @@ SessionRestore::Result SessionRestore::restore() {
         std::erase(remaining.clusters, entry);
         store(remaining);
 
+        if (openClusters_.isRemovedContext(entry.document)) continue;
+
         ClusterContext* cluster = openClusters_.open(entry.document);
         if (!cluster) continue;
         remaining.clusters.push_back(entry);

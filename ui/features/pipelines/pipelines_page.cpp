@@ -60,6 +60,7 @@ void addPipelinePanes(PaneRegistry& registry) {
                  .count = pipelineCount,
                  .section = PaneSection::pipelines,
                  .keywords = u"pipelines, event source mapping, Firehose, delivery stream, OffsetLag"_s,
+                 .needs = &api::Capabilities::local_cluster,
                  .data = {},
                  // Opens the account if the cluster has pipelines, so that they run.
                  .onClusterAdded = [](ClusterContext& cluster) { PipelineMonitor::of(cluster); }});
