@@ -179,6 +179,9 @@ std::string_view acl_unmatchable_reason(const Acl& acl) {
 }
 
 std::string verdict_reason_text(const api::AccessVerdict& verdict) {
+    if (verdict.may_be_allowed_by_default)
+        return "there is no ACL on it, and the brokers hide the value of allow.everyone.if.no.acl.found";
+
     switch (verdict.reason) {
     case api::AccessReason::acl:
         return acl_text(*verdict.decided);
@@ -278,9 +281,16 @@ int acl_test(const Invocation& call) {
     if (!response) return cluster.exit_code();
     const api::AccessVerdict& verdict = response->verdicts.at(0);
 
-    if (!call.wants_json())
-        return print(fmt::format("{}: {}.\n", verdict.allowed ? "yes" : "no", verdict_reason_text(verdict)));
-    boost::json::object result{{"allowed", verdict.allowed}, {"reason", verdict_reason_text(verdict)}};
+    std::string reason = verdict_reason_text(verdict);
+    if (verdict.may_be_super_user)
+        reason += ". A super user is allowed anyway, and the brokers hide super.users";
+
+    const char* const denial = verdict.may_be_allowed_by_default ? "unknown" : "no";
+    if (!call.wants_json()) return print(fmt::format("{}: {}.\n", verdict.allowed ? "yes" : denial, reason));
+
+    boost::json::object result{{"allowed", verdict.allowed}, {"reason", reason}};
+    if (verdict.may_be_allowed_by_default) result["allowed"] = nullptr;
+    if (verdict.may_be_super_user) result["may_be_super_user"] = true;
     if (verdict.decided) result["acl"] = acl_json(*verdict.decided);
     return print_json(result);
 }

@@ -208,6 +208,9 @@ struct AccessVerdict {
     bool allowed = false;
     AccessReason reason = AccessReason::no_acl;
     std::optional<Acl> decided;
+    /// Apache Kafka hides the values of its authorizer's settings, so a denial may not hold.
+    bool may_be_super_user = false;
+    bool may_be_allowed_by_default = false; ///< The hidden allow.everyone.if.no.acl.found decides.
 };
 struct AccessResponse {
     std::vector<AccessVerdict> verdicts; ///< One per query.

@@ -44,14 +44,20 @@ const std::string* setting(const std::vector<client::TopicConfig>& configs, std:
     return found == configs.end() || !found->value ? nullptr : &*found->value;
 }
 
+struct VisibleAuthorizerSettings : security::Authorizer::Settings {
+    bool hides_super_users = false, hides_default = false;
+
+    VisibleAuthorizerSettings() = default;
+};
+
 /// The most permissive settings of the reachable brokers, which differ during a rolling restart.
-Awaitable<base::Result<security::Authorizer::Settings>> authorizer_settings(client::ClusterClient& client) {
+Awaitable<base::Result<VisibleAuthorizerSettings>> authorizer_settings(client::ClusterClient& client) {
     const std::vector<std::string> no_topics;
     const auto known = co_await client.metadata(no_topics);
     if (!known) co_return known.error();
 
     base::Error last(base::ErrorCategory::unavailable, "No broker can be reached.");
-    std::optional<security::Authorizer::Settings> closed;
+    std::optional<VisibleAuthorizerSettings> closed;
     for (const client::Node& node : known->nodes) {
         const auto configs = co_await client.describe_config(client::ConfigResource::broker(node.id));
         if (!configs) {
@@ -59,13 +65,18 @@ Awaitable<base::Result<security::Authorizer::Settings>> authorizer_settings(clie
             continue;
         }
 
-        security::Authorizer::Settings settings;
+        VisibleAuthorizerSettings settings;
         const std::string* const open = setting(*configs, "allow.everyone.if.no.acl.found");
         const std::string* const users = setting(*configs, "super.users");
         // Only Apache Kafka's authorizer has a class name, and it denies access to resources without ACLs.
         const std::string* const authorizer = setting(*configs, "authorizer.class.name");
         settings.allow_without_acl = open ? *open == "true" : !authorizer || authorizer->empty();
         if (users) settings.super_users = security::parse_super_users(*users);
+
+        // Apache Kafka lists these two keys only if they are set, and then without their values.
+        settings.hides_super_users = !users && authorizer && !authorizer->empty();
+        settings.hides_default = !open && std::ranges::count(*configs, "allow.everyone.if.no.acl.found",
+                                                             &client::TopicConfig::name) > 0;
 
         if (settings.allow_without_acl) co_return std::move(settings);
         closed = std::move(settings);
@@ -174,13 +185,19 @@ Awaitable<base::Result<api::AccessResponse>> check_access(client::ClusterClient&
     const auto acls = co_await client::describe_acls(client, std::move(all));
     if (!acls) co_return acls.error();
 
-    security::Authorizer authorizer(std::move(*settings));
+    security::Authorizer authorizer(*settings);
     auto rng = base::Rng::from_system();
     for (const security::Acl& acl : *acls) authorizer.put(base::Uuid::random(rng), acl);
 
     api::AccessResponse response;
-    for (const api::AccessQuery& query : command.queries)
-        response.verdicts.push_back(decide(authorizer, query));
+    for (const api::AccessQuery& query : command.queries) {
+        api::AccessVerdict& verdict = response.verdicts.emplace_back(decide(authorizer, query));
+        if (verdict.allowed) continue;
+
+        verdict.may_be_super_user = settings->hides_super_users;
+        verdict.may_be_allowed_by_default =
+            settings->hides_default && verdict.reason == api::AccessReason::no_acl;
+    }
     co_return std::move(response);
 }
 

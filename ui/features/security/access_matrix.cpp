@@ -50,9 +50,11 @@ QString withoutAclsTitle(api::ResourceKind kind) {
     return AccessMatrix::tr("transactional IDs without ACLs");
 }
 
-} // namespace
+QString verdictReasonText(const api::AccessVerdict& verdict) {
+    if (verdict.may_be_allowed_by_default)
+        return AccessMatrix::tr(
+            "Unknown: the resource has no ACL, and the brokers hide allow.everyone.if.no.acl.found.");
 
-QString verdictText(const api::AccessVerdict& verdict) {
     switch (verdict.reason) {
     case api::AccessReason::admin:
         return AccessMatrix::tr("Allowed: the principal is in super.users.");
@@ -67,6 +69,15 @@ QString verdictText(const api::AccessVerdict& verdict) {
                                : AccessMatrix::tr("Denied by default: the resource has no ACL.");
     }
     return verdict.allowed ? AccessMatrix::tr("Allowed.") : AccessMatrix::tr("Denied.");
+}
+
+} // namespace
+
+QString verdictText(const api::AccessVerdict& verdict) {
+    const QString reason = verdictReasonText(verdict);
+    if (!verdict.may_be_super_user) return reason;
+    return reason + u' ' +
+           AccessMatrix::tr("A super user is allowed anyway, and the brokers hide super.users.");
 }
 
 void AccessMatrix::setRules(const std::vector<api::Acl>& acls, const QString& filter) {
