@@ -1,4 +1,5 @@
 // ripariumctl metrics, top, clients and alarm ...
+#include "api/commands/metadata_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/wire_commands.h"
 #include "app/ctl/blocking_session.h"
@@ -12,6 +13,7 @@
 #include "base/enum_names.h"
 #include "base/json/members.h"
 #include "base/json/reader.h"
+#include "base/spelling.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "metrics/alarms.h"
@@ -505,6 +507,47 @@ int alarm_list(const Invocation& call) {
                                    : table.text() + failures + note);
 }
 
+/// An alarm may be created before its topic or group, so only a name that resembles another is refused.
+/// Prints the error and returns false in that case.
+bool check_alarm_name(std::string_view kind, const std::string& name,
+                      const std::vector<std::string_view>& known) {
+    if (std::ranges::count(known, name) > 0) return true;
+
+    const std::string_view similar = base::closest_spelling(name, known);
+    if (similar.empty()) {
+        report_done(printable(
+            fmt::format("Warning: There is no {} {}. The alarm has no data until it exists.", kind, name)));
+        return true;
+    }
+
+    report_failure(printable(fmt::format(
+        "There is no {0} {1}. Did you mean {2}? For a future {0}, add --force.", kind, name, similar)));
+    return false;
+}
+
+/// Applies check_alarm_name() to the filters. An alarm can also be saved while the cluster is down.
+bool check_alarm_filters(const Invocation& call, const api::Selection& what) {
+    const auto selection = select_cluster(call);
+    if (!selection || call.has("--force") || (what.topic.empty() && what.group.empty())) return true;
+
+    BlockingSession cluster(*selection, BlockingSession::Rows::without, std::chrono::seconds(5));
+    const auto topics = cluster.request<api::TopicsResponse>(api::DescribeTopics{});
+    base::Result<api::GroupsResponse> groups = api::GroupsResponse();
+    if (topics && !what.group.empty()) groups = cluster.request<api::GroupsResponse>(api::DescribeGroups{});
+    if (!topics || !groups || groups->is_partial) {
+        report_done(
+            "Warning: The alarm's topic or group was not checked, because the cluster cannot list them now.");
+        return true;
+    }
+
+    std::vector<std::string_view> topic_names, group_ids;
+    for (const api::TopicMetadata& topic : topics->topics) topic_names.push_back(topic.name);
+    for (const api::Group& group : groups->groups) group_ids.push_back(group.id);
+
+    return (what.topic.empty() || check_alarm_name("topic", what.topic, topic_names)) &&
+           (what.group.empty() || check_alarm_name("group", what.group, group_ids));
+}
+
 int alarm_add(const Invocation& call) {
     constexpr std::string_view options[] = {"--above", "--at-least", "--below", "--at-most"};
     const auto given = [&](std::string_view option) { return call.has(option); };
@@ -536,6 +579,8 @@ int alarm_add(const Invocation& call) {
                            call.value("--command").value_or(""),
                            call.value("--webhook").value_or(""),
                            *treatment};
+    if (metrics::problem_of(alarm).empty() && !check_alarm_filters(call, *what)) return exit_failed;
+
     return stored_session(call).execute(api::SetAlarm{alarm, call.has("--replace") ? alarm.name : ""},
                                         fmt::format("Saved alarm {}.", alarm.name));
 }
@@ -706,6 +751,7 @@ Commands alarm_commands() {
           {"--webhook", "URL",
            "POST the same JSON to this URL, retrying the latest state until it is accepted"},
           {"--no-notify", "", "Do not show desktop notifications"},
+          {"--force", "", "Do not check that the topic or group exists"},
           {"--replace", "", "Replace an existing alarm with this name"}},
          "  ripariumctl alarm add late --metric SumOffsetLag --group billing --above 1000"},
 
