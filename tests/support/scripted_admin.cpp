@@ -89,7 +89,7 @@ api::ConfigResponse ScriptedSession::config_of(const api::ConfigResource& owner)
         entry.source = entry.default_source;
         if (const auto set = own.find(key.name); set != own.end()) {
             entry.value = set->second;
-            entry.source = static_cast<api::ConfigSource>(owner.kind);
+            entry.source = api::override_source(owner.kind);
         }
     };
 

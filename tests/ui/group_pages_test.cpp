@@ -320,6 +320,37 @@ private slots:
         QCOMPARE(textAt(page, u"Consumer groups"_s, 0, 5), u"—"_s);
         QCOMPARE(textAt(page, u"Consumer groups"_s, 1, 5), u"≥ 10"_s);
     }
+    void offsets_are_deleted_only_in_a_topic_without_a_member() {
+        GroupPagesFixture rig;
+        ui::GroupPage page(*rig.cluster);
+        page.show();
+        page.open({u"billing"_s});
+        api::Group group = busyGroup();
+        group.offsets.push_back({"retired", 0, 7});
+        rig.respondWith({group});
+
+        rig::button(page, u"Delete offsets…"_s)->click();
+        auto* dialog = page.findChild<QDialog*>();
+        auto* topic = dialog->findChild<ui::Choice*>();
+        QCOMPARE(topic->text(), std::string("retired"));
+
+        topic->choose(u"orders"_s);
+        QVERIFY(!rig::button(*dialog, u"Delete offsets"_s)->isEnabled());
+
+        topic->choose(u"retired"_s);
+        rig::button(*dialog, u"Delete offsets"_s)->click();
+        QCOMPARE(rig.sent<api::DeleteGroupOffsets>().at(0).second.topic, std::string("retired"));
+    }
+    void the_configuration_tab_reads_the_configs_of_the_group() {
+        GroupPagesFixture rig;
+        ui::GroupPage page(*rig.cluster);
+        page.show();
+        page.open({u"billing"_s, u"configuration"_s});
+        rig.respondWith({emptyGroup()});
+
+        const api::ConfigResource expected{api::ConfigResource::group, "billing"};
+        QCOMPARE(rig.sent<api::DescribeConfig>().at(0).second.owner, expected);
+    }
     void deleting_a_group_needs_confirmation() {
         GroupPagesFixture rig;
         ui::GroupPage page(*rig.cluster);
@@ -342,4 +373,5 @@ private slots:
 };
 
 RIPARIUM_TEST(GroupPagesTest)
+#include "api/commands/config_commands.h"
 #include "group_pages_test.moc"

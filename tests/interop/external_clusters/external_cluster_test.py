@@ -6,15 +6,17 @@ import unittest
 
 from harness import apache_kafka
 from harness.client_commands import ClientCommands
+from harness.group_tasks import GroupTasks
 from harness.waiting import until
 
 
-class ExternalCluster(ClientCommands, unittest.TestCase):
+class ExternalCluster(ClientCommands, GroupTasks, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         # Retention must not run: some records of these tests have old timestamps.
         host, port = cls.enterClassContext(apache_kafka.broker({'group.initial.rebalance.delay.ms': 0, 'log.initial.task.delay.ms': 3_600_000}))
         cls.server = types.SimpleNamespace(bootstrap=f'{host}:{port}')
+        cls.selection = ('-b', cls.server.bootstrap)
 
     def test_topics_records_and_settings(self):
         self.ctl('topic', 'create', 'orders:3', '--config', 'retention.ms=99999999')

@@ -124,6 +124,27 @@ class AgreesWithKafka:
         self.assertNotIn('bob-secret', file.read_text())
         self.ctl(f'compare kafka {file}')
 
+    def test_many_groups_are_listed_and_deleted(self):
+        groups = [f'many-{number}' for number in range(8)]
+        for group in groups:
+            self.remote(f'group reset {group} --topic orders --to-earliest')
+        self.assertEqual([row['lag'] for row in self.described('group list') if row['group'] in groups], [1000] * 8)
+
+        self.remote(f'group delete {" ".join(groups)}')
+        self.assertEqual([row['group'] for row in self.described('group list')], ['billing'])
+
+    def test_group_configs_need_kafka_4(self):
+        for line in ('config describe group billing', 'config set group billing consumer.session.timeout.ms=50000'):
+            if self.version == apache_kafka.VERSION:
+                self.remote(line)
+            else:
+                self.assertIn('need Kafka 4.0', self.ctl(f'{line} --context kafka', code=1).stderr)
+
+    def test_an_acl_test_admits_what_the_brokers_hide(self):
+        verdict = self.described('acl test --principal User:ANONYMOUS --operation read --topic orders')
+        self.assertIsNone(verdict['allowed'])
+        self.assertIn('super.users', verdict['reason'])
+
     def test_a_partition_is_reassigned(self):
         self.tool('TopicCommand', '--create --topic moved --replica-assignment 1:2')
         self.assert_eventually(lambda: 'moved' in self.remote('topic list'))

@@ -61,6 +61,8 @@ EXPECTED = {
     'workload shared --duration 3s': (1, 'authorization failed'),
     'group list': (0, 'only the groups on which you have the permission Describe'),
     'group describe billing': needs('Describe on the group'),
+    'group delete-offsets billing --topic shared': needs('(Describe|Delete) on the group'),
+    'config describe group billing': needs('DescribeConfigs on the group'),
     'group delete billing': needs('Delete on the group'),
     'group reset billing --topic shared --to-latest': needs('Describe on the group'),
     'config describe topic shared': needs('DescribeConfigs on the topic'),

@@ -253,6 +253,24 @@ private slots:
         QCOMPARE(flowEdges(ui::filterGraph(ui::buildFlowGraph(inputs), {.problemsOnly = true})),
                  u"unlucky>in 1"_s);
     }
+    void a_live_topic_comes_before_idle_pairs() {
+        ui::FlowInputs inputs;
+        for (int i = 100; i < 150; ++i) {
+            const std::string name = std::to_string(i);
+            inputs.topics.push_back({.name = name});
+            if (i < 130) inputs.groups[name].topics[name].lag = 0;
+        }
+        inputs.liveTopics = {"149"};
+
+        ui::FlowGraph graph = ui::buildFlowGraph(inputs);
+        QCOMPARE(ui::removeUnusedTopics(graph), 19);
+        const ui::FlowLayout layout = ui::layOutFlow(ui::limitGraph(graph, 30));
+        QCOMPARE(layout.nodes.at(u"topic/149"_s).topLeft(), QPointF());
+    }
+    void a_lag_of_at_least_zero_is_unknown() {
+        const ui::FlowGroup group{.topics = {{"in", {.lag = 0}}, {"offline", {.isLagPartial = true}}}};
+        QVERIFY(!group.lag());
+    }
     void a_failed_topic_without_edges_does_not_disturb_the_layout() {
         ui::FlowGraph graph = ui::buildFlowGraph(flowInputs({flowWrite("app", "in")}));
         graph.nodes.at(u"topic/out"_s).health = ui::FlowHealth::failed;
