@@ -57,7 +57,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .title = WatchPanes::tr("Clients"),
                           .help = "monitoring.md#see-who-is-connected",
                           .order = 74,
-                          .icon = u"plug"_s,
+                          .icon = u"client"_s,
                           .create = makePage<ClientsPage>,
                           .section = PaneSection::data,
                           .keywords = u"connections, client.id, producers, consumers"_s,

@@ -186,9 +186,9 @@ void ClientsPage::refresh() {
     list_->set(std::move(lines));
     list_->ensureSelection();
 
-    if (!showUnavailable(list_->empty(), cluster_, u"plug"_s, tr("No clients"),
+    if (!showUnavailable(list_->empty(), cluster_, u"client"_s, tr("No clients"),
                          consumeDisabledReason(cluster_))) {
-        list_->empty().offer(u"plug"_s, tr("No clients"),
+        list_->empty().offer(u"client"_s, tr("No clients"),
                              tr("Clients are listed while connected and for five minutes afterwards."),
                              tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
     }

@@ -185,7 +185,7 @@ void WirePage::refreshActions() {
                            on ? tr("The capture is running.") : tr("The capture is stopped."), {});
     } else {
         list_->empty().set(
-            u"plug"_s, tr("Capture client requests"),
+            u"client"_s, tr("Capture client requests"),
             disabledReason.isEmpty()
                 ? tr("Shows each request and response field by field, after TLS and authentication.")
                 : disabledReason,
