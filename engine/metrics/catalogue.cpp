@@ -309,4 +309,12 @@ double fold(Aggregation how, double a, double b) {
     return how == Aggregation::smallest ? std::fmin(a, b) : std::fmax(a, b);
 }
 
+double series_rank(const Metric& metric, const std::vector<double>& values) {
+    const double sign = metric.fold() == Aggregation::smallest ? -1 : 1;
+
+    double rank = std::nan("");
+    for (const double value : values) rank = std::fmax(rank, sign * value);
+    return rank;
+}
+
 } // namespace metrics

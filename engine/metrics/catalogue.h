@@ -42,6 +42,8 @@ std::optional<api::Series> aggregate_series_of(const Metric& metric, const api::
                                                const api::Series& series);
 /// NaN means no value and is ignored.
 double fold(Aggregation how, double a, double b);
+/// Larger for a series whose worst value is worse. NaN if it has no values.
+double series_rank(const Metric& metric, const std::vector<double>& values);
 
 // The name tables below are indexed by enum value.
 inline constexpr std::array<std::string_view, 5> log_level_names{

@@ -25,9 +25,10 @@ struct JsonObjectReader {
     void read(const std::string& key, std::string& into) const {
         if (object.contains(key)) into = reader.text(object, key, path + key);
     }
-    void read(const std::string& key, std::int32_t& into) const {
+    void read(const std::string& key, std::int32_t& into, std::int32_t least = 0,
+              std::int32_t most = 86'400) const {
         if (object.contains(key))
-            into = static_cast<std::int32_t>(reader.number(object, key, path + key, 0, 86'400));
+            into = static_cast<std::int32_t>(reader.number(object, key, path + key, least, most));
     }
     void read(const std::string& key, bool& into) const {
         const json::value* found = object.if_contains(key);
@@ -130,15 +131,18 @@ base::Result<Dashboard> parse_dashboard(std::string_view text) {
         const std::string path = fmt::format("charts[{}]", dashboard.charts.size());
         if (dashboard.charts.size() == Dashboard::max_charts)
             reader.fail(path, fmt::format("a dashboard can have at most {} charts.", Dashboard::max_charts));
-        const JsonObjectReader keys{
-            reader,
-            reader.object(one, path, {"title", "metric", "by", "broker", "topic", "group", "statistic"}),
-            path + '.'};
+        const JsonObjectReader keys{reader,
+                                    reader.object(one, path,
+                                                  {"title", "metric", "by", "broker", "topic", "group",
+                                                   "statistic", "width", "height"}),
+                                    path + '.'};
 
         Chart& chart = dashboard.charts.emplace_back();
         keys.read("title", chart.title);
         chart.what = keys.selection();
         keys.read("statistic", chart.statistic, statistic_words);
+        keys.read("width", chart.size.width, ChartSize::min_width, ChartSize::columns);
+        keys.read("height", chart.size.height, ChartSize::min_height, ChartSize::max_height);
     }
 
     if (reader.error()) return *reader.error();
@@ -150,6 +154,8 @@ std::string print_dashboard(const Dashboard& dashboard) {
     for (const Chart& chart : dashboard.charts) {
         json::object one{{"title", chart.title}};
         put_selection(one, chart.what, chart.statistic);
+        one["width"] = chart.size.width;
+        one["height"] = chart.size.height;
         charts.push_back(std::move(one));
     }
     return format_json_multiline({{"name", dashboard.name}, {"charts", std::move(charts)}});

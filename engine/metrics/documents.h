@@ -7,10 +7,18 @@
 
 namespace metrics {
 
+/// A chart's size in the cells of a dashboard, which is `columns` cells wide.
+struct ChartSize {
+    static constexpr std::int32_t columns = 12, min_width = 3, min_height = 8, max_height = 30;
+    std::int32_t width = 4, height = 10;
+    bool operator==(const ChartSize&) const = default;
+};
+
 struct Chart {
     std::string title; ///< If empty, the metric's name is used.
     api::Selection what;
     api::Statistic statistic = api::Statistic::average;
+    ChartSize size{};
     bool operator==(const Chart&) const = default;
 };
 

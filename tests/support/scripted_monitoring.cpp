@@ -21,6 +21,7 @@ api::SeriesResponse sine_wave_series(const api::ReadSeries& query, std::int64_t 
     for (int n = 0; n < (query.what.by == api::Dimension::none ? 1 : 3); ++n) {
         api::TimeSeries& line = result.timeseries.emplace_back(api::TimeSeries{{query.what.metric}});
         if (query.what.by == api::Dimension::broker) line.series.broker = n + 1;
+        if (!query.az_of_broker.empty()) line.az = std::string(1, static_cast<char>('a' + n));
         if (query.what.by > api::Dimension::broker) line.series.topic = topics[n];
 
         for (int i = 0; i <= query.span_s / query.step_s; ++i) {

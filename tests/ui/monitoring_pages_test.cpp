@@ -2,6 +2,7 @@
 #include "api/commands/cleanup_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/topic_commands.h"
+#include "api/rows/layout.h"
 #include "context.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
@@ -15,6 +16,7 @@
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
+#include "ui/features/dashboards/chart_grid.h"
 #include "ui/features/dashboards/dashboards_page.h"
 #include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/inspector/log_segments_page.h"
@@ -58,10 +60,27 @@ struct MonitoringFixture : support::WindowFixture {
         return found;
     }
     ui::DashboardsPage& boards() { return *window().findChild<ui::DashboardsPage*>(); }
-    std::vector<ui::TimeChart*> charts() { return boards().findChild<ui::ChartSet*>()->charts(); }
+    std::vector<ui::TimeChart*> charts() { return boards().findChild<ui::ChartGrid*>()->shownCharts(); }
+    /// Clicks an item of the open menu or of its submenus.
+    void chooseInMenu(const QString& title) {
+        QWidget* menu = QApplication::activePopupWidget();
+        QVERIFY(menu);
+        menu->close();
+        for (QAction* action : menu->findChildren<QAction*>())
+            if (action->text().section(u'\t', 0, 0) == title) return action->trigger();
+        QFAIL(qPrintable(title));
+    }
 
     ui::ClusterContext& cluster = openRunning();
 };
+
+/// Presses the button at `from` and moves the pointer, without releasing it.
+void beginChartDrag(QWidget* widget, QPoint from, QPoint by) {
+    QTest::mousePress(widget, Qt::LeftButton, {}, from);
+    QMouseEvent move(QEvent::MouseMove, from + by, widget->mapToGlobal(from + by), Qt::NoButton,
+                     Qt::LeftButton, {});
+    QApplication::sendEvent(widget, &move);
+}
 
 } // namespace
 
@@ -72,10 +91,10 @@ private slots:
         MonitoringFixture f(u"dashboards"_s);
         const auto charts = f.charts();
         QCOMPARE(charts.size(), 12U);
-        QTRY_COMPARE(std::ranges::count(charts[0]->content().marks, u"of an earlier run"_s,
-                                        &ui::TimeChart::Mark::message),
-                     1);
-        QCOMPARE_GT(charts[0]->content().marks.size(), 1);
+        QTRY_COMPARE(
+            std::ranges::count(charts[0]->content().events, u"of an earlier run"_s, &ui::ChartEvent::message),
+            1);
+        QCOMPARE_GT(charts[0]->content().events.size(), 1);
 
         QTest::keyClick(charts[0], Qt::Key_Left);
         QCOMPARE(charts[11]->crosshair().value_or(0), charts[0]->content().from + 299);
@@ -88,6 +107,129 @@ private slots:
         QCOMPARE(ui::dashboardToCsv({charts[0]}).count('\n'), 1 + 3 * 301 - 20);
         VERIFY_CONTAINS(ui::dashboardToSvg(charts), "Broker 2");
         QVERIFY(!QImage::fromData(ui::dashboardToPng({charts[0]})).isNull());
+    }
+
+    void plots_are_tall_and_the_cursor_lists_every_value_highest_first() {
+        MonitoringFixture f(u"dashboards"_s);
+        f.window().resize(1100, 700);
+        for (const ui::TimeChart* chart : f.charts()) {
+            QTRY_VERIFY(!chart->content().timeseries.empty());
+            QCOMPARE_GE(chart->plot().height(), 150);
+        }
+
+        QTest::keyClick(f.charts()[0], Qt::Key_Left);
+        const ui::CursorReadout readout = f.charts()[1]->readout();
+        QCOMPARE(readout.time, f.charts()[0]->readout().time);
+        QCOMPARE(readout.rows.size(), 3U);
+        QCOMPARE(readout.rows.front().name, u"Broker 3"_s);
+    }
+
+    void dense_events_are_merged_with_the_worst_first_and_leave_the_plot_free() {
+        ui::TimeChart chart(u"Lag"_s, {[](double value) { return QString::number(value); }});
+        chart.resize(400, 300);
+        ui::TimeChart::Content content{.timeseries = {{u"a"_s, 0, std::vector<double>(301, 0.5)}}};
+        chart.setContent(content);
+        const QImage plain = chart.grab(chart.plot().toRect()).toImage();
+
+        for (int i = 0; i < 3000; ++i) content.events.push_back({i / 10.0, {}, u"moved"_s});
+        content.events.push_back({1, ui::ChartEvent::Severity::bad, u"killed"_s, 4});
+        chart.setContent(content);
+        QCOMPARE(chart.grab(chart.plot().toRect()).toImage(), plain);
+
+        int total = 0;
+        for (const ui::ChartEventGroup& group : chart.eventGroups()) total += group.count();
+        QCOMPARE(total, 3005);
+        QCOMPARE_LE(chart.eventGroups().size(), 15U);
+        VERIFY_CONTAINS(chart.eventGroups().front().lines(1).front(), u"killed");
+    }
+
+    void small_charts_fill_the_space_beside_a_tall_one() {
+        const std::vector<QRect> expected{{0, 0, 8, 20}, {8, 0, 4, 10}, {8, 10, 4, 10}, {0, 20, 12, 8}};
+        QCOMPARE(ui::packCharts({{8, 20}, {4, 10}, {4, 10}, {12, 8}}), expected);
+    }
+
+    void a_chart_is_moved_resized_and_maximised_and_its_layout_is_kept_data() {
+        QTest::addColumn<QString>("input");
+        for (const QString& input : {u"mouse"_s, u"keyboard"_s, u"menu"_s})
+            QTest::newRow(qPrintable(input)) << input;
+    }
+    void a_chart_is_moved_resized_and_maximised_and_its_layout_is_kept() {
+        QFETCH(const QString, input);
+        MonitoringFixture f(u"dashboards"_s);
+        ui::TimeChart* chart = f.charts()[0];
+        const QRect before = chart->geometry();
+
+        if (input == "mouse"_L1) {
+            beginChartDrag(chart, {40, 12}, {before.width(), 30});
+            QTest::mouseRelease(chart, Qt::LeftButton);
+            auto* grip = chart->findChild<QWidget*>(u"grip"_s);
+            beginChartDrag(grip, {8, 8}, {0, 70});
+            QTest::mouseRelease(grip, Qt::LeftButton);
+            QTest::mouseClick(chart->findChild<QWidget*>(u"maximise"_s), Qt::LeftButton);
+        } else if (input == "keyboard"_L1) {
+            QTest::keyClick(chart, Qt::Key_Right, Qt::ControlModifier);
+            QTest::keyClick(chart, Qt::Key_Down, Qt::ControlModifier | Qt::ShiftModifier);
+            QTest::keyClick(chart, Qt::Key_Return);
+        } else {
+            for (const QString& item : {u"To the right"_s, u"Taller"_s, u"Maximise"_s}) {
+                emit chart->customContextMenuRequested({});
+                f.chooseInMenu(item);
+            }
+        }
+
+        QCOMPARE(f.charts().size(), 1U);
+        QCOMPARE_GE(chart->width(), 2 * before.width());
+        QTest::keyClick(chart, Qt::Key_Escape);
+        QCOMPARE(f.charts().at(1), chart);
+
+        const ui::DashboardsPage reopened(f.cluster);
+        const metrics::Chart saved = reopened.findChild<ui::ChartGrid*>()->definitions().at(1);
+        QCOMPARE(saved.title, "Bytes in");
+        QCOMPARE(saved.size.height, 12);
+        QCOMPARE(ui::customDashboards().size(), 0U);
+
+        f.find<QAbstractButton>("boardMenu")->click();
+        f.chooseInMenu(u"Reset layout"_s);
+        QCOMPARE(f.charts()[0]->title(), u"Bytes in"_s);
+        QTRY_COMPARE(f.charts()[0]->geometry(), before);
+    }
+
+    void escape_cancels_a_drag() {
+        MonitoringFixture f(u"dashboards"_s);
+        ui::TimeChart* chart = f.charts()[0];
+        beginChartDrag(chart, {40, 12}, {chart->width(), 30});
+        QCOMPARE(f.charts()[1], chart);
+
+        QTest::keyClick(chart, Qt::Key_Escape);
+        QTest::mouseRelease(chart, Qt::LeftButton);
+        QCOMPARE(chart->pos(), QPoint());
+    }
+
+    void a_dashboard_file_has_the_sizes_and_an_impossible_one_is_refused() {
+        metrics::Dashboard board{"mine", {{"In", {"BytesInPerSec"}, {}, {12, 14}}}};
+        QCOMPARE(metrics::parse_dashboard(metrics::print_dashboard(board))->charts.at(0).size.height, 14);
+
+        board.charts[0].size.width = 13;
+        VERIFY_CONTAINS(metrics::parse_dashboard(metrics::print_dashboard(board)).error().detail,
+                        "charts[0].width");
+    }
+
+    void many_brokers_are_charted_by_az_or_as_the_worst_few() {
+        api::RowStore rows;
+        for (int id = 0; id < 30; ++id) rows.brokers[{id}] = {.id = id, .az = id % 2 == 0 ? "a" : "b"};
+
+        api::ReadSeries byAz{{"LeaderCount"}};
+        ui::applyBrokerView(byAz, ui::BrokerView::azs, rows);
+        QCOMPARE(byAz.az_of_broker.size(), 30U);
+        const api::SeriesResponse ofAz{.timeseries = {{{}, {1}, "a"}}};
+        QCOMPARE(ui::chartContent(byAz, ofAz, rows).caption, u"Sum of each AZ · Includes internal topics"_s);
+
+        rows.brokers[{7}].az.clear();
+        api::ReadSeries withoutRacks{{"CpuIdle"}};
+        ui::applyBrokerView(withoutRacks, ui::BrokerView::azs, rows);
+        QCOMPARE(withoutRacks.limit, 5);
+        const api::SeriesResponse ofBroker{.timeseries = {{{"CpuIdle", 3}, {1}}}, .more = 29};
+        QCOMPARE(ui::chartContent(withoutRacks, ofBroker, rows).caption, u"Lowest 1 of 30"_s);
     }
 
     void the_cloudwatch_view_uses_minutes_and_the_monitoring_level() {

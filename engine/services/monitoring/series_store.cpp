@@ -41,15 +41,6 @@ ResponseKey response_key_of(api::Series series, const api::ReadSeries& request) 
     return {std::move(series), az == request.az_of_broker.end() ? std::string() : az->second};
 }
 
-/// Larger for a series that is more important to show. NaN if it has no values.
-double series_rank(const metrics::Metric& metric, const std::vector<double>& values) {
-    const double sign = metric.fold() == metrics::Aggregation::smallest ? -1 : 1;
-
-    double rank = metrics::no_value;
-    for (const double value : values) rank = std::fmax(rank, sign * value);
-    return rank;
-}
-
 } // namespace
 
 SeriesStore::SeriesStore(Database& database, Limits limits)
@@ -277,7 +268,7 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
         std::vector<double> values;
         for (const metrics::Tally& one : tallies) values.push_back(one.of(request.statistic));
 
-        const double rank = series_rank(metric, values);
+        const double rank = metrics::series_rank(metric, values);
         if (!std::isnan(rank)) by_rank.emplace(rank, api::TimeSeries{series, std::move(values), az});
     }
 

@@ -1,7 +1,10 @@
 // The Dashboards and Logs pages of an external cluster, over a scripted session.
+#include "metrics/external_metrics.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/features/dashboards/boards.h"
+#include "ui/features/dashboards/chart_grid.h"
 #include "ui/features/dashboards/dashboards_page.h"
 
 #include <QAbstractButton>
@@ -41,9 +44,21 @@ class ExternalMonitoringTest : public QObject {
 private slots:
     void an_empty_chart_says_why_its_metric_is_missing() {
         ExternalMonitoringFixture f(u"dashboards"_s);
-        QTRY_VERIFY(f.emptyReasonOf(u"Bytes out"_s).startsWith(u"Needs the brokers' Prometheus port"_s));
         TRY_VERIFY_CONTAINS(f.emptyReasonOf(u"Consumer lag"_s), u"GROUP_AUTHORIZATION_FAILED"_s);
         QTRY_COMPARE(f.emptyReasonOf(u"Leaders"_s), u"No data in this time range."_s);
+
+        ui::saveDashboard({"mine", {{"Bytes out", {"BytesOutPerSec"}}}});
+        f.cluster.go(u"dashboards"_s, {u"own:mine"_s});
+        TRY_VERIFY_CONTAINS(f.emptyReasonOf(u"Bytes out"_s), u"Needs the brokers' Prometheus port"_s);
+    }
+    void without_prometheus_no_built_in_chart_needs_it() {
+        ExternalMonitoringFixture f(u"dashboards"_s);
+        QVERIFY(f.find<QLabel>("prometheusNote")->isVisible());
+
+        const auto charts = f.window().findChild<ui::ChartGrid*>()->definitions();
+        QCOMPARE_GE(charts.size(), 12U);
+        for (const metrics::Chart& chart : charts)
+            QVERIFY2(metrics::is_polled(chart.what.metric), chart.title.c_str());
     }
     void log_delivery_is_disabled_with_the_reason() {
         ExternalMonitoringFixture f(u"logs"_s);

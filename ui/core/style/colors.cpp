@@ -108,6 +108,15 @@ const AzColors& azColors(int index) {
     return c.az[static_cast<std::size_t>(index < 0 ? 0 : index) % c.az.size()];
 }
 
+QColor seriesColor(int index) {
+    constexpr std::array<QRgb, 4> onLight{0xc2307a, 0x7a7a00, 0x0097a7, 0x5f6b7a};
+    constexpr std::array<QRgb, 4> onDark{0xf58cbf, 0xd6d65c, 0x7fe7f0, 0xb4bdc9};
+
+    const auto place = static_cast<std::size_t>(index % seriesColorCount);
+    const Colors& c = colors();
+    return place < c.az.size() ? c.az[place].line : QColor((c.dark ? onDark : onLight)[place - c.az.size()]);
+}
+
 int azIndex(const std::string& name) {
     if (name.empty()) return 0;
     const char last = name.back();

@@ -51,6 +51,9 @@ void setColors(const Colors& colors);
 
 /// The colors of the AZ at `index`. They repeat after four AZs.
 const AzColors& azColors(int index);
+inline constexpr int seriesColorCount = 8;
+/// The color of a line in a chart. The first four are those of the AZs.
+QColor seriesColor(int index);
 /// "a" is 0, "b" is 1. Longer names use their last character, so an AZ's color is stable.
 int azIndex(const std::string& name);
 

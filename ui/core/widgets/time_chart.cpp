@@ -55,7 +55,7 @@ struct TimeChart::Library {
 
 namespace {
 
-constexpr int chartInset = 12, legendRows = 3, swatch = 18;
+constexpr int chartInset = 12, legendGap = 14;
 
 /// Rounds up to 1, 2, 4, 6 or 8 times a power of ten.
 double roundedAxisMaximum(double value, bool binary) {
@@ -68,11 +68,16 @@ double roundedAxisMaximum(double value, bool binary) {
 
 QPen chartSeriesPen(int colour) {
     constexpr Qt::PenStyle dashes[] = {Qt::SolidLine, Qt::DashLine, Qt::DotLine};
-    return {style::azColors(colour).line, 1.5, dashes[colour / 4 % 3], Qt::FlatCap, Qt::BevelJoin};
+    return {style::seriesColor(colour), 1.5, dashes[colour / style::seriesColorCount % 3], Qt::FlatCap,
+            Qt::BevelJoin};
 }
 
 QFontMetrics captionMetrics() {
     return QFontMetrics(style::font(style::Text::caption));
+}
+
+int eventMarkerWidth() {
+    return captionMetrics().horizontalAdvance(u"99+"_s) + 6;
 }
 
 } // namespace
@@ -89,7 +94,7 @@ TimeChart::TimeChart(const QString& title, Scale scale, QWidget* parent)
 TimeChart::~TimeChart() = default;
 
 QSize TimeChart::minimumSizeHint() const {
-    return {fontMetrics().averageCharWidth() * 24, fontMetrics().height() * 12};
+    return {fontMetrics().averageCharWidth() * 24, fontMetrics().height() * 15};
 }
 
 void TimeChart::setContent(Content content) {
@@ -105,13 +110,16 @@ void TimeChart::setContent(Content content) {
     legendEntryWidth_ = 1;
     for (const TimeSeries& series : content_.timeseries) {
         descriptions << series.name + u' ' + valueOf(series);
-        legendEntryWidth_ =
-            std::max(legendEntryWidth_,
-                     swatch + 12 + captionMetrics().horizontalAdvance(series.name + u": 888 MB/s"_s));
+        legendEntryWidth_ = std::max(
+            legendEntryWidth_, legendGap + seriesRowWidth(captionMetrics(), series.name, u"888 MB/s"_s));
     }
 
+    if (!content_.caption.isEmpty()) descriptions << content_.caption;
     setAccessibleDescription(descriptions.isEmpty() ? content_.emptyReason : descriptions.join(u", "_s));
     redraw();
+
+    // The lines have scrolled under a pointer that rests.
+    if (pointerX_ && leadsCrosshair_ && !content_.timeseries.empty()) moveCrosshair(timeAt(*pointerX_));
 }
 
 void TimeChart::setNote(const QString& note) {
@@ -124,7 +132,13 @@ void TimeChart::setThreshold(double value) {
 }
 
 void TimeChart::setCrosshair(std::optional<qint64> time) {
+    leadsCrosshair_ = false;
     if (std::exchange(crosshair_, time) != time) update();
+}
+
+void TimeChart::moveCrosshair(std::optional<qint64> time) {
+    emit crosshairMoved(time);
+    leadsCrosshair_ = time.has_value();
 }
 
 void TimeChart::isolate(const QString& series) {
@@ -133,32 +147,69 @@ void TimeChart::isolate(const QString& series) {
 }
 
 void TimeChart::redraw() {
+    const double secondsPerPixel =
+        static_cast<double>(until() - content_.from) / std::max(1.0, plot().width());
+    eventGroups_ = mergeChartEvents(content_.events, (eventMarkerWidth() + 3) * secondsPerPixel);
+
     background_ = {};
     update();
 }
 
 // ---- geometry
 
+QRect TimeChart::titleBar() const {
+    return {0, 0, width(), fontMetrics().height() + chartInset};
+}
+
 int TimeChart::legendColumns() const {
-    return std::max(content_.timeseries.size() > legendRows ? 2 : 1,
-                    (width() - chartInset) / legendEntryWidth_);
+    return std::max(content_.timeseries.size() > 2 ? 2 : 1, (width() - chartInset) / legendEntryWidth_);
+}
+
+int TimeChart::legendRows() const {
+    const int wanted = (static_cast<int>(content_.timeseries.size()) + legendColumns() - 1) / legendColumns();
+    const int allowed = std::max(2, height() / 6 / captionMetrics().height());
+    return std::min(wanted, allowed);
+}
+
+std::size_t TimeChart::legendSize() const {
+    const int cells = legendRows() * legendColumns();
+    // The last cell counts the series that do not fit.
+    return std::ssize(content_.timeseries) <= cells ? content_.timeseries.size()
+                                                    : static_cast<std::size_t>(cells - 1);
 }
 
 QRectF TimeChart::plot() const {
     const QFontMetrics small = captionMetrics();
-    const int rows = std::min(
-        legendRows, (static_cast<int>(content_.timeseries.size()) + legendColumns() - 1) / legendColumns());
+    const int linesBelow = 1 + legendRows() + (content_.caption.isEmpty() ? 0 : 1);
     return QRectF(rect()).adjusted(chartInset + small.horizontalAdvance(u"888 MB/s "_s),
-                                   chartInset + 2 * small.height(), -chartInset,
-                                   -(rows + 1) * (small.height() + 2) - chartInset);
+                                   titleBar().height() + small.height() + 6, -chartInset,
+                                   -linesBelow * (small.height() + 2) - chartInset);
+}
+
+QRect TimeChart::legendCell(std::size_t index) const {
+    const auto [row, column] = std::div(static_cast<int>(index), legendColumns());
+    const int line = captionMetrics().height() + 2;
+    const int entry = std::min(legendEntryWidth_, (width() - chartInset) / legendColumns());
+    return {chartInset + column * entry, qRound(plot().bottom()) + 5 + (row + 1) * line, entry - legendGap,
+            line};
 }
 
 QRect TimeChart::legendOf(std::size_t series) const {
-    const auto [row, column] = std::div(static_cast<int>(series), legendColumns());
-    const int line = captionMetrics().height() + 2;
-    const int entry = std::min(legendEntryWidth_, (width() - chartInset) / legendColumns());
-    if (row >= legendRows) return {};
-    return {chartInset + column * entry, qRound(plot().bottom()) + 5 + (row + 1) * line, entry - 8, line};
+    return series < legendSize() ? legendCell(series) : QRect();
+}
+
+QRectF TimeChart::eventMarker(const ChartEventGroup& group) const {
+    QRectF box(xOf(group.from) + 1.5, titleBar().height() + 0.5, eventMarkerWidth(),
+               captionMetrics().height());
+    // The newest group can reach beyond the card.
+    box.moveRight(std::min(box.right(), width() - 2.5));
+    return box;
+}
+
+const ChartEventGroup* TimeChart::eventGroupAt(double time) const {
+    for (const ChartEventGroup& group : eventGroups_)
+        if (time >= group.from && time < group.until) return &group;
+    return nullptr;
 }
 
 qint64 TimeChart::until() const {
@@ -180,12 +231,33 @@ qint64 TimeChart::timeAt(double x) const {
            content_.step * qRound64(share * static_cast<double>(until() - content_.from) / content_.step);
 }
 
-QString TimeChart::valueOf(const TimeSeries& series) const {
+double TimeChart::valueAtCrosshair(const TimeSeries& series) const {
     const auto index =
         static_cast<std::size_t>((crosshair_.value_or(until()) - content_.from) / content_.step);
-    return index < series.values.size() && !std::isnan(series.values[index])
-               ? scale_.text(series.values[index])
-               : QString(format::none);
+    return index < series.values.size() ? series.values[index] : std::nan("");
+}
+
+QString TimeChart::valueOf(const TimeSeries& series) const {
+    const double value = valueAtCrosshair(series);
+    return std::isnan(value) ? QString(format::none) : scale_.text(value);
+}
+
+CursorReadout TimeChart::readout() const {
+    std::vector<const TimeSeries*> drawn;
+    for (const TimeSeries& series : content_.timeseries)
+        if (isDrawn(series)) drawn.push_back(&series);
+    std::ranges::stable_sort(drawn, std::greater(), [this](const TimeSeries* series) {
+        return std::fmax(valueAtCrosshair(*series), -HUGE_VAL);
+    });
+
+    const qint64 time = crosshair_.value_or(until());
+    CursorReadout result{format::timeWithDate(time * 1000, QDateTime::currentMSecsSinceEpoch()).chopped(4)};
+    for (const TimeSeries* series : drawn)
+        result.rows.push_back({chartSeriesPen(series->colour), series->name, valueOf(*series)});
+
+    const ChartEventGroup* group = leadsCrosshair_ ? eventGroupAt(static_cast<double>(time)) : nullptr;
+    if (group) result.events = group->lines(2);
+    return result;
 }
 
 // ---- drawing
@@ -229,9 +301,14 @@ void TimeChart::drawBackground(QPainter& painter) {
             if (isDrawn(series) && std::isfinite(value)) top = std::max(top, value);
     }
     top = roundedAxisMaximum(top, scale_.binary);
+    axisTop_ = top;
 
     const QRectF area = plot();
-    for (const double share : {0.0, 0.5, 1.0}) {
+    // Quarters of 2, 6 or 10 would label an axis of counts with fractions.
+    const bool hasQuarters = area.height() > 10 * captionMetrics().height() && std::fmod(top, 4) == 0;
+    const int intervals = hasQuarters ? 4 : 2;
+    for (int i = 0; i <= intervals; ++i) {
+        const double share = static_cast<double>(i) / intervals;
         const double y = area.bottom() - share * area.height();
 
         painter.setPen(share > 0 ? c.lineSoft : c.line);
@@ -249,16 +326,21 @@ void TimeChart::drawBackground(QPainter& painter) {
         painter.drawLine(QLineF(area.left(), y, area.right(), y));
     }
 
-    for (const Mark& mark : content_.marks) {
-        const double x = std::min(xOf(mark.time), area.right());
-        if (x < area.left()) continue;
-
-        painter.fillRect(QRectF(x, area.top(), 1, area.height()), c.line); // No series has this color.
-        painter.fillRect(QRectF(x - 2, area.top() - 5, 5, 5), mark.colour);
-    }
-
     painter.setRenderHint(QPainter::Antialiasing);
+    drawEvents(painter);
     drawSeries(painter, top);
+}
+
+void TimeChart::drawEvents(QPainter& painter) const {
+    const QRectF area = plot();
+    for (const ChartEventGroup& group : eventGroups_) {
+        drawChartEventGroup(painter, eventMarker(group), group);
+
+        // A tick shows the exact time of the worst event.
+        const ChartEvent& worst = group.events.front();
+        const double x = std::min(xOf(worst.time), area.right());
+        painter.fillRect(QRectF(x - 1, area.top() - 5, 2, 5), chartEventColor(worst));
+    }
 }
 
 void TimeChart::drawTimeAxis(QPainter& painter) const {
@@ -297,9 +379,16 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
         library_->chart->layout()->activate();
     }
 
+    // Qt draws a hairline many times faster than a wider line.
+    const bool isCrowded =
+        std::ssize(content_.timeseries) > style::seriesColorCount && isolatedSeries_.isEmpty();
+
     std::size_t used = 0;
     for (const TimeSeries& series : content_.timeseries) {
         const std::size_t count = isDrawn(series) ? series.values.size() : 0;
+        QPen pen = chartSeriesPen(series.colour);
+        if (isCrowded) pen.setWidth(0);
+
         QPolygonF piece;
         for (std::size_t i = 0; i <= count; ++i) {
             if (i < count && std::isfinite(series.values[i])) {
@@ -318,11 +407,11 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
             if (piece.isEmpty()) continue;
 
             // QLineSeries does not support gaps, and hundreds of them are slow.
-            painter.setPen(chartSeriesPen(series.colour));
+            painter.setPen(pen);
             if (piece.size() == 1) {
                 painter.fillRect(QRectF(piece[0] - QPointF(1.25, 1.25), QSizeF(2.5, 2.5)),
                                  painter.pen().color());
-            } else if (used >= 24) {
+            } else if (isCrowded || used >= 24) {
                 painter.drawPolyline(piece);
             } else {
                 for (QPointF& point : piece) {
@@ -343,59 +432,74 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
     library_->scene.render(&painter, room, room, Qt::IgnoreAspectRatio);
 }
 
+void TimeChart::drawLegend(QPainter& painter) const {
+    const QFontMetrics small = captionMetrics();
+    const std::size_t named = legendSize();
+    for (std::size_t i = 0; i < named; ++i) {
+        const TimeSeries& series = content_.timeseries[i];
+        const QString name = series.name + u':', value = valueOf(series);
+        QRect box = legendCell(i);
+        box.setWidth(std::min(box.width() + legendGap / 2, seriesRowWidth(small, name, value)));
+
+        painter.setOpacity(isDrawn(series) ? 1 : 0.4);
+        drawSeriesRow(painter, box, {chartSeriesPen(series.colour), name, value});
+    }
+
+    painter.setOpacity(1);
+    painter.setPen(style::colors().textMuted);
+    if (named < content_.timeseries.size())
+        painter.drawText(legendCell(named), Qt::AlignVCenter,
+                         tr("%1 more").arg(content_.timeseries.size() - named));
+
+    const QRect foot = rect().adjusted(chartInset, 0, -2 * chartInset, -7);
+    painter.drawText(foot, Qt::AlignBottom, small.elidedText(content_.caption, Qt::ElideRight, foot.width()));
+}
+
+void TimeChart::drawCrosshair(QPainter& painter) const {
+    const QRectF area = plot();
+    const double x = xOf(static_cast<double>(crosshair_.value_or(until())));
+    painter.fillRect(QRectF(x, area.top(), 1, area.height()), style::colors().textMuted);
+
+    if (dragStartTime_) {
+        const QRectF span(x, area.top(), xOf(static_cast<double>(*dragStartTime_)) - x, area.height());
+        return painter.fillRect(span.normalized(), QColor(128, 128, 128, 50));
+    }
+
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(style::colors().surface);
+    for (const TimeSeries& series : content_.timeseries) {
+        const double value = valueAtCrosshair(series);
+        if (!isDrawn(series) || !std::isfinite(value)) continue;
+
+        painter.setBrush(style::seriesColor(series.colour));
+        painter.drawEllipse(QPointF(x + 0.5, area.bottom() - area.height() * value / axisTop_), 3.5, 3.5);
+    }
+
+    // In the other charts, a complete legend already has all values.
+    if (leadsCrosshair_ || legendSize() < content_.timeseries.size())
+        drawCursorReadout(painter, rect().adjusted(4, qRound(area.top()), -4, -4), qRound(x), readout());
+}
+
 void TimeChart::drawOverlay(QPainter& painter) const {
     const style::Colors& c = style::colors();
-    const QRect head(chartInset, chartInset - 3, width() - 2 * chartInset, fontMetrics().height() + 2);
+    const QRect head = titleBar().adjusted(chartInset, chartInset / 2, -chartInset - reservedWidth_, 0);
 
     painter.setFont(style::font(style::Text::strong));
     painter.setPen(c.text);
     painter.drawText(head, Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(title_, Qt::ElideRight, head.width()));
+    const int freeWidth = head.width() - painter.fontMetrics().horizontalAdvance(title_) - chartInset;
 
-    const int left = head.width() - painter.fontMetrics().horizontalAdvance(title_) - chartInset;
+    const bool hasCrosshair =
+        crosshair_ && !content_.timeseries.empty() && *crosshair_ >= content_.from && *crosshair_ <= until();
+    const QString note = hasCrosshair ? readout().time : note_;
     painter.setFont(style::font(style::Text::caption));
-    const QFontMetrics small = captionMetrics();
-
-    int unnamed = content_.more;
-    for (std::size_t i = 0; i < content_.timeseries.size(); ++i) {
-        const TimeSeries& series = content_.timeseries[i];
-        const QRect box = legendOf(i), words = box.adjusted(swatch, 0, 0, 0);
-        unnamed += box.isEmpty();
-        if (box.isEmpty()) continue;
-
-        QPen pen = chartSeriesPen(series.colour);
-        pen.setWidth(2);
-        if (!isDrawn(series)) pen.setColor(c.track);
-        painter.setPen(pen);
-        painter.drawLine(box.left(), box.center().y() + 1, box.left() + swatch - 4, box.center().y() + 1);
-
-        const QString value = valueOf(series),
-                      name = small.elidedText(series.name + u':', Qt::ElideMiddle,
-                                              words.width() - small.horizontalAdvance(value + u' ') + 1);
-        painter.setPen(isDrawn(series) ? c.textMuted : c.textFaint);
-        painter.drawText(words, Qt::AlignVCenter, name);
-        painter.setPen(isDrawn(series) ? c.text : c.textFaint);
-        painter.drawText(words.adjusted(small.horizontalAdvance(name + u' '), 0, 8, 0), Qt::AlignVCenter,
-                         value);
-    }
-
-    QString note = unnamed > 0 ? tr("%1 more").arg(unnamed) : note_;
-    if (crosshair_ && !content_.timeseries.empty() && *crosshair_ >= content_.from &&
-        *crosshair_ <= until()) {
-        const double x = xOf(static_cast<double>(*crosshair_));
-        painter.fillRect(QRectF(x, plot().top(), 1, plot().height()), c.textMuted);
-        if (dragStartTime_) {
-            painter.fillRect(
-                QRectF(x, plot().top(), xOf(static_cast<double>(*dragStartTime_)) - x, plot().height())
-                    .normalized(),
-                QColor(128, 128, 128, 50));
-        }
-        note = format::timeWithDate(*crosshair_ * 1000, QDateTime::currentMSecsSinceEpoch()).chopped(4);
-    }
-
     painter.setPen(c.textMuted);
-    if (small.horizontalAdvance(note) <= left)
+    if (captionMetrics().horizontalAdvance(note) <= freeWidth)
         painter.drawText(head, Qt::AlignRight | Qt::AlignVCenter, note);
+
+    drawLegend(painter);
+    if (hasCrosshair) drawCrosshair(painter);
 }
 
 // ---- input
@@ -411,8 +515,9 @@ void TimeChart::mousePressEvent(QMouseEvent* event) {
 
 void TimeChart::mouseMoveEvent(QMouseEvent* event) {
     const bool within = !content_.timeseries.empty() &&
-                        (dragStartTime_ || plot().adjusted(-4, -8, 4, 4).contains(event->position()));
-    emit crosshairMoved(within ? std::optional(timeAt(event->position().x())) : std::nullopt);
+                        (dragStartTime_ || plot().adjusted(-4, -4, 4, 4).contains(event->position()));
+    pointerX_ = within ? std::optional(event->position().x()) : std::nullopt;
+    moveCrosshair(within ? std::optional(timeAt(event->position().x())) : std::nullopt);
 }
 
 void TimeChart::mouseReleaseEvent(QMouseEvent* event) {
@@ -428,10 +533,11 @@ void TimeChart::keyPressEvent(QKeyEvent* event) {
     if (key == Qt::Key_Left || key == Qt::Key_Right) {
         const int steps =
             (key == Qt::Key_Left ? -1 : 1) * (event->modifiers().testFlag(Qt::ShiftModifier) ? 10 : 1);
-        emit crosshairMoved(
+        pointerX_.reset();
+        moveCrosshair(
             std::clamp(crosshair_.value_or(until()) + steps * content_.step, content_.from, until()));
     } else if (key == Qt::Key_Escape) {
-        emit crosshairMoved({});
+        moveCrosshair({});
     } else if (key == Qt::Key_Space) {
         const auto now = std::ranges::find(content_.timeseries, isolatedSeries_, &TimeSeries::name);
         const auto next = now == content_.timeseries.end() ? content_.timeseries.begin() : now + 1;
@@ -442,24 +548,25 @@ void TimeChart::keyPressEvent(QKeyEvent* event) {
 }
 
 QString TimeChart::toolTipAt(const QPoint& at) const {
-    if (content_.timeseries.empty() || at.y() < plot().top() - 8) return toolTip();
-    if (at.y() > plot().bottom() + 4)
-        return tr("Click a name to isolate its series (Space). Drag over the chart to zoom.");
-
-    QStringList lines{format::absoluteTime(crosshair_.value_or(timeAt(at.x())) * 1000)};
-    for (const TimeSeries& series : content_.timeseries) lines << series.name + u": "_s + valueOf(series);
-    for (const Mark& mark : content_.marks) {
-        if (std::fabs(xOf(mark.time) - at.x()) <= 5 && lines.size() < 24) {
-            lines << u"■ "_s + mark.message +
-                         (mark.more > 0 ? u" · "_s + tr("%1 more").arg(mark.more) : QString());
-        }
+    if (content_.timeseries.empty() || titleBar().contains(at)) return toolTip();
+    if (at.y() > plot().bottom() + 4) {
+        const QString help = tr("Click a name to isolate its series (Space). Drag over the chart to zoom.");
+        return content_.caption.isEmpty() ? help : QString(content_.caption + u'\n' + help);
     }
-    return lines.join(u'\n');
+
+    // The messages contain names that clients have chosen.
+    for (const ChartEventGroup& group : eventGroups_)
+        if (eventMarker(group).contains(at))
+            return u"<p style='white-space:pre'>%1</p>"_s.arg(group.lines(16).join(u'\n').toHtmlEscaped());
+    return {};
 }
 
 bool TimeChart::event(QEvent* event) {
-    if (event->type() == QEvent::Leave) emit crosshairMoved({});
-    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) redraw();
+    if (event->type() == QEvent::Leave) moveCrosshair({});
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut ||
+        event->type() == QEvent::Resize)
+        redraw();
+
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), this);

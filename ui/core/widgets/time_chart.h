@@ -1,7 +1,9 @@
-// A time series chart with a title, axes, a legend, event markers and a crosshair. The chart library is
+// A time series chart with a title, axes, a legend, a lane of events and a crosshair. The chart library is
 // private to the .cpp. The series are rendered to a cached pixmap once per change, and the crosshair is drawn
 // over it. Times are seconds since the epoch. UI thread.
 #pragma once
+
+#include "ui/core/widgets/chart_overlays.h"
 
 #include <QPixmap>
 #include <QWidget>
@@ -20,19 +22,14 @@ public:
         int colour = 0;             ///< Selects a color and dash pattern, consistently across charts.
         std::vector<double> values; ///< One value per step. NaN is a gap.
     };
-    struct Mark {
-        double time = 0;
-        QColor colour;
-        QString message;
-        int more = 0; ///< Further events of this kind in the same second.
-    };
     struct Content {
         qint64 from = 0;
         int step = 1;
         std::vector<TimeSeries> timeseries; ///< All have the same length, a few hundred points.
-        std::vector<Mark> marks;
+        std::vector<ChartEvent> events;
         int more = 0; ///< The number of omitted series.
         QString emptyReason;
+        QString caption; ///< Says how the series were aggregated, and what they include or omit.
     };
     struct Scale {
         std::function<QString(double)> text;
@@ -56,6 +53,15 @@ public:
     const QString& isolated() const { return isolatedSeries_; }
     /// The legend entry's rectangle, where a click isolates the series. Empty if the entry does not fit.
     QRect legendOf(std::size_t series) const;
+    /// The area of the lines, and that of the title.
+    QRectF plot() const;
+    QRect titleBar() const;
+    /// Keeps this many pixels free at the right of the title.
+    void reserveInTitleBar(int pixels) { reservedWidth_ = pixels; }
+    /// The events as they are merged at the present width.
+    const std::vector<ChartEventGroup>& eventGroups() const { return eventGroups_; }
+    /// Every drawn series at the crosshair, the highest first.
+    CursorReadout readout() const;
     /// Draws the whole chart without the pixmap cache, for export.
     void draw(QPainter& painter);
     QSize minimumSizeHint() const override;
@@ -76,10 +82,14 @@ protected:
 private:
     struct Library;
     void redraw();
+    void moveCrosshair(std::optional<qint64> time);
     void isolate(const QString& series);
     void drawBackground(QPainter& painter);
     void drawTimeAxis(QPainter& painter) const;
     void drawSeries(QPainter& painter, double top);
+    void drawEvents(QPainter& painter) const;
+    void drawLegend(QPainter& painter) const;
+    void drawCrosshair(QPainter& painter) const;
     void drawOverlay(QPainter& painter) const;
     QString toolTipAt(const QPoint& at) const;
     /// The value at the crosshair, or the latest value if there is none.
@@ -87,8 +97,14 @@ private:
     bool isDrawn(const TimeSeries& series) const {
         return isolatedSeries_.isEmpty() || series.name == isolatedSeries_;
     }
+    double valueAtCrosshair(const TimeSeries& series) const;
+    const ChartEventGroup* eventGroupAt(double time) const;
+    QRectF eventMarker(const ChartEventGroup& group) const;
     int legendColumns() const;
-    QRectF plot() const;
+    int legendRows() const;
+    /// The number of series that the legend has room for.
+    std::size_t legendSize() const;
+    QRect legendCell(std::size_t index) const;
     qint64 until() const;
     double xOf(double time) const;
     qint64 timeAt(double x) const;
@@ -99,6 +115,11 @@ private:
     int legendEntryWidth_ = 1; ///< The width of a legend entry.
     std::optional<qint64> crosshair_, dragStartTime_;
     std::optional<double> threshold_;
+    int reservedWidth_ = 0;
+    double axisTop_ = 1;             ///< The value at the top of the plot, as last drawn.
+    bool leadsCrosshair_ = false;    ///< The user moves the shared crosshair in this chart.
+    std::optional<double> pointerX_; ///< Set while the pointer holds the crosshair.
+    std::vector<ChartEventGroup> eventGroups_;
     QPixmap background_;
     std::unique_ptr<Library> library_;
 };

@@ -161,6 +161,7 @@ void AlarmsPage::onSelectionChanged() {
         enableUnless(button, selected() ? QString() : tr("Select an alarm first."));
 
     if (std::exchange(chartedAlarm_, alarm) == alarm) return;
+    charts_->setBrokerView(BrokerView::all); // Any broker can breach the threshold, from above or below.
     charts_->clear();
     if (!selected()) return;
 

@@ -43,49 +43,83 @@ void drawDashboard(QPaintDevice& device, const std::vector<TimeChart*>& charts) 
     }
 }
 
+/// Collects the charts of a built-in dashboard, and skips those that do not apply to its subject.
+struct BuiltInCharts {
+    BuiltInCharts(const QString& kind, const QString& subject) {
+        if (kind == "broker"_L1) only.broker = metrics::broker_dimension(subject.toInt());
+        if (kind == "topic"_L1) only.topic = subject.toStdString();
+        if (kind == "group"_L1) only.group = subject.toStdString();
+    }
+
+    void add(const QString& title, const char* metric, api::Dimension by, api::Statistic statistic = {}) {
+        const api::Selection what{metric, by, only.broker, only.topic, only.group};
+        if (metrics::problem_of(what).empty()) board.charts.push_back({title.toStdString(), what, statistic});
+    }
+
+    api::Selection only;
+    metrics::Dashboard board;
+};
+
+/// An average would hide short spikes.
+constexpr auto peakOfStep = api::Statistic::maximum;
+constexpr auto builtInLayoutPrefix = "dashboards/layouts/"_L1;
+
 } // namespace
 
 metrics::Dashboard standardDashboard(const QString& kind, const QString& subject) {
     using enum api::Dimension;
-    metrics::Dashboard board;
-
-    api::Selection only;
-    if (kind == "broker"_L1) only.broker = metrics::broker_dimension(subject.toInt());
-    if (kind == "topic"_L1) only.topic = subject.toStdString();
-    if (kind == "group"_L1) only.group = subject.toStdString();
-
-    // An average would hide short spikes.
-    constexpr auto peak = api::Statistic::maximum;
-    const auto add = [&](const QString& title, const char* metric, api::Dimension by,
-                         api::Statistic statistic = {}) {
-        const api::Selection what{metric, by, only.broker, only.topic, only.group};
-        if (metrics::problem_of(what).empty()) board.charts.push_back({title.toStdString(), what, statistic});
-    };
+    BuiltInCharts charts(kind, subject);
+    const api::Selection& only = charts.only;
 
     const api::Dimension traffic = only.broker != 0 ? topic : broker,
                          lag = only.group.empty() ? group : topic;
-    add(Boards::tr("Bytes in"), "BytesInPerSec", traffic);
-    add(Boards::tr("Bytes out"), "BytesOutPerSec", traffic);
-    add(Boards::tr("Records in"), "MessagesInPerSec", only.topic.empty() ? topic : broker);
-    add(Boards::tr("Produce time, p99"), "ProduceTotalTimeMsP99", broker, peak);
-    add(Boards::tr("Consumer lag"), "SumOffsetLag", lag);
-    add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", broker, peak);
-    add(Boards::tr("Offline partitions"), "OfflinePartitionsCount", none, peak);
-    add(Boards::tr("Leaders"), "LeaderCount", broker);
-    add(Boards::tr("Replication in"), "ReplicationBytesInPerSec", broker);
-    add(Boards::tr("CPU idle"), "CpuIdle", broker);
-    add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
-    add(Boards::tr("Client connections"), "ClientConnectionCount", broker);
+    charts.add(Boards::tr("Bytes in"), "BytesInPerSec", traffic);
+    charts.add(Boards::tr("Bytes out"), "BytesOutPerSec", traffic);
+    charts.add(Boards::tr("Records in"), "MessagesInPerSec", only.topic.empty() ? topic : broker);
+    charts.add(Boards::tr("Produce time, p99"), "ProduceTotalTimeMsP99", broker, peakOfStep);
+    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", lag);
+    charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", broker, peakOfStep);
+    charts.add(Boards::tr("Offline partitions"), "OfflinePartitionsCount", none, peakOfStep);
+    charts.add(Boards::tr("Leaders"), "LeaderCount", broker);
+    charts.add(Boards::tr("Replication in"), "ReplicationBytesInPerSec", broker);
+    charts.add(Boards::tr("CPU idle"), "CpuIdle", broker);
+    charts.add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
+    charts.add(Boards::tr("Client connections"), "ClientConnectionCount", broker);
 
-    if (kind == "cluster"_L1) return board;
-    add(Boards::tr("Requests"), "RequestsPerSec", broker);
-    add(Boards::tr("Size on disk"), "LogSizeBytes", traffic);
-    add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", lag);
+    if (kind == "cluster"_L1) return charts.board;
+    charts.add(Boards::tr("Requests"), "RequestsPerSec", broker);
+    charts.add(Boards::tr("Size on disk"), "LogSizeBytes", traffic);
+    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", lag);
 
-    if (only.group.empty()) return board;
-    add(Boards::tr("Lag per partition"), "OffsetLag", partition);
-    add(Boards::tr("Max partition lag"), "MaxOffsetLag", lag);
-    return board;
+    if (only.group.empty()) return charts.board;
+    charts.add(Boards::tr("Lag per partition"), "OffsetLag", partition);
+    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", lag);
+    return charts.board;
+}
+
+metrics::Dashboard polledDashboard(const QString& kind, const QString& subject) {
+    using enum api::Dimension;
+    if (kind == "group"_L1) return standardDashboard(kind, subject);
+
+    BuiltInCharts charts(kind, subject);
+    const bool isCluster = kind == "cluster"_L1;
+
+    charts.add(Boards::tr("Records in"), "MessagesInPerSec", broker);
+    if (isCluster) charts.add(Boards::tr("Records in by topic"), "MessagesInPerSec", topic);
+    charts.add(Boards::tr("Bytes in, estimated"), "BytesInPerSec", broker);
+    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", group);
+    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", group);
+    charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", broker, peakOfStep);
+    charts.add(Boards::tr("Partitions under min ISR"), "UnderMinIsrPartitionCount", broker, peakOfStep);
+    charts.add(Boards::tr("Offline partitions"), "OfflinePartitionsCount", none, peakOfStep);
+    charts.add(Boards::tr("Brokers online"), "ActiveBrokerCount", none, api::Statistic::minimum);
+    charts.add(Boards::tr("Leaders"), "LeaderCount", broker);
+    charts.add(Boards::tr("Replicas"), "PartitionCount", broker);
+    charts.add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
+    charts.add(Boards::tr("Size on disk"), "LogSizeBytes", broker);
+    if (isCluster) charts.add(Boards::tr("Size on disk by topic"), "LogSizeBytes", topic);
+    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", group);
+    return charts.board;
 }
 
 metrics::Dashboard tieredStorageDashboard(const std::string& topicName) {
@@ -130,6 +164,37 @@ void deleteDashboard(const std::string& name) {
     QVariantMap all = QSettings().value("boards"_L1).toMap();
     all.remove(qt(name));
     QSettings().setValue("boards"_L1, all);
+}
+
+void resetChartSizes(metrics::Dashboard& board) {
+    metrics::ChartSize size;
+    if (board.charts.size() <= 4) size.width = metrics::ChartSize::columns / 2;
+    for (metrics::Chart& chart : board.charts) chart.size = size;
+}
+
+void saveBuiltInLayout(const QString& key, const std::vector<metrics::Chart>& charts) {
+    QSettings().setValue(builtInLayoutPrefix + key,
+                         qt(metrics::print_dashboard({key.toStdString(), charts})));
+}
+
+void restoreBuiltInLayout(const QString& key, metrics::Dashboard& board) {
+    resetChartSizes(board);
+    const auto saved =
+        metrics::parse_dashboard(QSettings().value(builtInLayoutPrefix + key).toString().toStdString());
+    if (!saved) return;
+
+    // Titles depend on the language, and filters on the chosen broker, topic or group.
+    auto next = board.charts.begin();
+    for (const metrics::Chart& placed : saved->charts) {
+        const auto found = std::find_if(next, board.charts.end(), [&](const metrics::Chart& it) {
+            return it.what.metric == placed.what.metric && it.what.by == placed.what.by;
+        });
+        if (found == board.charts.end()) continue;
+
+        found->size = placed.size;
+        std::rotate(next, found, found + 1);
+        ++next;
+    }
 }
 
 QByteArray dashboardToPng(const std::vector<TimeChart*>& charts) {

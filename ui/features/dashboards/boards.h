@@ -12,12 +12,21 @@ class TimeChart;
 
 /// `kind`: "cluster", or "broker", "topic", "group" with its id or name as `subject`.
 metrics::Dashboard standardDashboard(const QString& kind, const QString& subject);
+/// The same for an external cluster without a Prometheus port, from what Kafka's protocol reports.
+metrics::Dashboard polledDashboard(const QString& kind, const QString& subject);
 /// MSK's tiered storage metrics, for one topic or, if `topicName` is empty, for all.
 metrics::Dashboard tieredStorageDashboard(const std::string& topicName);
 std::vector<metrics::Dashboard> customDashboards();
 /// Saves a custom dashboard, replacing one with the same name.
 void saveDashboard(const metrics::Dashboard& board);
 void deleteDashboard(const std::string& name);
+
+/// Gives the charts the size that suits their number.
+void resetChartSizes(metrics::Dashboard& board);
+/// Saves the order and the sizes of a built-in dashboard's charts under `key`. No charts reset the layout.
+void saveBuiltInLayout(const QString& key, const std::vector<metrics::Chart>& charts);
+/// A chart that the saved layout does not have comes last.
+void restoreBuiltInLayout(const QString& key, metrics::Dashboard& board);
 
 /// Renders charts that share a parent widget, in their current layout.
 QByteArray dashboardToPng(const std::vector<TimeChart*>& charts);

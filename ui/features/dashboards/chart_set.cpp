@@ -1,8 +1,6 @@
 #include "ui/features/dashboards/chart_set.h"
 
-#include "api/rows/layout.h"
 #include "base/enum_names.h"
-#include "metrics/broker_dimension.h"
 #include "metrics/external_metrics.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/internal_items.h"
@@ -12,9 +10,6 @@
 #include "ui/features/dashboards/missing_metric.h"
 
 #include <QEvent>
-
-#include <cmath>
-#include <numeric>
 
 namespace ui {
 
@@ -39,6 +34,15 @@ void keepColours(TimeChart::Content& content, const TimeChart::Content& before) 
         for (int colour = 0; line.colour < 0; ++colour)
             if (isFree(colour)) line.colour = colour;
     }
+}
+
+ChartEvent chartEventOf(const api::Event& event) {
+    const EventSeverity meaning = severityOf(event);
+    const auto severity = meaning == EventSeverity::bad       ? ChartEvent::Severity::bad
+                          : meaning == EventSeverity::warning ? ChartEvent::Severity::warning
+                          : meaning == EventSeverity::good    ? ChartEvent::Severity::good
+                                                              : ChartEvent::Severity::plain;
+    return {static_cast<double>(event.time_ms) / 1000, severity, eventMessage(event)};
 }
 
 } // namespace
@@ -101,6 +105,11 @@ void ChartSet::setRange(const Range& range) {
     pollTimer_.start(0ms);
 }
 
+void ChartSet::setBrokerView(BrokerView view) {
+    brokerView_ = view;
+    pollTimer_.start(0ms);
+}
+
 bool ChartSet::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Show) pollTimer_.start(0ms);
     return QObject::eventFilter(watched, event);
@@ -135,22 +144,23 @@ void ChartSet::poll() {
             continue;
         }
 
-        ++pendingResponses_;
-        cluster_.bridge().submit(api::ReadSeries{chart.what, range_.until, range_.span, step, chart.statistic,
-                                                 !InternalItems::instance().areShown()},
-                                 this,
-                                 [this, step, round = pollSequence_, to = widget,
-                                  what = chart.what](const api::ResponseBody& response) {
-                                     if (round != pollSequence_) return;
-                                     if (--pendingResponses_ == 0 && range_.until == 0 &&
-                                         !pollTimer_.isActive())
-                                         pollTimer_.start(step >= 30 ? 10s : pollInterval_);
+        api::ReadSeries request{chart.what, range_.until, range_.span, step, chart.statistic};
+        request.omit_internal = !InternalItems::instance().areShown();
+        applyBrokerView(request, brokerView_, cluster_.bridge().rows());
 
-                                     pendingUpdates_.emplace_back(to, contentOf(what, response));
-                                     if (to->content().timeseries.empty())
-                                         showNext(); // Fill a new chart immediately.
-                                     nextUpdateTimer_.start(0ms);
-                                 });
+        const auto onResponse = [this, request, round = pollSequence_,
+                                 to = widget](const api::ResponseBody& response) {
+            if (round != pollSequence_) return;
+            if (--pendingResponses_ == 0 && range_.until == 0 && !pollTimer_.isActive())
+                pollTimer_.start(request.step_s >= 10 ? 10s : pollInterval_);
+
+            pendingUpdates_.emplace_back(to, contentOf(request, response));
+            if (to->content().timeseries.empty()) showNext(); // Fill a new chart immediately.
+            nextUpdateTimer_.start(0ms);
+        };
+
+        ++pendingResponses_;
+        cluster_.bridge().submit(request, this, onResponse);
     }
 }
 
@@ -174,7 +184,9 @@ void ChartSet::showNext() {
     if (!pendingUpdates_.empty()) nextUpdateTimer_.start(20ms);
 }
 
-TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::ResponseBody& response) const {
+TimeChart::Content ChartSet::contentOf(const api::ReadSeries& request,
+                                       const api::ResponseBody& response) const {
+    const api::Selection& what = request.what;
     if (const auto* failed = response.get_if<api::Failed>()) return {.emptyReason = qt(failed->detail)};
 
     const auto* result = response.get_if<api::SeriesResponse>();
@@ -183,23 +195,7 @@ TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::Re
         return {.emptyReason = reason.isEmpty() ? tr("No data in this time range.") : reason};
     }
 
-    const std::size_t azs =
-        cluster_.isExternal() ? cluster_.bridge().azs().size() : cluster_.layout().azs.size();
-    TimeChart::Content content{.from = result->from_s, .step = result->step_s, .more = result->more};
-    for (const auto& [series, values] : result->timeseries) {
-        int colour = -1;
-        const auto& brokers = cluster_.bridge().brokers();
-        // With several AZs, a broker uses its AZ's colour.
-        if (const auto own = brokers.find({metrics::broker_id_of(series.broker).value_or(-1)});
-            own != brokers.end()) {
-            const auto place = static_cast<int>(std::count_if(
-                brokers.begin(), own, [&](const auto& it) { return it.second.az == own->second.az; }));
-            colour = azs > 1 ? style::azIndex(own->second.az) % 4 + 4 * place : place;
-        }
-
-        const QString name = seriesName(series);
-        content.timeseries.push_back({name.isEmpty() ? tr("All") : name, colour, values});
-    }
+    TimeChart::Content content = chartContent(request, *result, cluster_.bridge().rows());
 
     const auto end =
         static_cast<double>(result->from_s + result->step_s * std::ssize(result->timeseries[0].values));
@@ -207,51 +203,34 @@ TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::Re
     for (const auto& [mark, group] : marks_) {
         if (mark.time >= static_cast<double>(result->from_s) && mark.time <= end &&
             (group.empty() || (ofGroups && (what.group.empty() || what.group == group))))
-            content.marks.push_back(mark);
+            content.events.push_back(mark);
     }
 
-    // Paint the most severe markers last, on top.
-    std::ranges::stable_sort(content.marks, {}, [&c = style::colors()](const TimeChart::Mark& mark) {
-        return mark.colour == c.bad.shape ? 2 : mark.colour == c.warning.shape ? 1 : 0;
-    });
-
-    // The legend fits at least six series. With more, list the active and highest first.
-    if (content.timeseries.size() > 6) {
-        std::ranges::stable_sort(
-            content.timeseries, std::greater(), [](const TimeChart::TimeSeries& plotted) {
-                return std::pair(
-                    !std::isnan(plotted.values.back()),
-                    std::accumulate(plotted.values.begin(), plotted.values.end(), 0.0,
-                                    [](double most, double value) { return std::fmax(most, value); }));
-            });
-    }
     return content;
 }
 
 /// Merges events of one kind within a second, because a failover produces thousands.
 void ChartSet::collectEventMarkers() {
     const History& history = History::of(cluster_.bridge());
-    std::array<std::pair<qint64, std::size_t>, std::variant_size_v<api::EventBody>> last{};
+    // The index in marks_, by second, kind, severity and consumer group.
+    std::map<std::tuple<qint64, std::size_t, EventSeverity, std::string>, std::size_t> merged;
 
     for (nextEventNumber_ = std::max(nextEventNumber_, history.firstNumber());
          nextEventNumber_ - history.firstNumber() < history.events().size(); ++nextEventNumber_) {
         const api::Event& event = history.events()[nextEventNumber_ - history.firstNumber()];
         if (std::holds_alternative<api::AccessRefused>(event.body) || isEventHidden(event)) continue;
 
-        auto& [second, place] = last[event.body.index()];
-        if (std::exchange(second, event.time_ms / 1000) == event.time_ms / 1000 && place < marks_.size()) {
-            ++marks_[place].first.more;
-            continue;
-        }
-
-        place = marks_.size();
         const auto* rebalanced = std::get_if<api::GroupRebalanced>(&event.body);
-        marks_.push_back({{static_cast<double>(event.time_ms) / 1000, colorsOf(severityOf(event)).shape,
-                           eventMessage(event)},
-                          rebalanced ? rebalanced->group : ""});
+        const std::string group = rebalanced ? rebalanced->group : "";
+        const auto [place, isNew] = merged.try_emplace(
+            {event.time_ms / 1000, event.body.index(), severityOf(event), group}, marks_.size());
+        if (isNew)
+            marks_.emplace_back(chartEventOf(event), group);
+        else
+            ++marks_[place->second].first.more;
     }
 
-    constexpr int most = 500;
+    constexpr int most = 2000;
     if (marks_.size() > most) marks_.erase(marks_.begin(), marks_.end() - most);
 }
 
@@ -266,11 +245,11 @@ void ChartSet::loadMarksFromLogs() {
                 if (!result) return;
 
                 const auto& known = History::of(cluster_.bridge()).events();
-                const style::Colors& c = style::colors();
                 for (const auto& [id, line] : result->events) {
                     if (known.empty() || line.time_ms < known.front().time_ms) {
                         marks_.push_back({{static_cast<double>(line.time_ms) / 1000,
-                                           line.level >= base::log::Level::warn ? c.bad.shape : c.textMuted,
+                                           line.level >= base::log::Level::warn ? ChartEvent::Severity::bad
+                                                                                : ChartEvent::Severity::plain,
                                            qt(line.text)},
                                           {}});
                     }

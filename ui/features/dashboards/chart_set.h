@@ -4,7 +4,7 @@
 
 #include "metrics/documents.h"
 #include "ui/core/panes/cluster_context.h"
-#include "ui/core/widgets/time_chart.h"
+#include "ui/features/dashboards/chart_content.h"
 
 #include <deque>
 
@@ -28,6 +28,7 @@ public:
     std::vector<TimeChart*> charts() const;
     void setRange(const Range& range);
     const Range& range() const { return range_; }
+    void setBrokerView(BrokerView view);
 
 signals:
     void spanChosen(qint64 from, qint64 until);
@@ -44,7 +45,7 @@ private:
     void poll();
     void showNext();
     QString awsUnavailableReason(const api::Selection& what) const;
-    TimeChart::Content contentOf(const api::Selection& what, const api::ResponseBody& response) const;
+    TimeChart::Content contentOf(const api::ReadSeries& request, const api::ResponseBody& response) const;
     void collectEventMarkers();
     void loadMarksFromLogs();
 
@@ -52,9 +53,10 @@ private:
     QWidget& page_;
     std::chrono::milliseconds pollInterval_;
     Range range_;
+    BrokerView brokerView_ = BrokerView::azs;
     std::vector<Entry> entries_;
-    std::vector<std::pair<TimeChart::Mark, std::string>> marks_; ///< Each with its consumer group, if any.
-    quint64 nextEventNumber_ = 0;                                ///< The number of the next event to process.
+    std::vector<std::pair<ChartEvent, std::string>> marks_; ///< Each with its consumer group, if any.
+    quint64 nextEventNumber_ = 0;                           ///< The number of the next event to process.
     std::deque<std::pair<TimeChart*, TimeChart::Content>> pendingUpdates_;
     int pollSequence_ = 0, pendingResponses_ = 0;
     bool marksLoaded_ = false;

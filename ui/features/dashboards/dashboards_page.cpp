@@ -2,17 +2,16 @@
 
 #include "base/enum_names.h"
 #include "metrics/exposition.h"
-#include "metrics/external_metrics.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
+#include "ui/features/dashboards/chart_grid.h"
 #include "ui/features/dashboards/metric_fields.h"
 
 #include <QCheckBox>
 #include <QFile>
-#include <QGridLayout>
 #include <QSettings>
 
 namespace ui {
@@ -36,28 +35,41 @@ DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), charts_(new ChartSet(cluster, *this, std::chrono::milliseconds(950))) {
     dashboardCombo_ = new Choice(tr("Dashboard"), {}, this);
     resourceCombo_ = new Choice(tr("Resource"), {}, this);
+    brokerViewCombo_ = new Choice(tr("Lines for brokers"), {}, this);
+    brokerViewCombo_->setObjectName(u"brokerView"_s);
+
     QVBoxLayout* column = beginPage(
-        this, tr("Dashboards"), {dashboardCombo_, resourceCombo_},
+        this, tr("Dashboards"), {dashboardCombo_, resourceCombo_, brokerViewCombo_},
         {new MenuButton(tr("Manage"), "boardMenu", this, [this](QMenu& menu) { fillDashboardMenu(menu); }),
          new MenuButton(tr("Export"), "exportMenu", this, [this](QMenu& menu) { fillExportMenu(menu); })});
     column->addLayout(buildRange());
     column->addWidget(banner_ = new Banner(this));
-    auto* content = new QWidget;
-    grid_ = new QGridLayout(content);
-    grid_->setContentsMargins(0, 0, 0, 0);
-    grid_->setSpacing(10);
-    column->addWidget(scroll_ = makeScrollArea(content, this), 1);
+    prometheusNote_ = makeNote(tr("Bytes out, request times, CPU and connections need the brokers' "
+                                  "Prometheus port. Edit the connection to add it."),
+                               this, style::Text::caption);
+    prometheusNote_->setObjectName(u"prometheusNote"_s);
+    column->addWidget(prometheusNote_);
+
+    column->addWidget(grid_ = new ChartGrid(this), 1);
+    connect(grid_, &ChartGrid::layoutChanged, this, &DashboardsPage::saveLayout);
     column->addWidget(emptyState_ = new EmptyState(this), 1);
     connect(emptyState_, &EmptyState::triggered, this, [this] { editChart(0); });
 
     fillDashboardCombo();
     dashboardCombo_->choose(QSettings().value("dashboards/board"_L1));
     connect(dashboardCombo_, &Choice::changed, this, &DashboardsPage::showDashboard);
+    connect(dashboardCombo_, &Choice::changed, this,
+            [this] { QSettings().setValue("dashboards/board"_L1, kind()); });
     connect(dashboardCombo_, &Choice::activated, banner_, &QWidget::hide);
     connect(resourceCombo_, &Choice::changed, this, &DashboardsPage::showDashboard);
+    connect(brokerViewCombo_, &Choice::changed, this,
+            [this] { charts_->setBrokerView(static_cast<BrokerView>(brokerViewCombo_->number())); });
+    connect(brokerViewCombo_, &Choice::activated, this,
+            [this] { QSettings().setValue("dashboards/brokers"_L1, brokerViewCombo_->number()); });
+
     auto* slowly = new QTimer(this);
     connect(slowly, &QTimer::timeout, this, [this] {
-        if (isVisible() && cluster_.isRunning()) fillResourceCombo();
+        if (isVisible() && cluster_.isRunning()) showDashboard();
     });
     slowly->start(2000);
     showDashboard();
@@ -151,27 +163,55 @@ void DashboardsPage::fillResourceCombo() {
     resourceCombo_->setVisible(resourceCombo_->count() > 0);
 }
 
+void DashboardsPage::fillBrokerViewCombo() {
+    const api::RowStore& rows = cluster_.bridge().rows();
+
+    Choice::Items items;
+    if (canChartAzs(rows)) items.emplaceBack(tr("By AZ"), static_cast<int>(BrokerView::azs));
+    items.emplaceBack(tr("Top %n broker(s)", nullptr, topBrokerCount), static_cast<int>(BrokerView::top));
+    items.emplaceBack(tr("All brokers"), static_cast<int>(BrokerView::all));
+
+    if (items.size() != brokerViewCombo_->count()) {
+        brokerViewCombo_->setItems(items);
+        brokerViewCombo_->choose(QSettings().value("dashboards/brokers"_L1).toInt());
+    }
+    brokerViewCombo_->setVisible(hasManyBrokers(rows) && kind() != "broker"_L1 && kind() != "group"_L1);
+}
+
+bool DashboardsPage::lacksPrometheus() const {
+    const auto& external = cluster_.bridge().cluster().external;
+    if (!external) return false;
+
+    const auto status = external->data.find(api::DataKind::prometheus);
+    return status != external->data.end() && status->second.availability == api::Availability::unsupported;
+}
+
+metrics::Dashboard DashboardsPage::chosenDashboard() const {
+    for (const metrics::Dashboard& own : customDashboards())
+        if (kind() == customDashboardPrefix + qt(own.name)) return own;
+
+    metrics::Dashboard board;
+    const QString subject = qt(resourceCombo_->text());
+    if (kind() == "tiered"_L1)
+        board = tieredStorageDashboard(resourceCombo_->text());
+    else if (kind() == "cluster"_L1 || resourceCombo_->count() > 0)
+        board = lacksPrometheus() ? polledDashboard(kind(), subject) : standardDashboard(kind(), subject);
+
+    restoreBuiltInLayout(layoutKey(), board);
+    return board;
+}
+
 void DashboardsPage::showDashboard() {
     {
         const QSignalBlocker quiet(resourceCombo_);
         fillResourceCombo();
     }
 
-    QSettings().setValue("dashboards/board"_L1, kind());
+    fillBrokerViewCombo();
 
-    metrics::Dashboard board;
-    if (kind() == "tiered"_L1)
-        board = tieredStorageDashboard(resourceCombo_->text());
-    else if (kind() == "cluster"_L1 || resourceCombo_->count() > 0)
-        board = standardDashboard(kind(), qt(resourceCombo_->text()));
-    if (cluster_.isExternal()) { // The charts that need a Prometheus port may stay empty.
-        std::ranges::stable_partition(
-            board.charts, [](const metrics::Chart& it) { return metrics::is_polled(it.what.metric); });
-    }
-    for (const metrics::Dashboard& own : customDashboards())
-        if (kind() == customDashboardPrefix + qt(own.name)) board = own;
-
-    scroll_->setVisible(!board.charts.empty());
+    const metrics::Dashboard board = chosenDashboard();
+    prometheusNote_->setVisible(lacksPrometheus() && board.name.empty() && kind() != "group"_L1);
+    grid_->setVisible(!board.charts.empty());
     emptyState_->setVisible(board.charts.empty());
     if (board.name.empty()) {
         emptyState_->set(u"info"_s, tr("Nothing to show"),
@@ -183,30 +223,48 @@ void DashboardsPage::showDashboard() {
 
     if (std::exchange(dashboard_, board) == board) return;
 
-    if (scroll_->isAncestorOf(focusWidget()))
+    if (grid_->isAncestorOf(focusWidget()))
         dashboardCombo_->setFocus(); // Otherwise focus would hop between charts and scroll.
+    grid_->clear();
     charts_->clear();
-    for (std::size_t i = 0; i < dashboard_.charts.size(); ++i) {
-        TimeChart* chart = charts_->add(dashboard_.charts[i], scroll_->widget());
-        setContextMenu(chart, [this, i](QMenu& menu) { fillChartMenu(menu, i); });
-    }
 
-    arrange();
+    for (const metrics::Chart& definition : dashboard_.charts) {
+        TimeChart* chart = charts_->add(definition, grid_->widget());
+        grid_->add(chart, definition);
+        setContextMenu(chart, [this, chart](QMenu& menu) { fillChartMenu(menu, chart); });
+    }
 }
 
-void DashboardsPage::resizeEvent(QResizeEvent* event) {
-    Page::resizeEvent(event);
-    arrange();
+// ---- Layout
+
+QString DashboardsPage::layoutKey() const {
+    return lacksPrometheus() ? QString(kind() + "-polled"_L1) : kind();
 }
 
-void DashboardsPage::arrange() {
-    const int columns =
-        std::clamp(width() / (fontMetrics().height() * 22), 1, dashboard_.charts.size() > 4 ? 3 : 2);
-    while (QLayoutItem* item = grid_->takeAt(0)) delete item;
-    for (int place = 0; TimeChart * chart : charts_->charts()) {
-        grid_->addWidget(chart, place / columns, place % columns);
-        ++place;
-    }
+void DashboardsPage::saveLayout() {
+    dashboard_.charts = grid_->definitions();
+    if (dashboard_.name.empty())
+        saveBuiltInLayout(layoutKey(), dashboard_.charts);
+    else
+        saveDashboard(dashboard_);
+}
+
+void DashboardsPage::resetLayout() {
+    const auto store = [this, key = layoutKey()](const metrics::Dashboard& board) {
+        if (!board.name.empty()) return saveAndShow(board);
+        saveBuiltInLayout(key, board.charts);
+        showDashboard();
+    };
+
+    // A custom dashboard has no other order to return to.
+    const metrics::Dashboard before = dashboard_;
+    metrics::Dashboard reset = before.name.empty() ? metrics::Dashboard() : before;
+    resetChartSizes(reset);
+
+    grid_->maximise(nullptr);
+    store(reset);
+    banner_->showMessage(Banner::Kind::info, tr("The layout was reset."), tr("Undo"),
+                         [store, before] { store(before); });
 }
 
 // ---- Custom dashboards
@@ -256,29 +314,28 @@ void DashboardsPage::editChart(std::size_t index) {
 
     dialog->openWithAction(cluster_, tr("Save"), [=, this]() mutable {
         board.charts[index] = {title->text().trimmed().toStdString(), fields->selection(),
-                               fields->statistic()};
+                               fields->statistic(), board.charts[index].size};
         const std::string problem = metrics::problem_of(fields->selection());
         if (!problem.empty()) return dialog->showError(qt(problem));
 
         dialog->accept();
         saveAndShow(board);
 
-        TimeChart* made = charts_->charts().at(index);
-        QTimer::singleShot(50, made, [this, made] { scroll_->ensureWidgetVisible(made); });
+        grid_->maximise(nullptr);
+        TimeChart* made = grid_->shownCharts().at(index);
+        QTimer::singleShot(50, made, [this, made] { grid_->ensureWidgetVisible(made); });
     });
 }
 
-void DashboardsPage::fillChartMenu(QMenu& menu, std::size_t index) {
+void DashboardsPage::fillChartMenu(QMenu& menu, TimeChart* chart) {
+    grid_->fillMenu(menu, chart);
+    menu.addSeparator();
+
     // The chart owns the menu, because `index` is valid only while the chart exists.
-    TimeChart* chart = charts_->charts().at(index);
+    const std::size_t index = grid_->indexOf(chart);
     menu.addAction(tr("Edit…"), chart, [this, index] { editChart(index); });
     menu.addAction(tr("Add an alarm…"), chart, [this, what = dashboard_.charts[index].what] {
         editAlarm(cluster_, {{}, what}, window());
-    });
-
-    menu.addAction(tr("Move to the front"), chart, [this, index, board = dashboard_]() mutable {
-        std::rotate(board.charts.data(), &board.charts[index], &board.charts[index] + 1);
-        saveAndShow(board);
     });
 
     menu.addAction(tr("Remove"), chart, [this, index, board = dashboard_]() mutable {
@@ -325,6 +382,8 @@ void DashboardsPage::fillDashboardMenu(QMenu& menu) {
         if (dashboard_.name.empty()) own->setToolTip(tr("Built-in dashboards cannot be changed."));
     }
 
+    menu.addAction(tr("Reset layout"), this, [this] { resetLayout(); });
+
     menu.addSeparator();
     menu.addAction(tr("Export as JSON…"), this, [this] {
         saveAs(this, dashboardCombo_->currentText() + u".json"_s,
@@ -340,12 +399,12 @@ void DashboardsPage::fillDashboardMenu(QMenu& menu) {
 void DashboardsPage::fillExportMenu(QMenu& menu) {
     const QString stem = cluster_.name() + u'-' + dashboardCombo_->currentText();
     menu.addAction(tr("Image (PNG)…"), this,
-                   [=, this] { saveAs(this, stem + u".png"_s, dashboardToPng(charts_->charts())); });
+                   [=, this] { saveAs(this, stem + u".png"_s, dashboardToPng(grid_->shownCharts())); });
     menu.addAction(tr("Vector image (SVG)…"), this,
-                   [=, this] { saveAs(this, stem + u".svg"_s, dashboardToSvg(charts_->charts())); });
+                   [=, this] { saveAs(this, stem + u".svg"_s, dashboardToSvg(grid_->shownCharts())); });
 
     menu.addAction(tr("Values (CSV)…"), this, [=, this] {
-        for (const TimeChart* chart : charts_->charts()) {
+        for (const TimeChart* chart : grid_->shownCharts()) {
             if (chart->content().more > 0) {
                 banner_->showMessage(
                     Banner::Kind::warning,
@@ -353,7 +412,7 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
                         .arg(chart->title(), format::number(chart->content().more)));
             }
         }
-        saveAs(this, stem + u".csv"_s, dashboardToCsv(charts_->charts()));
+        saveAs(this, stem + u".csv"_s, dashboardToCsv(grid_->shownCharts()));
     });
 
     menu.addSeparator();

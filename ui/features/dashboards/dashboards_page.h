@@ -7,9 +7,10 @@
 #include "ui/features/dashboards/chart_set.h"
 
 class QCheckBox;
-class QGridLayout;
 
 namespace ui {
+
+class ChartGrid;
 
 class DashboardsPage : public Page {
     Q_OBJECT
@@ -20,9 +21,6 @@ public:
     /// Imports and shows a dashboard file, or reports the parse error.
     void importBoard(const QString& path);
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     QHBoxLayout* buildRange();
     void fillDashboardMenu(QMenu& menu);
@@ -30,14 +28,20 @@ private:
     void fillDashboardCombo();
     void fillResourceCombo();
     void showDashboard();
-    void arrange();
+    metrics::Dashboard chosenDashboard() const;
+    bool lacksPrometheus() const;
+    void fillBrokerViewCombo();
+    /// The name under which the layout of the chosen built-in dashboard is saved.
+    QString layoutKey() const;
+    void saveLayout();
+    void resetLayout();
     void applyRange();
     /// Saves and shows a custom dashboard, generating a name if it has none.
     void saveAndShow(metrics::Dashboard board);
     void promptForName(metrics::Dashboard board);
     /// An index past the end adds a chart.
     void editChart(std::size_t index);
-    void fillChartMenu(QMenu& menu, std::size_t index);
+    void fillChartMenu(QMenu& menu, TimeChart* chart);
     QString kind() const { return dashboardCombo_->currentData().toString(); }
 
     ClusterContext& cluster_;
@@ -47,8 +51,9 @@ private:
     QPushButton* pauseButton_ = nullptr;
     QCheckBox* cloudWatchCheckBox_ = nullptr;
     Banner* banner_;
-    QScrollArea* scroll_;
-    QGridLayout* grid_;
+    Choice* brokerViewCombo_;
+    QLabel* prometheusNote_;
+    ChartGrid* grid_;
     EmptyState* emptyState_;
 };
 

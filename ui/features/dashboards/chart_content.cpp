@@ -1,0 +1,128 @@
+#include "ui/features/dashboards/chart_content.h"
+
+#include "metrics/broker_dimension.h"
+#include "metrics/catalogue.h"
+#include "ui/core/models/metric_text.h"
+#include "ui/core/style/colors.h"
+#include "ui/core/style/format.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::size_t maxReadableLines = 6;
+
+struct ChartContent {
+    Q_DECLARE_TR_FUNCTIONS(ui::ChartContent)
+};
+
+QString chartLineName(const api::TimeSeries& line) {
+    if (line.az && line.az->empty()) return ChartContent::tr("Removed brokers");
+    if (line.az) return ChartContent::tr("AZ %1").arg(qt(*line.az));
+
+    const QString name = seriesName(line.series);
+    return name.isEmpty() ? ChartContent::tr("All") : name;
+}
+
+/// An AZ has its own colour. So has a broker of a small cluster, with another dash for each one in the AZ.
+int preferredLineColour(const api::TimeSeries& line, const api::RowStore& rows) {
+    if (line.az)
+        return (line.az->empty() ? style::seriesColorCount - 1 : style::azIndex(*line.az)) %
+               style::seriesColorCount;
+
+    const auto own = rows.brokers.find({metrics::broker_id_of(line.series.broker).value_or(-1)});
+    if (own == rows.brokers.end() || hasManyBrokers(rows)) return -1;
+
+    const std::string& az = own->second.az;
+    const auto place = static_cast<int>(
+        std::count_if(rows.brokers.begin(), own, [&](const auto& it) { return it.second.az == az; }));
+    return rows.azs.size() > 1 ? style::azIndex(az) % 4 + style::seriesColorCount * place : place;
+}
+
+QString azAggregationText(metrics::Aggregation how) {
+    if (how == metrics::Aggregation::sum) return ChartContent::tr("Sum of each AZ");
+    return how == metrics::Aggregation::largest ? ChartContent::tr("Highest broker of each AZ")
+                                                : ChartContent::tr("Lowest broker of each AZ");
+}
+
+/// Whether other pages show a smaller number, because they count internal topics separately.
+bool countsInternalTopics(const api::Selection& what) {
+    const std::string& name = what.metric;
+    const bool isOfTopics = name.find("Partition") != name.npos || name == "LeaderCount" ||
+                            name == "GlobalTopicCount" || name == "LogSizeBytes";
+    return isOfTopics && what.topic.empty() && what.by != api::Dimension::topic;
+}
+
+QString chartCaption(const api::Selection& what, const api::SeriesResponse& response, bool isExternal) {
+    const metrics::Aggregation how = metrics::find_metric(what.metric)->fold();
+    QStringList parts;
+    if (response.timeseries.back().az) parts << azAggregationText(how);
+
+    if (response.more > 0) {
+        const qint64 shown = std::ssize(response.timeseries);
+        const QString text = how == metrics::Aggregation::smallest ? ChartContent::tr("Lowest %1 of %2")
+                                                                   : ChartContent::tr("Highest %1 of %2");
+        parts << text.arg(format::number(shown), format::number(shown + response.more));
+    }
+
+    if (countsInternalTopics(what)) parts << ChartContent::tr("Includes internal topics");
+    if (what.metric == "LogSizeBytes") parts << ChartContent::tr("All replicas");
+    if (what.metric == "BytesOutPerSec" && isExternal) parts << ChartContent::tr("Includes your browsing");
+    return parts.join(u" · "_s);
+}
+
+} // namespace
+
+bool hasManyBrokers(const api::RowStore& rows) {
+    return rows.brokers.size() > maxReadableLines;
+}
+
+bool canChartAzs(const api::RowStore& rows) {
+    std::set<std::string> azs;
+    for (const auto& [key, broker] : rows.brokers) azs.insert(broker.az);
+    return !azs.contains({}) && azs.size() > 1 && std::ssize(azs) <= style::seriesColorCount;
+}
+
+void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowStore& rows) {
+    if (request.what.by != api::Dimension::broker || request.what.broker != 0 || !hasManyBrokers(rows))
+        return;
+
+    if (view == BrokerView::azs && canChartAzs(rows)) {
+        for (const auto& [key, broker] : rows.brokers)
+            request.az_of_broker[metrics::broker_dimension(key.id)] = broker.az;
+    } else {
+        request.limit = view == BrokerView::all ? api::ReadSeries::max_limit : topBrokerCount;
+    }
+}
+
+TimeChart::Content chartContent(const api::ReadSeries& request, const api::SeriesResponse& response,
+                                const api::RowStore& rows) {
+    TimeChart::Content content{.from = response.from_s, .step = response.step_s, .more = response.more};
+    content.caption = chartCaption(request.what, response, rows.cluster.external.has_value());
+
+    std::set<int> usedColours;
+    for (const api::TimeSeries& line : response.timeseries) {
+        const int colour = preferredLineColour(line, rows);
+        const bool isFree = usedColours.insert(colour).second;
+        content.timeseries.push_back({chartLineName(line), isFree ? colour : -1, line.values});
+    }
+
+    // The legend may not fit them all, so it starts with the active and the worst.
+    if (content.timeseries.size() > maxReadableLines) {
+        const metrics::Metric& metric = *metrics::find_metric(request.what.metric);
+        std::ranges::stable_sort(content.timeseries, std::greater(), [&](const TimeChart::TimeSeries& line) {
+            return std::pair(!std::isnan(line.values.back()), metrics::series_rank(metric, line.values));
+        });
+    }
+    return content;
+}
+
+} // namespace ui

@@ -1,0 +1,27 @@
+// Decides which series a chart asks for, and turns the response into named, coloured lines with a caption
+// that says what they include and omit. No I/O; UI thread.
+#pragma once
+
+#include "api/commands/metric_commands.h"
+#include "api/rows/row_store.h"
+#include "ui/core/widgets/time_chart.h"
+
+namespace ui {
+
+/// What a chart by broker shows if there are many brokers.
+enum class BrokerView { azs, top, all };
+inline constexpr int topBrokerCount = 5;
+
+/// Whether a line for each broker would be hard to read.
+bool hasManyBrokers(const api::RowStore& rows);
+/// Whether every broker has an AZ, and there are few enough AZs for a chart. Otherwise `azs` acts as `top`.
+bool canChartAzs(const api::RowStore& rows);
+/// Sets the limit and the AZs of the request.
+void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowStore& rows);
+
+/// The content without events. A line that may have any colour has -1.
+/// REQUIRES: the response has a series.
+TimeChart::Content chartContent(const api::ReadSeries& request, const api::SeriesResponse& response,
+                                const api::RowStore& rows);
+
+} // namespace ui
