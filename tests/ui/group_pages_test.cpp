@@ -2,10 +2,12 @@
 
 #include "context.h"
 
+#include "api/commands/metric_commands.h"
 #include "support/test_program.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/time_chart.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/groups/group_page.h"
 #include "ui/features/groups/groups_page.h"
@@ -156,6 +158,20 @@ private slots:
 
         const std::vector<api::GroupOffset> wanted{{"orders", 0, 100}};
         QCOMPARE(rig.sent<api::ResetGroup>().at(0).second.offsets, wanted);
+    }
+    void a_group_has_a_chart_of_its_own_lag() {
+        GroupPagesFixture rig;
+        ui::GroupPage page(*rig.cluster);
+        page.show();
+        page.open({u"billing"_s});
+        rig.respondWith({busyGroup()});
+
+        QTRY_VERIFY(!rig.sent<api::ReadSeries>().empty());
+        const auto [request, query] = rig.sent<api::ReadSeries>().back();
+        QCOMPARE(query.what.group, "billing");
+
+        rig.answer(request, api::SeriesResponse{.timeseries = {{{"SumOffsetLag", 0, "orders"}, {500, 600}}}});
+        QTRY_COMPARE(page.findChild<ui::TimeChart*>()->accessibleDescription(), u"orders 600"_s);
     }
     void offsets_are_reset_as_previewed() {
         GroupPagesFixture rig;

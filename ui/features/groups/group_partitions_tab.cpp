@@ -3,6 +3,7 @@
 #include "api/analysis/group_outcome.h"
 #include "api/analysis/progress.h"
 #include "ui/core/models/group_text.h"
+#include "ui/features/dashboards/chart_set.h"
 #include "ui/features/groups/group_page_text.h"
 
 #include <algorithm>
@@ -53,13 +54,36 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
     partitions_->table().setTextElideMode(Qt::ElideMiddle);
     connect(&partitions_->table(), &DataTable::rowActivated, this, &GroupPartitionsTab::openPartition);
 
-    beginTab(this)->addWidget(makeSplitter(Qt::Vertical, members_, 2, partitions_, 3));
+    auto* chartHolder = new QWidget(this);
+    chartSlot_ = new QVBoxLayout(chartHolder);
+    chartSlot_->setContentsMargins({});
+    charts_ = new ChartSet(cluster_, *this, std::chrono::seconds(2));
+    connect(charts_, &ChartSet::spanChosen, this, &GroupPartitionsTab::openDashboard);
+
+    QSplitter* top = makeSplitter(Qt::Horizontal, chartHolder, 1, members_, 1);
+    beginTab(this)->addWidget(makeSplitter(Qt::Vertical, top, 2, partitions_, 3));
+}
+
+void GroupPartitionsTab::showLagChart(const std::string& group) {
+    charts_->clear();
+
+    const api::Selection lag{.metric = "SumOffsetLag", .by = api::Dimension::topic, .group = group};
+    TimeChart* chart = charts_->add({tr("Lag by topic").toStdString(), lag}, chartSlot_->parentWidget());
+    chartSlot_->addWidget(chart);
+    setContextMenu(chart, [this](QMenu& menu) {
+        menu.addAction(tr("Show in Dashboards"), this, [this] { openDashboard(); });
+    });
+}
+
+void GroupPartitionsTab::openDashboard() {
+    cluster_.go(u"dashboards"_s, {u"group"_s, qt(group_.id)});
 }
 
 void GroupPartitionsTab::setGroup(const api::Group& group) {
     if (group.id != group_.id) {
         nextRecords_.clear();
         partitions_->table().clearSelection();
+        showLagChart(group.id);
     }
     group_ = group;
     showMembers(group);

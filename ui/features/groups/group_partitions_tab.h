@@ -6,6 +6,8 @@
 
 namespace ui {
 
+class ChartSet;
+
 class GroupPartitionsTab : public QWidget {
     Q_OBJECT
 public:
@@ -29,6 +31,8 @@ private:
         std::optional<qint64> timeMs; ///< Nullopt if the lookup failed.
     };
 
+    void showLagChart(const std::string& group);
+    void openDashboard();
     void showMembers(const api::Group& group);
     void showPartitions();
     LineCell timeLagCell(const api::PartitionKey& key, std::optional<qint64> lag) const;
@@ -36,6 +40,8 @@ private:
     void openPartition(const QModelIndex& at);
 
     ClusterContext& cluster_;
+    ChartSet* charts_ = nullptr;
+    QLayout* chartSlot_ = nullptr;
     api::Group group_;
     std::map<api::PartitionKey, NextRecord> nextRecords_;
     bool requestInFlight_ = false;
