@@ -5,6 +5,7 @@
 #include "ui/features/timeline/timeline_model.h"
 
 #include "support/test_program.h"
+#include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/filter_chip.h"
 #include "ui/features/partitions/partition_matrix.h"
 
@@ -213,6 +214,18 @@ private slots:
         QTest::keyClick(matrix, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(f.table()->currentIndex().siblingAtColumn(0).data().toString(), u"clicks-1"_s);
+    }
+    void no_column_is_cut_and_the_export_has_all_of_them() {
+        PartitionsPageFixture f;
+        f.find<QPushButton>("showMatrix")->click();
+        auto* table = qobject_cast<ui::DataTable*>(f.table());
+
+        QTRY_VERIFY(table->isColumnHidden(ui::PartitionsModel::logStart));
+        QTRY_COMPARE(table->horizontalScrollBar()->maximum(), 0);
+        VERIFY_CONTAINS(table->csv(), "Log start");
+
+        f.window().resize(1900, 900);
+        QTRY_VERIFY(!table->isColumnHidden(ui::PartitionsModel::logStart));
     }
     void produced_records_do_not_trigger_a_sort() {
         rig::Cluster cluster;

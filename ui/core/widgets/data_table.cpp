@@ -97,7 +97,7 @@ void DataTable::measure() {
     const int screenful = viewport()->height() / verticalHeader()->defaultSectionSize() + 2;
     for (int row = first; row < std::min(model()->rowCount(), first + screenful); ++row) {
         for (int column = 0; column < std::ssize(columns_); ++column)
-            if (!isColumnHidden(column)) measureCell(model()->index(row, column));
+            if (!isColumnHidden(column) || isLeftOut(column)) measureCell(model()->index(row, column));
     }
 
     distributeWidth();
@@ -125,10 +125,50 @@ void DataTable::measureCell(const QModelIndex& cell) {
     }
 }
 
+void DataTable::setOptionalColumns(std::initializer_list<ColumnId> columns) {
+    for (const ColumnId column : columns) optionalColumns_.push_back(columnIndex(column));
+}
+
+int DataTable::leastWidth(int column) const {
+    const Column& it = columns_[static_cast<std::size_t>(column)];
+    if (it.user > 0) return it.user;
+
+    // The first column names the row, so the last ones scroll out of view before it is cut much.
+    const int digit = fontMetrics().horizontalAdvance(u'0');
+    const int kept = column == firstColumn ? std::max(20 * digit, viewport()->width() * 2 / 5) : 12 * digit;
+
+    // With a style sheet, the hint is a few pixels short for a bold title.
+    const int title =
+        leftOutTitleWidths_.value(column, horizontalHeader()->sectionSizeHint(column)) + digit / 2;
+    return std::max({title, it.minimum, std::min(it.content, kept)});
+}
+
+void DataTable::leaveOutOptionalColumns() {
+    if (optionalColumns_.empty()) return;
+
+    int needed = 0;
+    for (int column = 0; column < std::ssize(columns_); ++column)
+        if (!isColumnHidden(column) || isLeftOut(column)) needed += leastWidth(column);
+
+    for (const int column : optionalColumns_) {
+        const bool leavesOut =
+            needed > viewport()->width() && column != horizontalHeader()->sortIndicatorSection();
+        if (leavesOut) needed -= leastWidth(column);
+        if (leavesOut == isLeftOut(column)) continue;
+
+        if (leavesOut)
+            leftOutTitleWidths_[column] = horizontalHeader()->sectionSizeHint(column);
+        else
+            leftOutTitleWidths_.remove(column);
+        setColumnHidden(column, leavesOut);
+    }
+}
+
 void DataTable::distributeWidth() {
     if (distributingWidth_) return;
 
     const QScopedValueRollback busy(distributingWidth_, true);
+    leaveOutOptionalColumns();
     QHeaderView* header = horizontalHeader();
 
     struct Range {
@@ -147,12 +187,7 @@ void DataTable::distributeWidth() {
             continue;
         }
 
-        const int readable = digit * (column == firstColumn ? 20 : 12); // The first column names the row.
-        // The first column names the row, so the last ones scroll out of view before it is cut much.
-        const int kept = column == firstColumn ? std::max(readable, viewport()->width() * 2 / 5) : readable;
-        // With a style sheet, the hint is a few pixels short for a bold title.
-        const int title = header->sectionSizeHint(column) + digit / 2;
-        const int least = std::max({title, it.minimum, std::min(it.content, kept)});
+        const int least = leastWidth(column);
         wanted += ranges.emplace_back(Range{column, least, std::max(least, it.content)}).most;
     }
 
@@ -264,7 +299,7 @@ QByteArray DataTable::csv() const {
             const QModelIndex cell = model()->index(row, column);
             QString text = (row < 0 ? model()->headerData(column, Qt::Horizontal) : cell.data()).toString();
             if (text.isEmpty()) text = cell.data(Qt::AccessibleTextRole).toString(); // For painted cells.
-            if (!isColumnHidden(column))
+            if (!isColumnHidden(column) || isLeftOut(column))
                 cells << spreadsheetField(text.remove(grouping).replace(format::thinSpace, u' '));
         }
 

@@ -27,6 +27,8 @@ public:
     void setUp(QAbstractItemModel* model, bool sortable);
     /// Gives all spare width to this column.
     void setStretchColumn(ColumnId column) { stretchColumn_ = columnIndex(column); }
+    /// While the columns do not fit, these are left out in this order, so that none is cut. csv() keeps them.
+    void setOptionalColumns(std::initializer_list<ColumnId> columns);
     /// The table as RFC 4180 CSV with a header line, sorted and filtered as displayed.
     QByteArray csv() const;
     /// The model's current row, or -1 if there is none.
@@ -60,6 +62,9 @@ private:
     void measure();
     void measureCell(const QModelIndex& cell);
     void measureAgain();
+    int leastWidth(int column) const;
+    bool isLeftOut(int column) const { return leftOutTitleWidths_.contains(column); }
+    void leaveOutOptionalColumns();
     void distributeWidth();
     void saveColumns() const;
     void restoreColumns();
@@ -67,6 +72,8 @@ private:
     QString name_;
     std::vector<Column> columns_;
     int savedColumns_ = 0; ///< The columns that existed at setUp(). Later ones are not saved.
+    std::vector<int> optionalColumns_;
+    QHash<int, int> leftOutTitleWidths_; ///< By column. Qt does not measure the title of a hidden one.
     int stretchColumn_ = noColumn;
     QSet<std::size_t> measured_; ///< Hashes of the texts that `columns_` accounts for.
     bool distributingWidth_ = false;

@@ -227,6 +227,14 @@ QString PartitionsModel::text(const api::PartitionRow& row, int column) const {
 
 QString PartitionsModel::toolTip(const api::PartitionRow& row, int column) const {
     switch (column) {
+    case partition: {
+        // A narrow table leaves some of these columns out.
+        QStringList lines{partitionName(row.key)};
+        for (const int figure : {epoch, highWatermark, logEnd, logStart, size})
+            lines << headerData(figure, Qt::Horizontal, Qt::DisplayRole).toString() + u": "_s +
+                         text(row, figure);
+        return lines.join(u'\n');
+    }
     case state:
         return partitionStateHelp(stateOf(row));
     case replicas: {

@@ -133,6 +133,8 @@ QWidget* PartitionsPage::buildTable() {
     auto* card = new TableCard(u"all-partitions"_s, tr("Partitions"), filter_, PartitionsModel::state, this);
 
     table_ = &card->table();
+    table_->setOptionalColumns({PartitionsModel::logStart, PartitionsModel::logEnd, PartitionsModel::epoch,
+                                PartitionsModel::highWatermark, PartitionsModel::size});
     empty_ = &card->empty();
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));

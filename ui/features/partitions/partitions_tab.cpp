@@ -25,6 +25,8 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
         new TableCard(u"topic-partitions"_s, tr("Partitions"), filter_, PartitionsModel::partition, this);
     card->empty().offer(u"partition"_s, tr("No partitions to show"));
     table_ = &card->table();
+    table_->setOptionalColumns({PartitionsModel::logStart, PartitionsModel::logEnd, PartitionsModel::epoch,
+                                PartitionsModel::highWatermark, PartitionsModel::size});
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
 
     detail_ = new PartitionDetail(cluster_, this);
