@@ -143,6 +143,7 @@ private slots:
         }
 
         ui::PartitionMatrix matrix;
+        matrix.setCellSize(11);
         matrix.resize(300, 400);
         matrix.show();
 
@@ -157,6 +158,53 @@ private slots:
         qInfo("%d of them drawn in %lld ms", matrix.drawn(), clock.elapsed());
         QCOMPARE_GT(matrix.drawn(), 0);
         QCOMPARE_LT(matrix.drawn(), 1'000);
+    }
+    void a_large_matrix_fits_and_no_cell_moves_in_a_fault_data() {
+        QTest::addColumn<int>("brokers");
+        QTest::addColumn<int>("racks");
+        QTest::newRow("30 in 3 AZs") << 30 << 3;
+        QTest::newRow("100 in 6 racks") << 100 << 6;
+        QTest::newRow("100 in one rack") << 100 << 1;
+        QTest::newRow("a rack for each") << 30 << 30;
+    }
+    void a_large_matrix_fits_and_no_cell_moves_in_a_fault() {
+        QFETCH(const int, brokers);
+        QFETCH(const int, racks);
+
+        api::RowStore rows;
+        for (int id = 0; id < brokers; ++id)
+            rows.brokers[{id}] = {
+                .id = id, .az = std::to_string(id % racks), .state = api::NodeState::online};
+        for (int p = 0; p < 5'050; ++p) {
+            const std::vector<std::int32_t> replicas{p % brokers, (p + 1) % brokers, (p + 2) % brokers};
+            const api::PartitionRow it =
+                row(p < 50 ? "__consumer_offsets" : "orders", p, replicas, replicas, replicas[0]);
+            rows.partitions[it.key] = it;
+        }
+
+        QWidget window;
+        ui::PartitionMatrix matrix(&window);
+        matrix.resize(1150, 480);
+        window.show();
+        const auto cells = [&] {
+            matrix.setRows(rows);
+            matrix.grab();
+
+            QList<QRect> all;
+            for (const auto& [key, it] : rows.partitions)
+                for (const std::int32_t id : it.replicas) all << matrix.cellRect({key, id});
+            return all;
+        };
+
+        const QList<QRect> before = cells();
+        QCOMPARE(matrix.drawn(), 15'000);
+        QCOMPARE_GE(before.last().width(), 3);
+
+        rows.brokers.at({1}).state = api::NodeState::offline;
+        rows.brokers.erase({2});
+        for (auto& [key, it] : rows.partitions) std::erase(it.isr, 1);
+        matrix.resize(1150, 300); // As if a banner had appeared.
+        QCOMPARE(cells(), before);
     }
     void ten_thousand_partitions_update_under_load() {
         support::WindowFixture f;

@@ -9,6 +9,7 @@
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 #include "ui/features/partitions/partition_matrix.h"
+#include "ui/features/planning/planning_actions.h"
 
 #include <QButtonGroup>
 #include <QHeaderView>
@@ -23,7 +24,9 @@ using api::PartitionState;
 
 namespace {
 
-constexpr auto matrixKey = "partitions/matrix"_L1;
+QLatin1StringView matrixKey(bool isBesideTable) {
+    return isBesideTable ? "partitions/matrix"_L1 : "partitions/matrixOnly"_L1;
+}
 
 const style::StateColors& chipColors(int key) {
     return stateColors(static_cast<PartitionState>(key));
@@ -48,9 +51,10 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     groupsCard->hide();
 
     top->addWidget(groupsCard);
-    top->addWidget(buildTable());
+    top->addWidget(tableCard_ = buildTable());
     top->addWidget(buildMatrix());
-    top->setStretchFactor(1, 1);
+    top->setStretchFactor(1, 5);
+    top->setStretchFactor(2, 1);
     top->setSizes({180, 700, 280});
 
     QVBoxLayout* column = beginColumn(this);
@@ -120,7 +124,8 @@ QLayout* PartitionsPage::buildBar() {
     matrixToggle_->setCheckable(true);
     matrixToggle_->setToolTip(tr("Every replica of the cluster as a square, by broker"));
     connect(matrixToggle_, &QPushButton::clicked, this, [this](bool shown) {
-        QSettings().setValue(matrixKey, shown);
+        QSettings().setValue(matrixKey(fitsMatrixBesideTable()), shown);
+        wantsDetail_ = false;
         refresh();
     });
 
@@ -151,7 +156,7 @@ QWidget* PartitionsPage::buildTable() {
 
 QWidget* PartitionsPage::buildMatrix() {
     matrixCard_ = new Card(tr("By broker"), this);
-    matrixCard_->setMinimumWidth(230);
+    matrixCard_->setMinimumWidth(270);
 
     matrix_ = new PartitionMatrix(matrixCard_);
     matrix_->setObjectName(u"matrix"_s);
@@ -163,19 +168,24 @@ QWidget* PartitionsPage::buildMatrix() {
         button->setToolTip(name);
 
         connect(button, &QPushButton::clicked, matrix_,
-                [this, by] { matrix_->setCellSize(matrix_->cellSize() + by); });
+                [this, by] { by == 0 ? matrix_->setCellSize({}) : matrix_->zoom(by); });
         matrixCard_->header()->addWidget(button);
     };
 
-    zoom(u"−"_s, tr("Smaller squares"), -3);
-    zoom(u"+"_s, tr("Larger squares"), 3);
-
-    auto* legend =
-        makeNote(tr("■ leader  □ in sync  ▨ catching up  ☒ offline"), matrixCard_, style::Text::caption);
+    zoom(u"−"_s, tr("Smaller squares"), -1);
+    zoom(u"+"_s, tr("Larger squares"), 1);
+    zoom(tr("Fit"), tr("Fit all squares"), 0);
     matrixCard_->body()->addWidget(matrix_, 1);
-    matrixCard_->body()->addWidget(legend);
 
-    connect(matrix_, &PartitionMatrix::partitionSelected, this, &PartitionsPage::choose);
+    setContextMenu(matrix_, [this](QMenu& menu) {
+        if (const auto replica = matrix_->replicaAtCursor())
+            fillReplicaPlanMenu(menu, cluster_, replica->partition, replica->broker, window());
+    });
+    connect(matrix_, &PartitionMatrix::partitionSelected, this, [this](const api::PartitionKey& key) {
+        wantsDetail_ = true;
+        choose(key);
+        showMatrix();
+    });
     return matrixCard_;
 }
 
@@ -201,6 +211,7 @@ void PartitionsPage::open(const QStringList& path) {
         for (int i = 0; i < groups_->count(); ++i)
             if (groups_->item(i)->data(Qt::UserRole).toString() == path.value(1)) groups_->setCurrentRow(i);
     } else if (kind == "partition"_L1) {
+        wantsDetail_ = true;
         choose({path.value(1).toStdString(), path.value(2).toInt()});
     }
 
@@ -222,16 +233,31 @@ void PartitionsPage::showEvent(QShowEvent* event) {
 void PartitionsPage::resizeEvent(QResizeEvent* event) {
     Page::resizeEvent(event);
     showMatrix();
+    refreshSoon();
 }
 
-// By default, show the matrix only when there are many partitions. The user can override this.
+// The matrix is beside the table if both fit, and otherwise replaces it. Each case remembers the user's
+// choice.
+bool PartitionsPage::fitsMatrixBesideTable() const {
+    constexpr std::size_t maxBrokers = 6;
+    constexpr int minWidth = 980;
+    return width() >= minWidth && cluster_.bridge().brokers().size() <= maxBrokers;
+}
+
 void PartitionsPage::showMatrix() {
     constexpr std::size_t manyPartitions = 60;
-    constexpr int minWidthForMatrix = 690; // A narrower window shows only the table.
-    const bool wanted =
-        QSettings().value(matrixKey, cluster_.bridge().partitions().size() > manyPartitions).toBool();
+    const bool isBeside = fitsMatrixBesideTable();
+    const bool byDefault = isBeside && cluster_.bridge().partitions().size() > manyPartitions;
+    const bool wanted = QSettings().value(matrixKey(isBeside), byDefault).toBool();
+    const bool isShown = wanted && !cluster_.bridge().partitions().empty();
+
     matrixToggle_->setChecked(wanted);
-    matrixCard_->setVisible(wanted && width() >= minWidthForMatrix);
+    matrixCard_->setVisible(isShown);
+    tableCard_->setVisible(isBeside || !isShown);
+
+    // The matrix of a large cluster needs the whole height, until the user asks for a partition.
+    constexpr std::size_t manyBrokers = 40;
+    detail_->setVisible(!isShown || wantsDetail_ || cluster_.bridge().brokers().size() <= manyBrokers);
 }
 
 void PartitionsPage::refreshSoon() {
@@ -271,8 +297,7 @@ void PartitionsPage::refresh() {
     const qint64 all = counts.all();
     QString summaryText = tr("%1 in %2 topic(s)", nullptr, format::plural(topics))
                               .arg(format::number(all - internal.all()), format::number(topics));
-    if (internal.all() > 0)
-        summaryText = tr("%1 + %2 internal").arg(summaryText, format::number(internal.all()));
+    if (internal.all() > 0) summaryText = partitionCountText(all, internal.all());
     if (filter_.rowCount() != all)
         summaryText = tr("%1 of %2").arg(format::number(filter_.rowCount()), summaryText);
 
@@ -284,7 +309,11 @@ void PartitionsPage::refresh() {
     if (groupBy_ != Grouping::none) refreshGroups();
     showMatrix();
     if (matrixCard_->isVisible()) {
-        matrix_->setRows(rows);
+        const bool isFiltered = filter_.rowCount() != all;
+        matrix_->setRows(rows, [&](const api::PartitionKey& key) {
+            return !isFiltered ||
+                   filter_.mapFromSource(model_.index(model_.rowOf(key), firstColumn)).isValid();
+        });
         matrix_->setCurrent(selectedKey_);
     }
 

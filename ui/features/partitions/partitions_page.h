@@ -40,6 +40,7 @@ private:
     void refreshSoon();
     void refresh();
     void refreshGroups();
+    bool fitsMatrixBesideTable() const;
     void showMatrix();
     void setGrouping(Grouping grouping);
     void filterByGroup();
@@ -58,11 +59,13 @@ private:
     QListWidget* groups_ = nullptr;
     DataTable* table_ = nullptr;
     EmptyState* empty_ = nullptr;
+    QWidget* tableCard_ = nullptr;
     Card* matrixCard_ = nullptr;
     PartitionMatrix* matrix_ = nullptr;
     QPushButton* matrixToggle_ = nullptr;
     PartitionDetail* detail_ = nullptr;
     std::optional<api::PartitionKey> selectedKey_;
+    bool wantsDetail_ = false; ///< A partition was chosen since the matrix was switched on.
     Grouping groupBy_ = Grouping::none;
     QTimer refreshTimer_;
 };
