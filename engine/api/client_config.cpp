@@ -217,6 +217,11 @@ ClientConfig broker_client_config(ClientLanguage language, const ClientAccess& a
         return {"kafka.js", kafkajs_client_config(access)};
     case ClientLanguage::go:
         return {"kafka.go", go_client_config(access)};
+    case ClientLanguage::spring:
+        return {"application.properties", "# src/main/resources/application.properties\n" +
+                                              spring_client_text(java_client_config(access))};
+    case ClientLanguage::dotnet:
+        return {"Kafka.cs", dotnet_client_text(librdkafka_client_config(access, {}), false)};
     }
     return {};
 }
@@ -224,8 +229,8 @@ ClientConfig broker_client_config(ClientLanguage language, const ClientAccess& a
 } // namespace
 
 const std::vector<std::string_view>& client_languages() {
-    static const std::vector<std::string_view> words{"java",      "librdkafka", "kcat", "python",
-                                                     "confluent", "node",       "go"};
+    static const std::vector<std::string_view> words{"java", "librdkafka", "kcat",   "python", "confluent",
+                                                     "node", "go",         "spring", "dotnet"};
     return words;
 }
 

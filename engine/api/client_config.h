@@ -17,6 +17,8 @@ enum class ClientLanguage {
     confluent, ///< confluent-kafka for Python
     node,      ///< kafkajs
     go,        ///< franz-go
+    spring,    ///< Spring Boot
+    dotnet,    ///< Confluent.Kafka
 };
 
 /// Parses a name such as "java" or "kcat". Returns nullopt for an unknown name.
@@ -54,6 +56,10 @@ struct ClientConfig {
     std::string text;
 };
 ClientConfig client_config(ClientLanguage language, const ClientAccess& access);
+/// Converts the Java client's properties to those of Spring Boot.
+std::string spring_client_text(std::string_view java_properties);
+/// Converts librdkafka's properties to a C# class. With `iam`, the class also has the token handler.
+std::string dotnet_client_text(std::string_view librdkafka_properties, bool iam);
 /// The configuration text that client_config() returns when `access.iam` is set.
 std::string iam_client_text(ClientLanguage language, const ClientAccess& access);
 

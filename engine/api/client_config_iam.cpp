@@ -15,8 +15,7 @@ constexpr std::string_view java_iam_template =
     "and AWS_REGION in the environment.\n"
     "bootstrap.servers={servers}\n"
     "security.protocol=SASL_SSL\n"
-    "ssl.truststore.type=PEM\n"
-    "ssl.truststore.location={property}\n"
+    "{java_ca}"
     "sasl.mechanism=AWS_MSK_IAM\n"
     "sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;\n"
     "sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler\n";
@@ -26,8 +25,7 @@ constexpr std::string_view librdkafka_iam_template =
 # (rd_kafka_oauthbearer_set_token).
 bootstrap.servers={servers}
 security.protocol=SASL_SSL
-ssl.ca.location={path}
-sasl.mechanism=OAUTHBEARER
+{librdkafka_ca}sasl.mechanism=OAUTHBEARER
 )";
 
 constexpr std::string_view python_iam_template =
@@ -49,8 +47,7 @@ class Signer(AbstractTokenProvider):
 config = {{
     "bootstrap_servers": "{servers}".split(","),
     "security_protocol": "SASL_SSL",
-    "ssl_cafile": {quoted},
-    "sasl_mechanism": "OAUTHBEARER",
+{python_ca}    "sasl_mechanism": "OAUTHBEARER",
     "sasl_oauth_token_provider": Signer(),
 }}
 )";
@@ -67,8 +64,7 @@ def sign(_):
 config = {{
     "bootstrap.servers": "{servers}",
     "security.protocol": "SASL_SSL",
-    "ssl.ca.location": {quoted},
-    "sasl.mechanism": "OAUTHBEARER",
+{confluent_ca}    "sasl.mechanism": "OAUTHBEARER",
     "oauth_cb": sign,
 }}
 )";
@@ -80,7 +76,7 @@ constexpr std::string_view kafkajs_iam_template =
     "const {{ generateAuthToken }} = require('aws-msk-iam-sasl-signer-js')\n\n"
     "module.exports = {{\n"
     "  brokers: \"{servers}\".split(','),\n"
-    "  ssl: {{ ca: readFileSync({quoted}) }},\n"
+    "  ssl: {{{node_ca}}},\n"
     "  sasl: {{\n"
     "    mechanism: 'oauthbearer',\n"
     "    oauthBearerProvider: async () => "
@@ -92,8 +88,7 @@ constexpr std::string_view go_iam_template = R"(package main
 
 import (
 	"crypto/tls"
-	"crypto/x509"
-	"os"
+{go_import}	"os"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -102,29 +97,53 @@ import (
 
 // Client reaches the cluster; further options say what it is to do. It needs AWS_REGION in the environment.
 func Client(options ...kgo.Opt) (*kgo.Client, error) {{
-	authority, err := os.ReadFile({quoted})
-	if err != nil {{
-		return nil, err
-	}}
-	encryption := &tls.Config{{RootCAs: x509.NewCertPool()}}
-	encryption.RootCAs.AppendCertsFromPEM(authority)
-	login := aws.Auth{{AccessKey: os.Getenv("AWS_ACCESS_KEY_ID"), SecretKey: os.Getenv("AWS_SECRET_ACCESS_KEY"),
+	encryption := &tls.Config{{}}
+{go_ca}	login := aws.Auth{{AccessKey: os.Getenv("AWS_ACCESS_KEY_ID"),
+		SecretKey: os.Getenv("AWS_SECRET_ACCESS_KEY"),
 		SessionToken: os.Getenv("AWS_SESSION_TOKEN")}}
 	return kgo.NewClient(append(options, kgo.SeedBrokers(strings.Split("{servers}", ",")...),
 		kgo.DialTLSConfig(encryption), kgo.SASL(login.AsManagedStreamingIAMMechanism()))...)
 }}
 )";
 
+constexpr std::string_view go_iam_ca_template = R"(	authority, err := os.ReadFile({})
+	if err != nil {{
+		return nil, err
+	}}
+	encryption.RootCAs = x509.NewCertPool()
+	encryption.RootCAs.AppendCertsFromPEM(authority)
+)";
+
 } // namespace
 
 std::string iam_client_text(ClientLanguage language, const ClientAccess& access) {
+    if (language == ClientLanguage::dotnet)
+        return dotnet_client_text(iam_client_text(ClientLanguage::librdkafka, access), true);
+    if (language == ClientLanguage::spring) {
+        const std::string java = iam_client_text(ClientLanguage::java, access);
+        const std::string requirements = java.substr(0, java.find('\n') + 1);
+        return requirements + spring_client_text(java);
+    }
+
+    // Without a CA file, as on Amazon MSK, the client trusts the system's authorities.
+    const std::string quoted = base::json_text(base::Json(access.authority));
+    const auto if_ca = [&](std::string_view pattern, const std::string& path) {
+        return access.authority.empty() ? std::string() : fmt::format(fmt::runtime(pattern), path);
+    };
+
     constexpr std::string_view texts[] = {
         java_iam_template,      librdkafka_iam_template, librdkafka_iam_template, python_iam_template,
         confluent_iam_template, kafkajs_iam_template,    go_iam_template};
     return fmt::format(fmt::runtime(texts[static_cast<std::size_t>(language)]),
-                       fmt::arg("servers", access.bootstrap), fmt::arg("path", access.authority),
-                       fmt::arg("property", base::property_value(access.authority)),
-                       fmt::arg("quoted", base::json_text(base::Json(access.authority))));
+                       fmt::arg("servers", access.bootstrap),
+                       fmt::arg("java_ca", if_ca("ssl.truststore.type=PEM\nssl.truststore.location={}\n",
+                                                 base::property_value(access.authority))),
+                       fmt::arg("librdkafka_ca", if_ca("ssl.ca.location={}\n", access.authority)),
+                       fmt::arg("python_ca", if_ca("    \"ssl_cafile\": {},\n", quoted)),
+                       fmt::arg("confluent_ca", if_ca("    \"ssl.ca.location\": {},\n", quoted)),
+                       fmt::arg("node_ca", if_ca(" ca: readFileSync({}) ", quoted)),
+                       fmt::arg("go_import", if_ca("\t\"crypto/x509\"\n", {})),
+                       fmt::arg("go_ca", if_ca(go_iam_ca_template, quoted)));
 }
 
 } // namespace api

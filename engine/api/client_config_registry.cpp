@@ -75,6 +75,21 @@ std::string go_registry_text(const RegistryAccess& registry) {
            registry_line("const SchemaRegistryCertificateFile = {}\n", registry.certificate);
 }
 
+std::string dotnet_registry_text(const RegistryAccess& registry) {
+    // This client reads no PEM key. `certificate issue` writes a PKCS #12 file beside it.
+    std::string key_store = registry.certificate;
+    if (key_store.ends_with(".pem")) key_store.replace(key_store.size() - 3, 3, "p12");
+
+    return "\n// dotnet add package Confluent.SchemaRegistry\npublic static class KafkaSchemas\n{\n"
+           "    public static Confluent.SchemaRegistry.SchemaRegistryConfig Config() => new()\n    {\n" +
+           registry_line("        Url = {},\n", registry.url) +
+           registry_line("        BasicAuthUserInfo = {},\n", user_info_of(registry)) +
+           registry_line("        SslCaLocation = {},\n", registry.authority) +
+           registry_line("        SslKeystoreLocation = {},\n        SslKeystorePassword = \"changeit\",\n",
+                         key_store) +
+           "    };\n}\n";
+}
+
 } // namespace
 
 RegistryAccess registry_access(const ClusterRow& cluster, const ClientAccess& access) {
@@ -106,6 +121,10 @@ std::string registry_client_text(ClientLanguage language, const RegistryAccess& 
         return node_registry_text(registry);
     case ClientLanguage::go:
         return go_registry_text(registry);
+    case ClientLanguage::spring:
+        return "\n# For Confluent's serializers\n" + spring_client_text(java_registry_text(registry));
+    case ClientLanguage::dotnet:
+        return dotnet_registry_text(registry);
     case ClientLanguage::librdkafka:
     case ClientLanguage::kcat:
         break;

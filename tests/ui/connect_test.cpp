@@ -20,7 +20,7 @@ class ConnectTest : public QObject {
 private slots:
     void every_snippet_is_filled_with_the_real_servers_and_topic() {
         const auto snippets = ui::connectSnippets(servers, u"orders"_s);
-        QCOMPARE(snippets.size(), std::size_t{7});
+        QCOMPARE(snippets.size(), std::size_t{9});
         for (const ui::Snippet& snippet : snippets) {
             QVERIFY2(snippet.code.contains(u"127.10.3.1:9092"_s), qPrintable(snippet.client));
             for (const QString& hole : {u"@B"_s, u"@Q"_s, u"@T"_s, u"@I"_s})
@@ -44,7 +44,7 @@ private slots:
         QTest::mouseClick(f.find<QPushButton>("connect"), Qt::LeftButton);
         auto* dialog = f.find<QDialog>("connectDialog");
         QVERIFY(dialog);
-        QCOMPARE(dialog->findChild<QTabWidget*>()->count(), 7);
+        QCOMPARE(dialog->findChild<QTabWidget*>()->count(), 9);
 
         auto* copy = dialog->findChild<QFrame*>(u"bootstrap"_s)->findChild<QPushButton*>();
         QTest::mouseClick(copy, Qt::LeftButton);
@@ -70,6 +70,15 @@ private slots:
         cluster.bridge().drainNow();
         VERIFY_CONTAINS(dialog->findChild<QTabWidget*>()->widget(0)->findChild<ui::CopyField*>()->text(),
                         u"-t orders"_s);
+    }
+
+    void iam_without_a_ca_file_uses_the_systems_authorities() {
+        for (const std::string_view word : api::client_languages()) {
+            const std::string text =
+                api::client_config(*api::client_language(word), {.bootstrap = "b-1:9098", .iam = true}).text;
+            VERIFY_CONTAINS(text, "b-1:9098");
+            for (const char* emptyValue : {"=\n", "\"\""}) QCOMPARE(text.find(emptyValue), text.npos);
+        }
     }
 };
 

@@ -172,7 +172,7 @@ Commands client_config_commands() {
          "Generate a client configuration",
          Target::local_cluster,
          client_config,
-         {{"--for", "java|librdkafka|kcat|python|confluent|node|go",
+         {{"--for", "java|librdkafka|kcat|python|confluent|node|go|spring|dotnet",
            "Client library or tool (default: java)"},
           {"--user", "NAME", "Authenticate as this SASL user"},
           {"--password-stdin", "",

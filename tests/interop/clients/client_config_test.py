@@ -1,6 +1,7 @@
 """Checks that real clients connect with the unmodified output of `ripariumctl client-config` and `certificate issue`."""
 import json
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -73,6 +74,17 @@ class ClientConfig(unittest.TestCase):
     def test_confluent_kafka(self):
         for config in self.python_settings('confluent'):
             self.assertIn(TOPIC, confluent_kafka.Producer(config).list_topics(timeout=30).topics)
+
+    def test_the_settings_for_dotnet_work_in_librdkafka(self):
+        for path in self.configs('dotnet'):
+            config = {key: json.loads(value) for key, value in re.findall(r'\["(.+?)"\] = (".*"),', path.read_text())}
+            self.assertIn(TOPIC, confluent_kafka.Producer(config).list_topics(timeout=30).topics)
+
+    def test_spring_gets_every_setting_of_the_java_client(self):
+        for args in self.auth_methods.values():
+            java, spring = (self.ctl('client-config', '--for', language, *args, stdin=self.password) for language in ('java', 'spring'))
+            passed_on = re.findall(r'^spring\.kafka\.(?:properties\.)?(.+)', spring.replace('-servers=', '.servers='), re.M)
+            self.assertEqual(passed_on, re.findall(r'^\w.+', java, re.M))
 
     def test_kafka_python(self):
         for config in self.python_settings('python'):

@@ -43,7 +43,7 @@ bool usesScramLogin(api::ListenerKind kind) {
 QString titleOf(api::ClientLanguage language) {
     switch (language) {
     case api::ClientLanguage::java:
-        return ConnectDialog::tr("Java properties");
+        return u"Java"_s;
     case api::ClientLanguage::librdkafka:
         return u"librdkafka"_s;
     case api::ClientLanguage::kcat:
@@ -56,6 +56,10 @@ QString titleOf(api::ClientLanguage language) {
         return u"Node"_s;
     case api::ClientLanguage::go:
         return u"Go"_s;
+    case api::ClientLanguage::spring:
+        return u"Spring"_s;
+    case api::ClientLanguage::dotnet:
+        return u".NET"_s;
     }
     return {};
 }

@@ -143,11 +143,15 @@ std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& to
     const auto registryText = [&](api::ClientLanguage language) {
         return QString::fromStdString(api::registry_client_text(language, registry));
     };
+    const auto configText = [&](api::ClientLanguage language) {
+        return QString::fromStdString(
+            api::client_config(language, {.bootstrap = bootstrap.toStdString(), .registry = registry}).text);
+    };
+
     return {
         {u"kcat"_s, ConnectSnippets::tr("apt install kcat, brew install kcat"),
          fillPlaceholders(kcat, bootstrap, topic, u'"') + registryText(api::ClientLanguage::kcat)},
-        {ConnectSnippets::tr("Java properties"),
-         ConnectSnippets::tr("for kafka-clients, Kafka's own tools, Spring and the rest of the JVM"),
+        {u"Java"_s, ConnectSnippets::tr("for kafka-clients, Kafka's own tools and the rest of the JVM"),
          fillPlaceholders(properties_snippet, bootstrap, topic, u'"') +
              registryText(api::ClientLanguage::java)},
         {u"kafka-python"_s, u"pip install kafka-python"_s,
@@ -156,12 +160,11 @@ std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& to
          fillPlaceholders(confluent, bootstrap, topic, u'"') + registryText(api::ClientLanguage::confluent)},
         {u"Node"_s, u"npm install kafkajs"_s,
          fillPlaceholders(node_snippet, bootstrap, topic, u'\'') + registryText(api::ClientLanguage::node)},
-        {u"Go"_s, u"go get github.com/twmb/franz-go"_s,
-         QString::fromStdString(
-             api::client_config(api::ClientLanguage::go,
-                                {.bootstrap = bootstrap.toStdString(), .registry = registry})
-                 .text)},
-        {u"librdkafka C++"_s, ConnectSnippets::tr("apt install librdkafka-dev"),
+        {u"Go"_s, u"go get github.com/twmb/franz-go"_s, configText(api::ClientLanguage::go)},
+        {u"Spring"_s, u"Spring Boot, org.springframework.kafka:spring-kafka"_s,
+         configText(api::ClientLanguage::spring)},
+        {u".NET"_s, u"dotnet add package Confluent.Kafka"_s, configText(api::ClientLanguage::dotnet)},
+        {u"librdkafka"_s, ConnectSnippets::tr("apt install librdkafka-dev"),
          fillPlaceholders(librdkafka, bootstrap, topic, u'"')},
     };
 }

@@ -27,15 +27,24 @@ ClientTexts oauthClientTexts(const api::ClusterRow& cluster) {
     const QString common = u"bootstrap.servers=%1\nsecurity.protocol=%2\nsasl.mechanism=OAUTHBEARER\n"
                            "sasl.oauthbearer.token.endpoint.url=TOKEN_ENDPOINT\n"_s.arg(
                                qt(cluster.bootstrap), qt(cluster.external->security_protocol));
-    return {{ExternalClientConfig::tr("Java properties"),
-             common +
-                 u"sasl.login.callback.handler.class="
-                 "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\n"
-                 "sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule "
-                 "required clientId=\"CLIENT_ID\" clientSecret=\"CLIENT_SECRET\";\n"_s +
-                 qt(api::registry_client_text(api::ClientLanguage::java, api::registry_access(cluster, {})))},
-            {u"librdkafka"_s, common + u"sasl.oauthbearer.method=oidc\nsasl.oauthbearer.client.id=CLIENT_ID\n"
-                                       "sasl.oauthbearer.client.secret=CLIENT_SECRET\n"_s}};
+    const api::RegistryAccess registry = api::registry_access(cluster, {});
+
+    const QString java =
+        common +
+        u"sasl.login.callback.handler.class="
+        "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\n"
+        "sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule "
+        "required clientId=\"CLIENT_ID\" clientSecret=\"CLIENT_SECRET\";\n"_s +
+        qt(api::registry_client_text(api::ClientLanguage::java, registry));
+    const QString native = common + u"sasl.oauthbearer.method=oidc\nsasl.oauthbearer.client.id=CLIENT_ID\n"
+                                    "sasl.oauthbearer.client.secret=CLIENT_SECRET\n"_s;
+    const std::string dotnet = api::dotnet_client_text(native.toStdString(), false) +
+                               api::registry_client_text(api::ClientLanguage::dotnet, registry);
+
+    return {{u"Java"_s, java},
+            {u"librdkafka"_s, native},
+            {u"Spring"_s, qt(api::spring_client_text(java.toStdString()))},
+            {u".NET"_s, qt(dotnet)}};
 }
 
 ClientTexts externalClientTexts(const api::ClusterRow& cluster) {
@@ -58,13 +67,15 @@ ClientTexts externalClientTexts(const api::ClusterRow& cluster) {
         texts.emplace_back(title, qt(api::client_config(language, access).text));
     };
 
-    add(ExternalClientConfig::tr("Java properties"), api::ClientLanguage::java);
+    add(u"Java"_s, api::ClientLanguage::java);
     add(u"librdkafka"_s, api::ClientLanguage::librdkafka);
     add(u"kcat"_s, api::ClientLanguage::kcat);
     add(u"kafka-python"_s, api::ClientLanguage::python);
     add(u"confluent-kafka"_s, api::ClientLanguage::confluent);
     add(u"Node"_s, api::ClientLanguage::node);
     add(u"Go"_s, api::ClientLanguage::go);
+    add(u"Spring"_s, api::ClientLanguage::spring);
+    add(u".NET"_s, api::ClientLanguage::dotnet);
     return texts;
 }
 
