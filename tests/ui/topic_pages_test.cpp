@@ -84,6 +84,27 @@ private slots:
         QCOMPARE(context.navigator.current().page, QStringLiteral("topic"));
         QCOMPARE(context.navigator.current().path, QStringList{QStringLiteral("orders-2")});
     }
+    void a_new_topic_shows_the_values_of_the_cluster_defaults() {
+        Context context;
+        context.session->next.brokers = {{.id = 1, .state = api::NodeState::online}};
+        context.drain();
+
+        ui::CreateTopicDialog dialog(*context.cluster);
+        context.answer(context.sent<api::DescribeConfig>().at(0).first,
+                       api::ConfigResponse{{},
+                                           {{"log.cleanup.policy", "compact"},
+                                            {"log.retention.bytes", "-1"},
+                                            {"log.retention.hours", "168"},
+                                            {"log.retention.minutes", "4320"},
+                                            {"log.retention.ms", {}}}});
+
+        QStringList placeholders;
+        for (const QLineEdit* edit : dialog.findChildren<QLineEdit*>())
+            placeholders << edit->placeholderText();
+        VERIFY_CONTAINS(placeholders.join(u'|'),
+                        u"3 days (cluster default)|unlimited (cluster default)|cluster default");
+        QCOMPARE(dialog.command().configs.at("cleanup.policy"), "delete");
+    }
     void a_new_topic_setting_is_complete_before_it_is_signalled() {
         Context context;
         ui::CreateTopicDialog dialog(*context.cluster);

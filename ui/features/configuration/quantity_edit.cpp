@@ -23,6 +23,13 @@ QuantityEdit::QuantityEdit(Quantity kind, std::initializer_list<qint64> usual, Q
     });
 }
 
+void QuantityEdit::showDefault(qint64 value) {
+    constexpr qint64 followsRetention = -2; // Of local.retention.ms and local.retention.bytes.
+    lineEdit()->setPlaceholderText(value == followsRetention
+                                       ? tr("same as retention")
+                                       : tr("%1 (cluster default)").arg(quantityText(kind_, value)));
+}
+
 std::optional<qint64> QuantityEdit::value() const {
     if (isDefault()) return std::nullopt;
     const auto parsed = parseQuantity(kind_, currentText());

@@ -13,6 +13,8 @@ class QuantityEdit : public QComboBox {
 public:
     QuantityEdit(Quantity kind, std::initializer_list<qint64> usual, QWidget* parent = nullptr);
 
+    /// Names the value that an empty field stands for.
+    void showDefault(qint64 value);
     /// Whether the field is empty.
     bool isDefault() const { return currentText().trimmed().isEmpty(); }
     /// Nullopt if the text is empty or invalid.

@@ -85,4 +85,8 @@ QString TieringFields::problem() const {
     return {};
 }
 
+void TieringFields::showDefault(const std::string& key, qint64 value) {
+    if (const auto field = fields_.find(key); field != fields_.end()) field->second.edit->showDefault(value);
+}
+
 } // namespace ui

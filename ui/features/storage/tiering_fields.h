@@ -23,6 +23,8 @@ public:
     decltype(api::AlterConfig::changes) changes() const;
     /// Why a field cannot be parsed, or an empty string. The broker checks how the values relate.
     QString problem() const;
+    /// Names the value that the field of this topic key stands for while it is empty.
+    void showDefault(const std::string& key, qint64 value);
 
 signals:
     void changed();

@@ -42,6 +42,46 @@ CreateTopicDialog::CreateTopicDialog(ClusterContext& cluster, QWidget* parent)
     });
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &DialogFrame::validate);
     resizeInCharacters(94);
+    readDefaults();
+}
+
+void CreateTopicDialog::readDefaults() {
+    SessionBridge& bridge = cluster_.bridge();
+    const auto online = std::ranges::find_if(
+        bridge.brokers(), [&](const auto& it) { return bridge.reach().online(it.first.id); });
+    if (online == bridge.brokers().end()) return;
+
+    // Without the right to read the configuration, the fields name no value.
+    bridge.submit(api::DescribeConfig{{api::ConfigResource::broker, std::to_string(online->first.id)}}, this,
+                  [this](const api::ResponseBody& response) {
+                      if (const auto* config = response.get_if<api::ConfigResponse>()) showDefaults(*config);
+                  });
+}
+
+void CreateTopicDialog::showDefaults(const api::ConfigResponse& broker) {
+    const auto valueOf = [&](std::string_view key) {
+        const auto entry = std::ranges::find(broker.entries, key, &api::ConfigEntry::name);
+        return entry == broker.entries.end() ? QString() : qt(entry->value.value_or(""));
+    };
+    const auto showIfSet = [&](QuantityEdit* edit, std::string_view key, qint64 unit = 1) {
+        bool isSet = false;
+        const qint64 value = valueOf(key).toLongLong(&isSet);
+        if (isSet) edit->showDefault(value < 0 || value > INT64_MAX / unit ? -1 : value * unit);
+    };
+
+    // As in Kafka, the key with the finest unit wins.
+    showIfSet(retentionTime_, "log.retention.hours", hour);
+    showIfSet(retentionTime_, "log.retention.minutes", hour / 60);
+    showIfSet(retentionTime_, "log.retention.ms");
+    showIfSet(retentionSize_, "log.retention.bytes");
+    showIfSet(messageSize_, "message.max.bytes");
+
+    for (const std::string key : {"local.retention.ms", "local.retention.bytes"})
+        if (const QString value = valueOf("log." + key); !value.isEmpty())
+            tiering_->showDefault(key, value.toLongLong());
+
+    if (const QString policy = valueOf("log.cleanup.policy"); !policy.isEmpty())
+        defaultCleanup_ = policy.toStdString();
 }
 
 void CreateTopicDialog::addName() {
@@ -158,7 +198,7 @@ api::CreateTopic CreateTopicDialog::command() const {
             if (value) command.configs[key] = *value;
     }
 
-    if (cleanup_->currentIndex() > 0) command.configs["cleanup.policy"] = cleanup_->text();
+    if (cleanup_->text() != defaultCleanup_) command.configs["cleanup.policy"] = cleanup_->text();
     for (const PairTable::Pair& pair : overrides_->pairs()) {
         command.configs[pair.key.trimmed().toStdString()] =
             pair.value.value_or(QString()).trimmed().toStdString();

@@ -2,6 +2,7 @@
 // Dialog that creates a topic. It validates while the user types and shows broker errors beside the relevant
 // field. On success it opens the topic's page. UI thread.
 
+#include "api/commands/config_commands.h"
 #include "api/commands/topic_commands.h"
 #include "ui/core/panes/dialog_frame.h"
 
@@ -25,6 +26,8 @@ private:
     void addPartitions();
     void addQuantities();
     void addCleanupPolicy();
+    void readDefaults();
+    void showDefaults(const api::ConfigResponse& broker);
     QString overridesProblem() const;
     void onResponse(const api::ResponseBody& response);
 
@@ -33,6 +36,7 @@ private:
     QSpinBox *partitions_, *replication_;
     QuantityEdit *retentionTime_, *retentionSize_, *messageSize_;
     Choice* cleanup_;
+    std::string defaultCleanup_ = "delete";
     QCheckBox* tiered_;
     TieringFields* tiering_;
     PairTable* overrides_;
