@@ -221,6 +221,27 @@ private slots:
         QCOMPARE(added.join(u'|'), u"carol may write to topic payments|carol may describe topic payments|"
                                    u"carol may read topic payments|carol may read as group carol"_s);
     }
+    void users_are_listed_with_their_rights_and_denials_come_first() {
+        SecurityPageFixture rig;
+        api::SecurityRow& security = rig.next();
+        security.admins = {"User:root"};
+        security.open_without_acl = false;
+        rig.drain();
+
+        ui::UsersTab tab(*rig.cluster);
+        tab.show();
+        const auto table = [&] { return QString::fromUtf8(tab.findChild<ui::DataTable*>()->csv()); };
+        rig.answer(rig.sent<api::DescribeUsers>().at(0).first,
+                   api::UsersResponse{{{"alice", {}}, {"root", {}}}});
+        VERIFY_CONTAINS(table(), u"—");
+
+        rig.answer(rig.sent<api::DescribeAcls>().at(0).first,
+                   api::AclsResponse{{{orders, "User:alice"},
+                                      {orders, "User:bob", "*", api::Operation::alter},
+                                      {orders, "User:*", "10.0.0.7", api::Operation::write, false}}});
+        VERIFY_CONTAINS(table(), u"denied on topic orders: write from 10.0.0.7 · topic orders: read\r");
+        VERIFY_CONTAINS(table(), u"super user");
+    }
     void a_user_whose_acls_are_refused_is_reported_as_added() {
         SecurityPageFixture rig;
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);

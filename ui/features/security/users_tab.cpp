@@ -1,5 +1,7 @@
 #include "ui/features/security/users_tab.h"
 
+#include "ui/core/models/event_text.h"
+#include "ui/core/models/security_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
@@ -7,13 +9,36 @@
 #include "ui/features/security/security_list.h"
 #include "ui/features/security/user_dialog.h"
 
+#include <set>
+
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-enum class UserColumn { user, mechanisms, iterations };
+enum class UserColumn { user, mechanisms, rights };
+
+/// "topic orders: read, write" for each resource and host of the ACLs that apply to the principal.
+QStringList aclPhrasesOf(const std::string& principal, const std::vector<api::Acl>& acls) {
+    std::map<std::tuple<bool, api::ResourcePattern, std::string>, std::set<api::Operation>> grouped;
+    for (const api::Acl& acl : acls) {
+        if (acl.principal == principal || acl.principal == "User:*")
+            grouped[{acl.allow, acl.resource, acl.host}].insert(acl.operation);
+    }
+
+    QStringList phrases;
+    for (const auto& [key, operations] : grouped) {
+        const auto& [allows, resource, host] = key;
+        QStringList names;
+        for (const api::Operation operation : operations) names << operationText(operation);
+
+        const QString phrase = (allows ? u"%1: %2"_s : UsersTab::tr("denied on %1: %2"))
+                                   .arg(resourceText(resource), names.join(u", "_s));
+        phrases << (host == "*" ? phrase : UsersTab::tr("%1 from %2").arg(phrase, qt(host)));
+    }
+    return phrases;
+}
 
 } // namespace
 
@@ -28,7 +53,7 @@ UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), 
           tr("Add user…")}},
         {{UserColumn::user, tr("User")},
          {UserColumn::mechanisms, tr("Mechanisms")},
-         {UserColumn::iterations, tr("Iterations"), true}},
+         {UserColumn::rights, tr("Rights")}},
         [] { return api::DescribeUsers{}; }, this);
     beginColumn(this)->addWidget(list_);
 
@@ -45,16 +70,50 @@ UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), 
     connect_->setVisible(!cluster.isExternal());
 
     connect(list_, &SecurityList::responseReceived, this, [this](const api::ResponseBody& response) {
-        if (const auto* result = response.get_if<api::UsersResponse>()) show(*result);
+        if (const auto* result = response.get_if<api::UsersResponse>()) users_ = result->users;
+        showUsers();
+        readAcls();
     });
+    list_->table().setStretchColumn(UserColumn::rights);
+
     connect(list_, &SecurityList::changed, this, &UsersTab::refresh);
     connect(&list_->table(), &DataTable::rowActivated, password_, &QPushButton::click);
     refresh();
 }
 
-void UsersTab::show(const api::UsersResponse& response) {
+void UsersTab::readAcls() {
+    if (users_.empty() || std::exchange(isReadingAcls_, true)) return;
+
+    cluster_.bridge().submit(api::DescribeAcls{}, this, [this](const api::ResponseBody& response) {
+        isReadingAcls_ = false;
+        const auto* failed = response.get_if<api::Failed>();
+        aclFailure_ = failed ? failureMessage(*failed) : QString();
+        if (const auto* result = response.get_if<api::AclsResponse>()) acls_ = result->acls;
+
+        if (list_->poller().hasResponse()) showUsers();
+    });
+}
+
+QStringList UsersTab::rightsOf(const std::string& user) const {
+    const api::SecurityRow& security = cluster_.bridge().cluster().security;
+    const std::string principal = "User:" + user;
+    if (std::ranges::count(security.admins, principal) > 0) return {tr("super user: all operations")};
+    if (!aclFailure_.isEmpty()) return {tr("The ACLs cannot be read: %1").arg(aclFailure_)};
+    if (!acls_) return {QString(format::none)};
+
+    QStringList phrases = aclPhrasesOf(principal, *acls_);
+    if (cluster_.isExternal()) {
+        if (phrases.isEmpty()) phrases << tr("no ACLs");
+        return phrases << tr("the brokers' settings may allow more");
+    }
+
+    if (security.open_without_acl) phrases << tr("resources without ACLs: all operations");
+    return phrases.isEmpty() ? QStringList{tr("none: no ACL allows anything")} : phrases;
+}
+
+void UsersTab::showUsers() {
     std::vector<Line> lines;
-    for (const api::User& user : response.users) {
+    for (const api::User& user : users_) {
         QStringList mechanisms, iterations;
         for (const auto& [mechanism, count] : user.iterations) {
             mechanisms << (mechanism == api::ScramMechanism::sha_512 ? u"SCRAM-SHA-512"_s
@@ -64,9 +123,11 @@ void UsersTab::show(const api::UsersResponse& response) {
 
         Line line(qt(user.name));
         line[UserColumn::user] = {qt(user.name)};
-        line[UserColumn::mechanisms] = {mechanisms.join(u", "_s)};
-        line[UserColumn::iterations] = {
-            iterations.join(u", "_s), {}, tr("Hash iterations. More iterations make guessing slower.")};
+        line[UserColumn::mechanisms] = {
+            mechanisms.join(u", "_s), {}, tr("Hash iterations: %1").arg(iterations.join(u", "_s))};
+
+        const QStringList rights = rightsOf(user.name);
+        line[UserColumn::rights] = {rights.join(u" · "_s), {}, rights.join(u'\n')};
         lines.push_back(std::move(line));
     }
     list_->set(std::move(lines));

@@ -22,12 +22,19 @@ public:
     void changePassword(const QString& user);
 
 private:
-    void show(const api::UsersResponse& response);
+    void readAcls();
+    void showUsers();
+    /// One phrase for each resource that the user has ACLs for, denials first.
+    QStringList rightsOf(const std::string& user) const;
     void refresh();
     void confirmRemove();
 
     ClusterContext& cluster_;
     SecurityList* list_;
+    std::vector<api::User> users_;
+    std::optional<std::vector<api::Acl>> acls_;
+    QString aclFailure_;
+    bool isReadingAcls_ = false;
     QPushButton* connect_ = nullptr;
     QPushButton* password_ = nullptr;
     QPushButton* remove_ = nullptr;
