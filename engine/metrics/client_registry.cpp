@@ -246,7 +246,8 @@ api::ClientHealth ClientRegistry::judge(const api::ClientName& name, const Track
     }
 
     // The window and ripariumctl send single requests, and show their errors themselves.
-    if (name.id == "riparium" && name.software == "riparium") evidence = {.connected = evidence.connected};
+    if ((name.id == "riparium" || name.id == "riparium-copy") && name.software == "riparium")
+        evidence = {.connected = evidence.connected};
     return with_start_time(api::health_of(evidence), client.published.health, now_ms);
 }
 

@@ -29,7 +29,8 @@ bool is_internal_group(std::string_view id) {
 }
 
 bool is_internal_client(std::string_view id) {
-    constexpr std::array<std::string_view, 3> own{"riparium", "riparium-trial", "riparium-starting-position"};
+    constexpr std::array<std::string_view, 4> own{"riparium", "riparium-copy", "riparium-trial",
+                                                  "riparium-starting-position"};
     return is_internal_group(id) || std::ranges::count(own, id) > 0 || is_generated_id(id, "lambda-") ||
            is_generated_id(id, "firehose-");
 }
@@ -59,6 +60,10 @@ bool is_default_client_id(std::string_view id) {
         return id.starts_with(prefix) && id.back() >= '0' && id.back() <= '9';
     };
     return std::ranges::count(names, id) > 0 || std::ranges::any_of(prefixes, is_numbered);
+}
+
+bool is_browsing_client(std::string_view id) {
+    return id == "riparium";
 }
 
 } // namespace api

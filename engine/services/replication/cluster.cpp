@@ -1,5 +1,6 @@
 #include "services/replication/cluster.h"
 
+#include "api/analysis/internal.h"
 #include "kafka/wire/messages/list_offsets.h"
 #include "services/replication/checkpoint.h"
 
@@ -10,7 +11,10 @@ namespace replication {
 namespace {
 
 /// The copier retries whole steps itself, and reports the error meanwhile.
-client::ClusterOptions with_short_retries(client::ClusterOptions options) {
+client::ClusterOptions options_for_copying(client::ClusterOptions options) {
+    // Unlike browsing, a copy counts in the source's BytesOutPerSec.
+    if (api::is_browsing_client(options.connection.client_id)) options.connection.client_id = "riparium-copy";
+
     options.operation_timeout = std::min<base::Duration>(options.operation_timeout, std::chrono::seconds(4));
     return options;
 }
@@ -49,7 +53,7 @@ group_by_leader(const std::vector<PartitionRef>& partitions) {
 
 Cluster::Cluster(EventLoop& loop, std::string role, client::ClusterOptions options)
     : loop_(loop), role_(std::move(role)),
-      client_(loop.context(), loop.clock(), with_short_retries(std::move(options))) {}
+      client_(loop.context(), loop.clock(), options_for_copying(std::move(options))) {}
 
 void Cluster::refresh() {
     links_.clear();

@@ -70,6 +70,10 @@ class Monitoring(unittest.TestCase):
         batch = batch_of(50, 200)
         for _ in range(300):
             self.assertEqual(produce(self.connection, batch, b'counted'), [0])
+
+        # The window browses with this client ID, which BytesOutPerSec omits.
+        browse = ['kcat', '-b', self.bootstrap, '-X', 'client.id=riparium', '-C', '-t', 'counted', '-e', '-f', '.']
+        self.assertEqual(len(subprocess.run(browse, capture_output=True, timeout=60).stdout), 15000)
         self.assertEqual(len(self.ctl('consume', 'counted').splitlines()), 15000)
 
         self.ctl('group', 'reset', 'late', '--topic', 'counted', '--to-offset', 4000)

@@ -1,5 +1,6 @@
 #include "kafka/broker/handlers/fetch.h"
 
+#include "api/analysis/internal.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
 #include "kafka/broker/meter.h"
@@ -208,13 +209,16 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
     }
 
     broker_.remote_reads().buffer().on_response(fetch.connection);
+    const auto& client_id = fetch.request.header().client_id;
+    const bool is_browsing = client_id && api::is_browsing_client(*client_id); // Decision 0161.
+
     base::Duration partition_throttle{}; // The throttle time from the per-partition throughput limit.
     for (const replica::FetchRead& part : read.parts) {
         broker_.accounting().meter().count(metrics::Counter::fetched_partitions);
         broker_.accounting().meter().count(metrics::Counter::failed_fetches, part.data.error_code != 0);
         if (fetch.follower != base::no_broker) continue;
 
-        broker_.accounting().record_fetched(part.item->key, part.data.records.size());
+        if (!is_browsing) broker_.accounting().record_fetched(part.item->key, part.data.records.size());
         const auto bytes = static_cast<std::int64_t>(part.data.records.size());
         if (bytes > 0 || part.data.error_code != 0) {
             broker_.accounting().clients().record_flow(
