@@ -34,6 +34,6 @@ file(CONFIGURE OUTPUT generated/libraries.h
 target_include_directories(riparium_ui PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/generated")
 
 # English holds the plural forms. `lupdate -I . ui app/ctl/scenarios -ts translations/riparium_vi.ts` brings new strings into a language.
-qt_add_lrelease(riparium_ui TS_FILES "${CMAKE_SOURCE_DIR}/translations/riparium_en.ts"
+qt_add_lrelease(riparium_ui TS_FILES "${CMAKE_SOURCE_DIR}/translations/riparium_en.ts" "${CMAKE_SOURCE_DIR}/translations/qt_vi.ts"
                 "${CMAKE_SOURCE_DIR}/translations/riparium_vi.ts" QM_FILES_OUTPUT_VARIABLE qm_files)
 qt_add_resources(riparium_ui "riparium_i18n" PREFIX "/i18n" BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${qm_files})

@@ -9,6 +9,7 @@
 #include <QAction>
 #include <QComboBox>
 #include <QDialog>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -158,6 +159,11 @@ private slots:
         ui::style::startLanguage();
         f.renewWindow();
         QCOMPARE(f.find<QAction>("cluster.new")->text(), u"Cụm mới…"_s);
+
+        QFileDialog ofQt;
+        ofQt.setOption(QFileDialog::DontUseNativeDialog);
+        QCOMPARE(ofQt.labelText(QFileDialog::FileName), u"&Tên tệp:"_s);
+        VERIFY_CONTAINS(ofQt.labelText(QFileDialog::Reject), u"Hủy");
         QVERIFY(f.window().currentCluster()->isRunning());
         QCOMPARE(f.window().navigator().current().page, u"topics"_s);
 

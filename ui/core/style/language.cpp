@@ -85,6 +85,7 @@ void applyLanguage(const QLocale& locale) {
     if (locale.language() == QLocale::English || locale.language() == QLocale::C) return;
 
     install(locale, u"qtbase"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath));
+    install(locale, u"qt"_s, u":/i18n"_s); // For a language that Qt does not have.
     install(locale, u"riparium"_s, u":/i18n"_s);
 }
 
