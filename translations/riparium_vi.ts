@@ -25,7 +25,7 @@
     </message>
     <message>
         <source>Under-replicated partitions</source>
-        <translation>Partition thiếu bản sao</translation>
+        <translation>Partition thiếu replica</translation>
     </message>
     <message>
         <source>Offline partitions</source>
@@ -164,7 +164,7 @@
     </message>
     <message>
         <source>Nodes</source>
-        <translation>Nút</translation>
+        <translation>Node</translation>
     </message>
     <message>
         <source>Tiered storage</source>
@@ -243,27 +243,27 @@
     <name>EventText</name>
     <message>
         <source>The cluster is stopped</source>
-        <translation>Cụm đã dừng</translation>
+        <translation>Cluster đã dừng</translation>
     </message>
     <message>
         <source>The cluster is starting</source>
-        <translation>Cụm đang khởi động</translation>
+        <translation>Cluster đang khởi động</translation>
     </message>
     <message>
         <source>The cluster is running</source>
-        <translation>Cụm đang chạy</translation>
+        <translation>Cluster đang chạy</translation>
     </message>
     <message>
         <source>The cluster is stopping</source>
-        <translation>Cụm đang dừng</translation>
+        <translation>Cluster đang dừng</translation>
     </message>
     <message>
         <source>The cluster failed</source>
-        <translation>Cụm thất bại</translation>
+        <translation>Cluster thất bại</translation>
     </message>
     <message>
         <source>The cluster failed: %1</source>
-        <translation>Cụm gặp lỗi: %1</translation>
+        <translation>Cluster gặp lỗi: %1</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -307,7 +307,7 @@
     </message>
     <message>
         <source>%1 (no effect on local clusters)</source>
-        <translation>%1 (không có tác dụng trên cụm cục bộ)</translation>
+        <translation>%1 (không có tác dụng trên cluster cục bộ)</translation>
     </message>
     <message>
         <source>Topic %1: %2 is now %3</source>
@@ -315,7 +315,7 @@
     </message>
     <message>
         <source>Node %1 cannot use its log directory %2: %3</source>
-        <translation>Nút %1 không dùng được thư mục log %2: %3</translation>
+        <translation>Node %1 không dùng được thư mục log %2: %3</translation>
     </message>
     <message>
         <source>%1 is led by broker %2, epoch %3</source>
@@ -331,7 +331,7 @@
     </message>
     <message>
         <source>%1 has no leader: broker %2 was fenced and no other replica is in sync</source>
-        <translation>%1 không có leader: broker %2 bị cách ly và không bản sao nào khác đồng bộ</translation>
+        <translation>%1 không có leader: broker %2 bị cách ly và không replica nào khác đồng bộ</translation>
     </message>
     <message>
         <source>ISR of %1 shrank from %2 to %3</source>
@@ -467,15 +467,15 @@
     </message>
     <message>
         <source>its replicas were reassigned</source>
-        <translation>các bản sao được phân bổ lại</translation>
+        <translation>các replica được phân bổ lại</translation>
     </message>
     <message>
         <source>a replica fell behind for longer than replica.lag.time.max.ms</source>
-        <translation>một bản sao tụt lại lâu hơn replica.lag.time.max.ms</translation>
+        <translation>một replica tụt lại lâu hơn replica.lag.time.max.ms</translation>
     </message>
     <message>
         <source>a replica caught up</source>
-        <translation>một bản sao đã đuổi kịp</translation>
+        <translation>một replica đã đuổi kịp</translation>
     </message>
     <message>
         <source>a broker was fenced</source>
@@ -523,7 +523,7 @@
     </message>
     <message>
         <source>%1 has no leader: broker %2 is shutting down and no other replica is in sync</source>
-        <translation>%1 không có leader: broker %2 đang tắt và không có bản sao nào khác đồng bộ</translation>
+        <translation>%1 không có leader: broker %2 đang tắt và không có replica nào khác đồng bộ</translation>
     </message>
     <message>
         <source>Broker %1 truncated %2 from offset %3 to %4 to match the leader</source>
@@ -600,12 +600,12 @@
     <message numerus="yes">
         <source>The folder of broker %1 is missing. Its %n replica(s) will be copied from other brokers where possible.</source>
         <translation>
-            <numerusform>Thiếu thư mục của broker %1. %n bản sao của nó sẽ được chép từ các broker khác nếu có thể.</numerusform>
+            <numerusform>Thiếu thư mục của broker %1. %n replica của nó sẽ được chép từ các broker khác nếu có thể.</numerusform>
         </translation>
     </message>
     <message>
         <source>Another cluster uses the addresses 127.%1.x.x, so this cluster has new ones. Update the bootstrap servers in your clients.</source>
-        <translation>Một cụm khác đang dùng địa chỉ 127.%1.x.x nên cụm này có địa chỉ mới. Hãy cập nhật bootstrap server trong máy khách.</translation>
+        <translation>Một cluster khác đang dùng địa chỉ 127.%1.x.x nên cluster này có địa chỉ mới. Hãy cập nhật bootstrap server trong client.</translation>
     </message>
     <message>
         <source>Restore disk speed of %1</source>
@@ -633,7 +633,7 @@
     </message>
     <message>
         <source>unclean election: no replica was known to be complete (see Problems for any data loss)</source>
-        <translation>bầu không sạch: không chắc bản sao nào đầy đủ (xem Vấn đề để biết có mất dữ liệu không)</translation>
+        <translation>bầu không sạch: không chắc replica nào đầy đủ (xem Vấn đề để biết có mất dữ liệu không)</translation>
     </message>
     <message>
         <source>a broker is shutting down</source>
@@ -650,27 +650,27 @@
     <message numerus="yes">
         <source>Broker %1 is no longer in the cluster file but holds %n replica(s), so it was kept. Remove it here to reassign them first.</source>
         <translation>
-            <numerusform>Broker %1 không còn trong tệp cụm nhưng đang giữ %n bản sao nên được giữ lại. Hãy xóa broker tại đây để gán lại các bản sao trước.</numerusform>
+            <numerusform>Broker %1 không còn trong tệp cluster nhưng đang giữ %n replica nên được giữ lại. Hãy xóa broker tại đây để gán lại các replica trước.</numerusform>
         </translation>
     </message>
     <message>
         <source>Broker %1 is no longer in the cluster file and holds no replicas, so it was removed.</source>
-        <translation>Broker %1 không còn trong tệp cụm và không giữ bản sao nào nên đã bị xóa.</translation>
+        <translation>Broker %1 không còn trong tệp cluster và không giữ replica nào nên đã bị xóa.</translation>
     </message>
     <message>
         <source>Broker %1 is new in the cluster file. It joins AZ %2 with no replicas.</source>
-        <translation>Broker %1 mới có trong tệp cụm. Broker tham gia AZ %2 và chưa có bản sao.</translation>
+        <translation>Broker %1 mới có trong tệp cluster. Broker tham gia AZ %2 và chưa có replica.</translation>
     </message>
     <message numerus="yes">
         <source>Broker %1 is not in the cluster file, but its folder exists and holds %n replica(s), so it was restored.</source>
         <translation>
-            <numerusform>Broker %1 không có trong tệp cụm, nhưng thư mục của nó còn và giữ %n bản sao nên đã được khôi phục.</numerusform>
+            <numerusform>Broker %1 không có trong tệp cluster, nhưng thư mục của nó còn và giữ %n replica nên đã được khôi phục.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n replica(s) are assigned to broker %1, which is not in the cluster file and has no folder. Restore its folder, or reassign them.</source>
         <translation>
-            <numerusform>%n bản sao được gán cho broker %1, vốn không có trong tệp cụm và không có thư mục. Hãy khôi phục thư mục hoặc gán lại chúng.</numerusform>
+            <numerusform>%n replica được gán cho broker %1, vốn không có trong tệp cluster và không có thư mục. Hãy khôi phục thư mục hoặc gán lại chúng.</numerusform>
         </translation>
     </message>
     <message>
@@ -880,79 +880,79 @@
     <name>Reasons</name>
     <message>
         <source>The cluster is stopped: start it first (Ctrl+R).</source>
-        <translation>Cụm đã dừng: hãy khởi động trước (Ctrl+R).</translation>
+        <translation>Cluster đã dừng: hãy khởi động trước (Ctrl+R).</translation>
     </message>
     <message>
         <source>The cluster is still starting.</source>
-        <translation>Cụm còn đang khởi động.</translation>
+        <translation>Cluster còn đang khởi động.</translation>
     </message>
     <message>
         <source>The cluster is stopping.</source>
-        <translation>Cụm đang dừng.</translation>
+        <translation>Cluster đang dừng.</translation>
     </message>
     <message>
         <source>The cluster did not start: see the message above.</source>
-        <translation>Cụm không khởi động được: xem thông báo phía trên.</translation>
+        <translation>Cluster không khởi động được: xem thông báo phía trên.</translation>
     </message>
     <message>
         <source>Topics of this cluster cannot be changed from here.</source>
-        <translation>Không thể thay đổi topic của cụm này từ đây.</translation>
+        <translation>Không thể thay đổi topic của cluster này từ đây.</translation>
     </message>
     <message>
         <source>Records cannot be produced to this cluster from here.</source>
-        <translation>Không thể ghi bản ghi vào cụm này từ đây.</translation>
+        <translation>Không thể ghi bản ghi vào cluster này từ đây.</translation>
     </message>
     <message>
         <source>Records of this cluster cannot be read from here.</source>
-        <translation>Không thể đọc bản ghi của cụm này từ đây.</translation>
+        <translation>Không thể đọc bản ghi của cluster này từ đây.</translation>
     </message>
     <message>
         <source>This cluster has no certificate authority of its own.</source>
-        <translation>Cụm này không có cơ quan cấp chứng chỉ riêng.</translation>
+        <translation>Cluster này không có cơ quan cấp chứng chỉ riêng.</translation>
     </message>
     <message>
         <source>The network rules of this cluster cannot be changed from here.</source>
-        <translation>Không thể đổi quy tắc mạng của cụm này từ đây.</translation>
+        <translation>Không thể đổi quy tắc mạng của cluster này từ đây.</translation>
     </message>
     <message>
         <source>Only a cluster with a data folder of its own can be encrypted here.</source>
-        <translation>Chỉ cụm có thư mục dữ liệu riêng mới mã hóa được ở đây.</translation>
+        <translation>Chỉ cluster có thư mục dữ liệu riêng mới mã hóa được ở đây.</translation>
     </message>
     <message>
         <source>Partitions of this cluster cannot be reassigned from here.</source>
-        <translation>Không thể gán lại partition của cụm này từ đây.</translation>
+        <translation>Không thể gán lại partition của cluster này từ đây.</translation>
     </message>
     <message>
         <source>This cluster does not support connection tests.</source>
-        <translation>Cụm này không hỗ trợ kiểm tra kết nối.</translation>
+        <translation>Cluster này không hỗ trợ kiểm tra kết nối.</translation>
     </message>
     <message>
         <source>The listeners of this cluster cannot be changed from here.</source>
-        <translation>Không thể đổi listener của cụm này từ đây.</translation>
+        <translation>Không thể đổi listener của cluster này từ đây.</translation>
     </message>
     <message>
         <source>This cluster does not store SCRAM users.</source>
-        <translation>Cụm này không lưu người dùng SCRAM.</translation>
+        <translation>Cluster này không lưu người dùng SCRAM.</translation>
     </message>
     <message>
         <source>This cluster has no authorizer, so all operations are allowed.</source>
-        <translation>Cụm này không có authorizer nên mọi thao tác đều được phép.</translation>
+        <translation>Cluster này không có authorizer nên mọi thao tác đều được phép.</translation>
     </message>
     <message>
         <source>Faults can only be injected into local clusters.</source>
-        <translation>Chỉ có thể gây sự cố trên cụm cục bộ.</translation>
+        <translation>Chỉ có thể gây sự cố trên cluster cục bộ.</translation>
     </message>
     <message>
         <source>The cluster is not connected: see the message above.</source>
-        <translation>Cụm chưa được kết nối: xem thông báo ở trên.</translation>
+        <translation>Cluster chưa được kết nối: xem thông báo ở trên.</translation>
     </message>
     <message>
         <source>Connecting to the cluster…</source>
-        <translation>Đang kết nối tới cụm…</translation>
+        <translation>Đang kết nối tới cluster…</translation>
     </message>
     <message>
         <source>This cluster is read-only. Click “Read-only” above the page to allow changes.</source>
-        <translation>Cụm này chỉ đọc. Nhấp “Chỉ đọc” ở phía trên trang để cho phép thay đổi.</translation>
+        <translation>Cluster này chỉ đọc. Nhấp “Chỉ đọc” ở phía trên trang để cho phép thay đổi.</translation>
     </message>
 </context>
 <context>
@@ -1075,7 +1075,7 @@
         <source>A multi-AZ, Kafka-compatible cluster that runs in this process. Any Kafka client on this machine can connect to it.
 
 Free software: GNU General Public License, version 3 or later. Apache Kafka and Amazon MSK are trademarks of their owners; this program is not affiliated with either.</source>
-        <translation>Một cụm đa AZ tương thích Kafka, chạy trong tiến trình này. Mọi máy khách Kafka trên máy này đều có thể kết nối.
+        <translation>Một cluster đa AZ tương thích Kafka, chạy trong tiến trình này. Mọi client Kafka trên máy này đều có thể kết nối.
 
 Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apache Kafka và Amazon MSK là nhãn hiệu của các chủ sở hữu tương ứng; chương trình này không liên kết với họ.</translation>
     </message>
@@ -1183,11 +1183,11 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>No client can connect</source>
-        <translation>Không máy khách nào kết nối được</translation>
+        <translation>Không client nào kết nối được</translation>
     </message>
     <message>
         <source>The cluster is not running.</source>
-        <translation>Cụm không chạy.</translation>
+        <translation>Cluster không chạy.</translation>
     </message>
     <message>
         <source>Access is unknown</source>
@@ -1195,7 +1195,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Kafka&apos;s APIs do not show who can reach this cluster. Check its listeners and its firewall.</source>
-        <translation>API của Kafka không cho biết ai truy cập được cụm này. Hãy kiểm tra listener và tường lửa của cụm.</translation>
+        <translation>API của Kafka không cho biết ai truy cập được cluster này. Hãy kiểm tra listener và tường lửa của cluster.</translation>
     </message>
 </context>
 <context>
@@ -1259,7 +1259,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Blocked by the security groups</source>
-        <translation>Bị các nhóm bảo mật chặn</translation>
+        <translation>Bị các security group chặn</translation>
     </message>
     <message>
         <source>firewall: %1</source>
@@ -1267,7 +1267,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>security groups: %1</source>
-        <translation>nhóm bảo mật: %1</translation>
+        <translation>security group: %1</translation>
     </message>
     <message>
         <source>None</source>
@@ -1287,7 +1287,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Client certificate</source>
-        <translation>Chứng chỉ máy khách</translation>
+        <translation>Chứng chỉ client</translation>
     </message>
     <message>
         <source>AWS credentials</source>
@@ -1347,7 +1347,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Any client can log in as any user. Set sasl.oauthbearer.jwks.endpoint.url.</source>
-        <translation>Mọi máy khách đều có thể đăng nhập dưới tên bất kỳ. Hãy đặt sasl.oauthbearer.jwks.endpoint.url.</translation>
+        <translation>Mọi client đều có thể đăng nhập dưới tên bất kỳ. Hãy đặt sasl.oauthbearer.jwks.endpoint.url.</translation>
     </message>
     <message>
         <source>The brokers advertise addresses that are not their own</source>
@@ -1355,7 +1355,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Clients send their records to %1, which may be another cluster. Check the advertised listeners.</source>
-        <translation>Máy khách gửi bản ghi đến %1, nơi có thể là một cụm khác. Hãy kiểm tra các listener được quảng bá.</translation>
+        <translation>Client gửi bản ghi đến %1, nơi có thể là một cluster khác. Hãy kiểm tra các listener được quảng bá.</translation>
     </message>
     <message>
         <source>Access may be wider than in the previous run</source>
@@ -1371,7 +1371,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>These groups do not exist: %1. Use groups created in EC2.</source>
-        <translation>Các nhóm này không tồn tại: %1. Hãy dùng nhóm được tạo trong EC2.</translation>
+        <translation>Các group này không tồn tại: %1. Hãy dùng group được tạo trong EC2.</translation>
     </message>
     <message>
         <source>The settings of the previous run are lost</source>
@@ -1386,7 +1386,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <name>ui::AccountLink</name>
     <message>
         <source>A lab&apos;s cluster is not in this window&apos;s AWS account. Use the lab&apos;s terminal.</source>
-        <translation>Cụm của bài thực hành không thuộc tài khoản AWS của cửa sổ này. Hãy dùng terminal của bài.</translation>
+        <translation>Cluster của bài thực hành không thuộc tài khoản AWS của cửa sổ này. Hãy dùng terminal của bài.</translation>
     </message>
     <message>
         <source>No AWS account is available in this window.</source>
@@ -1432,7 +1432,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>There is no ACL for %1, so all clients have access. After the first ACL, only allowed principals do.</source>
-        <translation>%1 chưa có ACL nên mọi máy khách đều có quyền. Sau ACL đầu tiên, chỉ principal được cho phép mới có quyền.</translation>
+        <translation>%1 chưa có ACL nên mọi client đều có quyền. Sau ACL đầu tiên, chỉ principal được cho phép mới có quyền.</translation>
     </message>
     <message>
         <source>Some matching resources have ACLs. This would open them to all principals.</source>
@@ -1440,7 +1440,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>These running clients would be denied: %1.</source>
-        <translation>Các máy khách đang chạy sau sẽ bị từ chối: %1.</translation>
+        <translation>Các client đang chạy sau sẽ bị từ chối: %1.</translation>
     </message>
 </context>
 <context>
@@ -1519,7 +1519,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Any client can change ACLs and passwords until the cluster resource has an ACL. Allow one principal to administer the cluster.</source>
-        <translation>Mọi máy khách đều có thể đổi ACL và mật khẩu cho đến khi tài nguyên cụm có ACL. Hãy cho phép một principal quản trị cụm.</translation>
+        <translation>Mọi client đều có thể đổi ACL và mật khẩu cho đến khi tài nguyên cluster có ACL. Hãy cho phép một principal quản trị cluster.</translation>
     </message>
     <message>
         <source>Filter ACLs</source>
@@ -1567,7 +1567,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>It was the last ACL for %1, which is now open to all clients.</source>
-        <translation>Đó là ACL cuối cùng của %1, nên nay mọi máy khách đều truy cập được.</translation>
+        <translation>Đó là ACL cuối cùng của %1, nên nay mọi client đều truy cập được.</translation>
     </message>
     <message>
         <source>Import ACLs</source>
@@ -1840,7 +1840,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Cluster administrator</source>
-        <translation>Quản trị viên cụm</translation>
+        <translation>Quản trị viên cluster</translation>
     </message>
     <message>
         <source>Custom ACL…</source>
@@ -2145,7 +2145,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Read the document and the cluster again (F5)</source>
-        <translation>Đọc lại tài liệu và cụm (F5)</translation>
+        <translation>Đọc lại tài liệu và cluster (F5)</translation>
     </message>
     <message>
         <source>Close</source>
@@ -2249,7 +2249,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>The plan makes the cluster&apos;s topics, users, ACLs, quotas, schemas and connectors match the document. Nothing changes until you apply it.</source>
-        <translation>Kế hoạch làm cho topic, người dùng, ACL, quota, schema và connector của cụm khớp với tài liệu. Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
+        <translation>Kế hoạch làm cho topic, người dùng, ACL, quota, schema và connector của cluster khớp với tài liệu. Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
     </message>
     <message>
         <source>The document declares no topics, users, ACLs, quotas, schemas or connectors.</source>
@@ -2274,7 +2274,7 @@ Bảng cho biết những việc còn lại.</translation>
     <name>ui::ApprovalBanner</name>
     <message>
         <source>This cluster&apos;s files ask for actions that are blocked until you approve them.</source>
-        <translation>Các tệp của cụm này yêu cầu những hành động đang bị chặn cho đến khi bạn phê duyệt.</translation>
+        <translation>Các tệp của cluster này yêu cầu những hành động đang bị chặn cho đến khi bạn phê duyệt.</translation>
     </message>
     <message>
         <source>Review…</source>
@@ -2286,7 +2286,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Nothing in this cluster&apos;s files needs approval.</source>
-        <translation>Không có gì trong các tệp của cụm này cần phê duyệt.</translation>
+        <translation>Không có gì trong các tệp của cluster này cần phê duyệt.</translation>
     </message>
 </context>
 <context>
@@ -2309,7 +2309,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Let the account manage the cluster in this folder</source>
-        <translation>Cho phép tài khoản quản lý cụm trong thư mục này</translation>
+        <translation>Cho phép tài khoản quản lý cluster trong thư mục này</translation>
     </message>
     <message>
         <source>Run this connector, which can read and write your files</source>
@@ -2325,7 +2325,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>The cluster&apos;s files ask for these actions, which run with your user&apos;s rights. Check only those that you trust. An action is blocked again when its value changes.</source>
-        <translation>Các tệp của cụm yêu cầu những hành động này, chạy với quyền người dùng của bạn. Chỉ chọn những hành động bạn tin cậy. Hành động sẽ bị chặn lại khi giá trị của nó thay đổi.</translation>
+        <translation>Các tệp của cluster yêu cầu những hành động này, chạy với quyền người dùng của bạn. Chỉ chọn những hành động bạn tin cậy. Hành động sẽ bị chặn lại khi giá trị của nó thay đổi.</translation>
     </message>
     <message>
         <source>Save approvals</source>
@@ -2368,7 +2368,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Creating a cluster takes 25 minutes, and a restart 10 minutes per broker.</source>
-        <translation>Tạo cụm mất 25 phút, khởi động lại mất 10 phút mỗi broker.</translation>
+        <translation>Tạo cluster mất 25 phút, khởi động lại mất 10 phút mỗi broker.</translation>
     </message>
     <message>
         <source>Enforce broker types</source>
@@ -2376,7 +2376,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Throttle clients to the throughput that AWS documents for the type (none for t3.small).</source>
-        <translation>Giới hạn máy khách ở thông lượng AWS công bố cho loại này (t3.small không có).</translation>
+        <translation>Giới hạn client ở thông lượng AWS công bố cho loại này (t3.small không có).</translation>
     </message>
     <message>
         <source>Skip storage cooldown</source>
@@ -2420,11 +2420,11 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Clusters</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>State</source>
@@ -2452,11 +2452,11 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Serve the AWS API on loopback, now and at every later launch. Callers with account credentials can manage every cluster in this window.</source>
-        <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cụm trong cửa sổ này.</translation>
+        <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cluster trong cửa sổ này.</translation>
     </message>
     <message>
         <source>Clusters in %1</source>
-        <translation>Các cụm ở %1</translation>
+        <translation>Các cluster ở %1</translation>
     </message>
     <message>
         <source>Set these variables for the AWS CLI and SDKs:</source>
@@ -2531,15 +2531,15 @@ rack của controller</translation>
     </message>
     <message>
         <source>Stop clusters and quit</source>
-        <translation>Dừng các cụm và thoát</translation>
+        <translation>Dừng các cluster và thoát</translation>
     </message>
     <message>
         <source>The cluster keeps serving clients in the background. Click the system tray icon to restore the window.</source>
-        <translation>Cụm tiếp tục phục vụ máy khách ở nền. Bấm biểu tượng ở khay hệ thống để mở lại cửa sổ.</translation>
+        <translation>Cluster tiếp tục phục vụ client ở nền. Bấm biểu tượng ở khay hệ thống để mở lại cửa sổ.</translation>
     </message>
     <message>
         <source>This desktop has no system tray, so the window stays in the task bar while the cluster serves clients. To run it without a window, use: ripariumctl serve FILE</source>
-        <translation>Màn hình này không có khay hệ thống nên cửa sổ ở lại thanh tác vụ khi cụm phục vụ máy khách. Để chạy không cần cửa sổ, dùng: ripariumctl serve FILE</translation>
+        <translation>Màn hình này không có khay hệ thống nên cửa sổ ở lại thanh tác vụ khi cluster phục vụ client. Để chạy không cần cửa sổ, dùng: ripariumctl serve FILE</translation>
     </message>
 </context>
 <context>
@@ -2659,7 +2659,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>replicas %1</source>
-        <translation>bản sao %1</translation>
+        <translation>replica %1</translation>
     </message>
     <message>
         <source>disk %1 of %2</source>
@@ -2671,7 +2671,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>in %1, out %2, leads %3, replicas %4, %5 catching up, disk %6 of %7</source>
-        <translation>vào %1, ra %2, dẫn %3, bản sao %4, %5 đang đuổi theo, đĩa %6 trên %7</translation>
+        <translation>vào %1, ra %2, dẫn %3, replica %4, %5 đang đuổi theo, đĩa %6 trên %7</translation>
     </message>
     <message>
         <source>disk %1</source>
@@ -2750,7 +2750,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cụm trước.</translation>
+        <translation>Hãy khởi động cluster trước.</translation>
     </message>
     <message>
         <source>Configuration, storage, removal and faults (Menu key)</source>
@@ -2758,7 +2758,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster does not report this node&apos;s address.</source>
-        <translation>Cụm không báo địa chỉ của nút này.</translation>
+        <translation>Cluster không báo địa chỉ của node này.</translation>
     </message>
     <message>
         <source>Partitions, configuration and draining (Menu key)</source>
@@ -2770,7 +2770,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Filter nodes</source>
-        <translation>Lọc nút</translation>
+        <translation>Lọc node</translation>
     </message>
     <message>
         <source>Actions</source>
@@ -2778,7 +2778,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>No nodes to show</source>
-        <translation>Không có nút để hiển thị</translation>
+        <translation>Không có node để hiển thị</translation>
     </message>
 </context>
 <context>
@@ -2914,7 +2914,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>cluster</source>
-        <translation>cụm</translation>
+        <translation>cluster</translation>
     </message>
     <message>
         <source>broker %1</source>
@@ -2934,7 +2934,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Certificates are created when you enable a TLS listener or issue one for a client.</source>
-        <translation>Chứng chỉ được tạo khi bạn bật listener TLS hoặc cấp chứng chỉ cho máy khách.</translation>
+        <translation>Chứng chỉ được tạo khi bạn bật listener TLS hoặc cấp chứng chỉ cho client.</translation>
     </message>
     <message>
         <source>Owner</source>
@@ -2962,7 +2962,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster manages this certificate automatically.</source>
-        <translation>Cụm tự động quản lý chứng chỉ này.</translation>
+        <translation>Cluster tự động quản lý chứng chỉ này.</translation>
     </message>
     <message>
         <source>The certificate is revoked. Issue a new one.</source>
@@ -2982,11 +2982,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Replace the cluster&apos;s CA with your own</source>
-        <translation>Thay CA của cụm bằng CA của bạn</translation>
+        <translation>Thay CA của cluster bằng CA của bạn</translation>
     </message>
     <message>
         <source>Create a client certificate for mTLS</source>
-        <translation>Tạo chứng chỉ máy khách cho mTLS</translation>
+        <translation>Tạo chứng chỉ client cho mTLS</translation>
     </message>
     <message>
         <source>Open folder</source>
@@ -3006,7 +3006,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Brokers get new certificates immediately. All clients must trust the new CA, and previously issued certificates become invalid.</source>
-        <translation>Broker nhận chứng chỉ mới ngay. Mọi máy khách phải tin cậy CA mới, và các chứng chỉ đã cấp sẽ mất hiệu lực.</translation>
+        <translation>Broker nhận chứng chỉ mới ngay. Mọi client phải tin cậy CA mới, và các chứng chỉ đã cấp sẽ mất hiệu lực.</translation>
     </message>
     <message>
         <source>Private key (PEM)</source>
@@ -3014,7 +3014,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The imported certificate is replaced by one signed by the cluster&apos;s CA.</source>
-        <translation>Chứng chỉ đã nhập được thay bằng chứng chỉ do CA của cụm ký.</translation>
+        <translation>Chứng chỉ đã nhập được thay bằng chứng chỉ do CA của cluster ký.</translation>
     </message>
     <message>
         <source>Create a new certificate authority?</source>
@@ -3054,11 +3054,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>The private key is unchanged. Replace the certificate file on the client.</source>
-        <translation>Khóa riêng không đổi. Hãy thay tệp chứng chỉ trên máy khách.</translation>
+        <translation>Khóa riêng không đổi. Hãy thay tệp chứng chỉ trên client.</translation>
     </message>
     <message>
         <source>For mutual TLS (mTLS) client authentication. The private key is written to the folder and stored nowhere else.</source>
-        <translation>Dùng để xác thực máy khách bằng TLS hai chiều (mTLS). Khóa riêng được ghi vào thư mục và không lưu ở nơi nào khác.</translation>
+        <translation>Dùng để xác thực client bằng TLS hai chiều (mTLS). Khóa riêng được ghi vào thư mục và không lưu ở nơi nào khác.</translation>
     </message>
     <message>
         <source>Name</source>
@@ -3183,7 +3183,7 @@ rack của controller</translation>
     <name>ui::ClientList</name>
     <message>
         <source>Clients of AZ %1</source>
-        <translation>Máy khách của AZ %1</translation>
+        <translation>Client của AZ %1</translation>
     </message>
     <message>
         <source>writes %1</source>
@@ -3205,12 +3205,12 @@ rack của controller</translation>
     </message>
     <message>
         <source>Clients</source>
-        <translation>Máy khách</translation>
+        <translation>Client</translation>
     </message>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>
-            <numerusform>và %n máy khách nữa</numerusform>
+            <numerusform>và %n client nữa</numerusform>
         </translation>
     </message>
     <message>
@@ -3226,7 +3226,7 @@ rack của controller</translation>
     <name>ui::ClientsCard</name>
     <message>
         <source>Clients connect to</source>
-        <translation>Máy khách kết nối tới</translation>
+        <translation>Client kết nối tới</translation>
     </message>
     <message>
         <source>bootstrap servers</source>
@@ -3261,7 +3261,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Clients</source>
-        <translation>Máy khách</translation>
+        <translation>Client</translation>
     </message>
     <message>
         <source>Client</source>
@@ -3329,11 +3329,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, máy khách không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</translation>
+        <translation>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</translation>
     </message>
     <message>
         <source>Uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
-        <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện máy khách.</translation>
+        <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
     </message>
     <message>
         <source>Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.</source>
@@ -3357,7 +3357,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Clients are listed while connected and for five minutes afterwards.</source>
-        <translation>Máy khách được liệt kê khi đang kết nối và năm phút sau đó.</translation>
+        <translation>Client được liệt kê khi đang kết nối và năm phút sau đó.</translation>
     </message>
     <message>
         <source>Client configuration…</source>
@@ -3373,7 +3373,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Show group</source>
-        <translation>Xem nhóm</translation>
+        <translation>Xem group</translation>
     </message>
     <message>
         <source>began %1</source>
@@ -3400,7 +3400,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>A new local cluster gets the same AZs, topics, configuration and ACLs, so that you can rehearse a failure on it. The original is only read.</source>
-        <translation>Một cụm cục bộ mới sẽ có cùng AZ, topic, cấu hình và ACL để bạn diễn tập sự cố. Cụm gốc chỉ được đọc.</translation>
+        <translation>Một cluster cục bộ mới sẽ có cùng AZ, topic, cấu hình và ACL để bạn diễn tập sự cố. Cluster gốc chỉ được đọc.</translation>
     </message>
     <message>
         <source>What is adapted</source>
@@ -3472,7 +3472,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The clone gets %1. It differs from the original:</source>
-        <translation>Bản sao sẽ có %1. Những điểm khác với cụm gốc:</translation>
+        <translation>Bản sao sẽ có %1. Những điểm khác với cluster gốc:</translation>
     </message>
     <message>
         <source>Enter the full path of a folder.</source>
@@ -3484,7 +3484,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster has not been read yet.</source>
-        <translation>Cụm chưa được đọc xong.</translation>
+        <translation>Cluster chưa được đọc xong.</translation>
     </message>
     <message>
         <source>Cancelling…</source>
@@ -3492,7 +3492,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Starting the local cluster…</source>
-        <translation>Đang khởi động cụm cục bộ…</translation>
+        <translation>Đang khởi động cluster cục bộ…</translation>
     </message>
     <message>
         <source>Creating the topics, ACLs and quotas…</source>
@@ -3516,7 +3516,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Cancelled. The local cluster exists, but is incomplete.</source>
-        <translation>Đã hủy. Cụm cục bộ đã được tạo nhưng chưa đầy đủ.</translation>
+        <translation>Đã hủy. Cluster cục bộ đã được tạo nhưng chưa đầy đủ.</translation>
     </message>
     <message>
         <source>Copy the newest records of each topic</source>
@@ -3527,11 +3527,11 @@ rack của controller</translation>
     <name>ui::CloneJob</name>
     <message>
         <source>The local cluster was closed.</source>
-        <translation>Cụm cục bộ đã bị đóng.</translation>
+        <translation>Cluster cục bộ đã bị đóng.</translation>
     </message>
     <message>
         <source>The local cluster did not start: %1</source>
-        <translation>Cụm cục bộ không khởi động được: %1</translation>
+        <translation>Cluster cục bộ không khởi động được: %1</translation>
     </message>
     <message>
         <source>Could not create the resources: %1</source>
@@ -3546,7 +3546,7 @@ rack của controller</translation>
     <name>ui::Closing</name>
     <message>
         <source>Stop the cluster?</source>
-        <translation>Dừng cụm?</translation>
+        <translation>Dừng cluster?</translation>
     </message>
     <message>
         <source>Keep running</source>
@@ -3566,11 +3566,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Stopping disconnects all clients. A power loss fault is active, so unflushed records are lost even if they were acknowledged.</source>
-        <translation>Dừng sẽ ngắt mọi máy khách. Đang có sự cố mất điện nên bản ghi chưa flush sẽ mất dù đã được xác nhận.</translation>
+        <translation>Dừng sẽ ngắt mọi client. Đang có sự cố mất điện nên bản ghi chưa flush sẽ mất dù đã được xác nhận.</translation>
     </message>
     <message>
         <source>Stopping disconnects all clients. Acknowledged records stay on disk.</source>
-        <translation>Dừng sẽ ngắt mọi máy khách. Bản ghi đã xác nhận vẫn còn trên đĩa.</translation>
+        <translation>Dừng sẽ ngắt mọi client. Bản ghi đã xác nhận vẫn còn trên đĩa.</translation>
     </message>
     <message>
         <source>Remember this choice</source>
@@ -3599,14 +3599,14 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster is encrypted, and its master key is not available.</source>
-        <translation>Cụm được mã hóa nhưng không có khóa chính.</translation>
+        <translation>Cluster được mã hóa nhưng không có khóa chính.</translation>
     </message>
 </context>
 <context>
     <name>ui::ClusterPicker</name>
     <message>
         <source>Choose a cluster</source>
-        <translation>Chọn một cụm</translation>
+        <translation>Chọn một cluster</translation>
     </message>
     <message>
         <source>%1 (external)</source>
@@ -3634,7 +3634,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The context %1 no longer exists. Choose another cluster.</source>
-        <translation>Context %1 không còn tồn tại. Hãy chọn cụm khác.</translation>
+        <translation>Context %1 không còn tồn tại. Hãy chọn cluster khác.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3646,7 +3646,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>%1 is not running. Start it first.</source>
-        <translation>%1 không chạy. Hãy khởi động cụm trước.</translation>
+        <translation>%1 không chạy. Hãy khởi động cluster trước.</translation>
     </message>
 </context>
 <context>
@@ -3659,19 +3659,19 @@ rack của controller</translation>
     </message>
     <message>
         <source>%1 more</source>
-        <translation>%1 cụm khác</translation>
+        <translation>%1 cluster khác</translation>
     </message>
     <message>
         <source>Create or open one</source>
-        <translation>Tạo hoặc mở một cụm</translation>
+        <translation>Tạo hoặc mở một cluster</translation>
     </message>
     <message>
         <source>No cluster</source>
-        <translation>Chưa có cụm</translation>
+        <translation>Chưa có cluster</translation>
     </message>
     <message>
         <source>Switch cluster: %1, %2</source>
-        <translation>Chuyển cụm: %1, %2</translation>
+        <translation>Chuyển cluster: %1, %2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -3718,7 +3718,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>Nothing matches “%1”</source>
@@ -3750,7 +3750,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>External cluster</source>
-        <translation>Cụm bên ngoài</translation>
+        <translation>Cluster bên ngoài</translation>
     </message>
     <message>
         <source>Go to…</source>
@@ -3765,7 +3765,7 @@ rack của controller</translation>
     <name>ui::CompareDialog</name>
     <message>
         <source>Compare clusters and documents</source>
-        <translation>So sánh cụm và tài liệu</translation>
+        <translation>So sánh cluster và tài liệu</translation>
     </message>
     <message>
         <source>What was not compared</source>
@@ -3813,7 +3813,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Each side can be an open cluster, a saved context or a document.</source>
-        <translation>Mỗi bên có thể là một cụm đang mở, một context đã lưu hoặc một tài liệu.</translation>
+        <translation>Mỗi bên có thể là một cluster đang mở, một context đã lưu hoặc một tài liệu.</translation>
     </message>
     <message>
         <source>Reading %1…</source>
@@ -4022,7 +4022,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Open a local cluster to read logs.</source>
-        <translation>Hãy mở một cụm cục bộ để đọc log.</translation>
+        <translation>Hãy mở một cluster cục bộ để đọc log.</translation>
     </message>
 </context>
 <context>
@@ -4128,11 +4128,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>The topic has 1 replica, so writes with acks=all would be rejected.</source>
-        <translation>Topic có 1 bản sao nên ghi với acks=all sẽ bị từ chối.</translation>
+        <translation>Topic có 1 replica nên ghi với acks=all sẽ bị từ chối.</translation>
     </message>
     <message>
         <source>The topic has %1 replicas, so writes with acks=all would be rejected.</source>
-        <translation>Topic có %1 bản sao nên ghi với acks=all sẽ bị từ chối.</translation>
+        <translation>Topic có %1 replica nên ghi với acks=all sẽ bị từ chối.</translation>
     </message>
     <message>
         <source>Current</source>
@@ -4160,7 +4160,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>This setting is derived from the cluster’s topology and listeners.</source>
-        <translation>Thiết lập này được suy ra từ cấu trúc và listener của cụm.</translation>
+        <translation>Thiết lập này được suy ra từ cấu trúc và listener của cluster.</translation>
     </message>
     <message>
         <source>The filter matches keys, values and documentation.</source>
@@ -4314,7 +4314,7 @@ rack của controller</translation>
     <name>ui::ConfigurationsTab</name>
     <message>
         <source>Apply to this cluster</source>
-        <translation>Áp dụng cho cụm này</translation>
+        <translation>Áp dụng cho cluster này</translation>
     </message>
     <message>
         <source>New configuration…</source>
@@ -4334,7 +4334,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>This cluster</source>
-        <translation>Cụm này</translation>
+        <translation>Cluster này</translation>
     </message>
     <message>
         <source>No configurations</source>
@@ -4346,7 +4346,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster is %1, not ACTIVE.</source>
-        <translation>Cụm đang %1, chưa ACTIVE.</translation>
+        <translation>Cluster đang %1, chưa ACTIVE.</translation>
     </message>
     <message>
         <source>New configuration</source>
@@ -4354,7 +4354,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>No cluster changes until it is applied.</source>
-        <translation>Chưa cụm nào thay đổi cho đến khi áp dụng.</translation>
+        <translation>Chưa cluster nào thay đổi cho đến khi áp dụng.</translation>
     </message>
     <message>
         <source>Name</source>
@@ -4406,15 +4406,15 @@ rack của controller</translation>
     </message>
     <message>
         <source>A configuration is a set of broker properties that clusters can share.</source>
-        <translation>Cấu hình là một tập thuộc tính broker mà các cụm có thể dùng chung.</translation>
+        <translation>Cấu hình là một tập thuộc tính broker mà các cluster có thể dùng chung.</translation>
     </message>
     <message>
         <source>The cluster already uses this revision.</source>
-        <translation>Cụm đã dùng phiên bản này.</translation>
+        <translation>Cluster đã dùng phiên bản này.</translation>
     </message>
     <message>
         <source>Serverless clusters do not support configurations.</source>
-        <translation>Cụm serverless không hỗ trợ cấu hình.</translation>
+        <translation>Cluster serverless không hỗ trợ cấu hình.</translation>
     </message>
     <message>
         <source>Apply this revision with a rolling restart</source>
@@ -4441,7 +4441,7 @@ rack của controller</translation>
     <name>ui::ConfirmDeletion</name>
     <message>
         <source>%1 is a production cluster. Type “%2” to confirm:</source>
-        <translation>%1 là cụm production. Hãy gõ “%2” để xác nhận:</translation>
+        <translation>%1 là cluster production. Hãy gõ “%2” để xác nhận:</translation>
     </message>
     <message numerus="yes">
         <source>This creates %Ln internal topic(s). Kafka or a service may then keep its state there, with these settings.</source>
@@ -4470,7 +4470,7 @@ rack của controller</translation>
     <message numerus="yes">
         <source>This reassigns %Ln partition(s). Replicas that are not in the new assignment are deleted.</source>
         <translation>
-            <numerusform>Thao tác này gán lại %Ln partition. Các bản sao không có trong phép gán mới sẽ bị xóa.</numerusform>
+            <numerusform>Thao tác này gán lại %Ln partition. Các replica không có trong phép gán mới sẽ bị xóa.</numerusform>
         </translation>
     </message>
     <message>
@@ -4492,19 +4492,19 @@ rack của controller</translation>
     <message numerus="yes">
         <source>This deletes %Ln group(s) with all committed offsets.</source>
         <translation>
-            <numerusform>Thao tác này xóa %Ln nhóm cùng mọi offset đã commit.</numerusform>
+            <numerusform>Thao tác này xóa %Ln group cùng mọi offset đã commit.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>This replaces %Ln committed offset(s), so the group can skip or repeat records.</source>
         <translation>
-            <numerusform>Thao tác này thay %Ln offset đã commit, nên nhóm có thể bỏ qua hoặc đọc lại bản ghi.</numerusform>
+            <numerusform>Thao tác này thay %Ln offset đã commit, nên group có thể bỏ qua hoặc đọc lại bản ghi.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>This joins %Ln group(s) and commits offsets, so the other members miss those records.</source>
         <translation>
-            <numerusform>Thao tác này tham gia %Ln nhóm và commit offset, nên các thành viên khác sẽ bỏ lỡ những bản ghi đó.</numerusform>
+            <numerusform>Thao tác này tham gia %Ln group và commit offset, nên các thành viên khác sẽ bỏ lỡ những bản ghi đó.</numerusform>
         </translation>
     </message>
     <message>
@@ -4598,7 +4598,7 @@ rack của controller</translation>
     <message numerus="yes">
         <source>This copies %Ln topic(s) into the cluster, with any selected offsets, ACLs and schemas.</source>
         <translation>
-            <numerusform>Thao tác này sao chép %Ln topic vào cụm, cùng các offset, ACL và schema đã chọn.</numerusform>
+            <numerusform>Thao tác này sao chép %Ln topic vào cluster, cùng các offset, ACL và schema đã chọn.</numerusform>
         </translation>
     </message>
     <message>
@@ -4607,7 +4607,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Change the production cluster %1?</source>
-        <translation>Thay đổi cụm production %1?</translation>
+        <translation>Thay đổi cluster production %1?</translation>
     </message>
     <message>
         <source>Confirm</source>
@@ -4690,7 +4690,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Client configuration for %1</source>
-        <translation>Cấu hình máy khách cho %1</translation>
+        <translation>Cấu hình client cho %1</translation>
     </message>
     <message>
         <source>Password (used only in this configuration)</source>
@@ -4702,7 +4702,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Any Kafka client on this machine can connect in plaintext. One bootstrap server is enough; list them all so that a client can start while a broker is down.</source>
-        <translation>Mọi máy khách Kafka trên máy này đều có thể kết nối không mã hóa. Một bootstrap server là đủ; hãy liệt kê tất cả để máy khách vẫn khởi động được khi một broker ngừng.</translation>
+        <translation>Mọi client Kafka trên máy này đều có thể kết nối không mã hóa. Một bootstrap server là đủ; hãy liệt kê tất cả để client vẫn khởi động được khi một broker ngừng.</translation>
     </message>
     <message>
         <source>This listener requires %1.</source>
@@ -4710,7 +4710,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>This cluster has no topics yet. The examples use “%1”, so create it first.</source>
-        <translation>Cụm này chưa có topic. Các ví dụ dùng “%1”, hãy tạo topic đó trước.</translation>
+        <translation>Cluster này chưa có topic. Các ví dụ dùng “%1”, hãy tạo topic đó trước.</translation>
     </message>
     <message>
         <source>This listener is reachable only from this machine. Change that under Security, Listeners.</source>
@@ -4726,7 +4726,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Choose the client certificate first. You can issue one under Security, Certificates.</source>
-        <translation>Hãy chọn chứng chỉ máy khách trước. Bạn có thể cấp ở Bảo mật, Chứng chỉ.</translation>
+        <translation>Hãy chọn chứng chỉ client trước. Bạn có thể cấp ở Bảo mật, Chứng chỉ.</translation>
     </message>
     <message>
         <source>Connection succeeded.</source>
@@ -4764,7 +4764,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Read everything from the cluster again (F5)</source>
-        <translation>Đọc lại mọi thứ từ cụm (F5)</translation>
+        <translation>Đọc lại mọi thứ từ cluster (F5)</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -4788,11 +4788,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Riparium changes nothing in this cluster. Click to allow changes.</source>
-        <translation>Riparium không thay đổi gì trong cụm này. Nhấp để cho phép thay đổi.</translation>
+        <translation>Riparium không thay đổi gì trong cluster này. Nhấp để cho phép thay đổi.</translation>
     </message>
     <message>
         <source>Click to make this cluster read-only.</source>
-        <translation>Nhấp để đặt cụm này thành chỉ đọc.</translation>
+        <translation>Nhấp để đặt cluster này thành chỉ đọc.</translation>
     </message>
     <message>
         <source>Stale: updated %1</source>
@@ -4843,7 +4843,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The test changes nothing in the cluster.</source>
-        <translation>Việc kiểm tra không thay đổi gì trong cụm.</translation>
+        <translation>Việc kiểm tra không thay đổi gì trong cluster.</translation>
     </message>
     <message>
         <source>Cancel the test</source>
@@ -5163,7 +5163,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Replicates another cluster&apos;s topics</source>
-        <translation>Sao chép các topic của cụm khác</translation>
+        <translation>Sao chép các topic của cluster khác</translation>
     </message>
     <message>
         <source>MirrorMaker 2 checkpoints</source>
@@ -5258,7 +5258,7 @@ rack của controller</translation>
     <name>ui::ConnectorRequests</name>
     <message>
         <source>Add Kafka Connect to this cluster&apos;s connection first.</source>
-        <translation>Hãy thêm Kafka Connect vào kết nối của cụm này trước.</translation>
+        <translation>Hãy thêm Kafka Connect vào kết nối của cluster này trước.</translation>
     </message>
     <message>
         <source>Enable Kafka Connect on the Connectors page first.</source>
@@ -5485,7 +5485,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Add Kafka Connect to this cluster&apos;s connection first.</source>
-        <translation>Hãy thêm Kafka Connect vào kết nối của cụm này trước.</translation>
+        <translation>Hãy thêm Kafka Connect vào kết nối của cluster này trước.</translation>
     </message>
     <message>
         <source>Edit connection…</source>
@@ -5497,7 +5497,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Riparium downloads it once for all your clusters. You see its size and licence first.</source>
-        <translation>Riparium tải về một lần cho mọi cụm của bạn. Bạn sẽ thấy dung lượng và giấy phép trước.</translation>
+        <translation>Riparium tải về một lần cho mọi cluster của bạn. Bạn sẽ thấy dung lượng và giấy phép trước.</translation>
     </message>
     <message>
         <source>Install…</source>
@@ -5623,7 +5623,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>It applies only until the cluster is closed.</source>
-        <translation>Thiết lập chỉ có hiệu lực đến khi đóng cụm.</translation>
+        <translation>Thiết lập chỉ có hiệu lực đến khi đóng cluster.</translation>
     </message>
     <message>
         <source>Allow changes to %1?</source>
@@ -5631,7 +5631,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>This is a production cluster. The window and ripariumctl can then produce records and change topics, groups, configuration and access.</source>
-        <translation>Đây là cụm production. Khi đó cửa sổ và ripariumctl có thể ghi bản ghi và thay đổi topic, group, cấu hình và quyền truy cập.</translation>
+        <translation>Đây là cluster production. Khi đó cửa sổ và ripariumctl có thể ghi bản ghi và thay đổi topic, group, cấu hình và quyền truy cập.</translation>
     </message>
     <message>
         <source>Allow changes</source>
@@ -5643,7 +5643,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Its connection settings, secrets, metrics and alarms are deleted from this computer, also for ripariumctl. Nothing in the cluster is changed.</source>
-        <translation>Thiết lập kết nối, thông tin bí mật, số liệu và cảnh báo của nó sẽ bị xóa khỏi máy này, kể cả với ripariumctl. Trong cụm không có gì thay đổi.</translation>
+        <translation>Thiết lập kết nối, thông tin bí mật, số liệu và cảnh báo của nó sẽ bị xóa khỏi máy này, kể cả với ripariumctl. Trong cluster không có gì thay đổi.</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -5655,7 +5655,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Add external cluster…</source>
-        <translation>Thêm cụm bên ngoài…</translation>
+        <translation>Thêm cluster bên ngoài…</translation>
     </message>
     <message>
         <source>Refresh (F5)</source>
@@ -5671,7 +5671,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Remove external cluster…</source>
-        <translation>Gỡ cụm bên ngoài…</translation>
+        <translation>Gỡ cluster bên ngoài…</translation>
     </message>
     <message>
         <source>The context was removed, or its file is damaged.</source>
@@ -5682,7 +5682,7 @@ rack của controller</translation>
     <name>ui::ContextDialog</name>
     <message>
         <source>Add external cluster</source>
-        <translation>Thêm cụm bên ngoài</translation>
+        <translation>Thêm cluster bên ngoài</translation>
     </message>
     <message>
         <source>Edit the connection to %1</source>
@@ -5706,11 +5706,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Import a client configuration</source>
-        <translation>Nhập cấu hình máy khách</translation>
+        <translation>Nhập cấu hình client</translation>
     </message>
     <message>
         <source>Client configuration (*.properties *.conf *.config)</source>
-        <translation>Cấu hình máy khách (*.properties *.conf *.config)</translation>
+        <translation>Cấu hình client (*.properties *.conf *.config)</translation>
     </message>
     <message>
         <source>All files (*)</source>
@@ -5718,7 +5718,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Choose an Amazon MSK cluster…</source>
-        <translation>Chọn cụm Amazon MSK…</translation>
+        <translation>Chọn cluster Amazon MSK…</translation>
     </message>
     <message>
         <source>A context named %1 already exists. Choose another name.</source>
@@ -5777,7 +5777,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Client ID</source>
-        <translation>ID máy khách</translation>
+        <translation>ID client</translation>
     </message>
     <message>
         <source>Client secret</source>
@@ -5821,7 +5821,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Client certificate</source>
-        <translation>Chứng chỉ máy khách</translation>
+        <translation>Chứng chỉ client</translation>
     </message>
     <message>
         <source>None</source>
@@ -5885,7 +5885,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Read-only: never change this cluster</source>
-        <translation>Chỉ đọc: không bao giờ thay đổi cụm này</translation>
+        <translation>Chỉ đọc: không bao giờ thay đổi cluster này</translation>
     </message>
     <message>
         <source>Additional properties</source>
@@ -5916,7 +5916,7 @@ rack của controller</translation>
     <name>ui::ContextFormText</name>
     <message>
         <source>Enter a name for the cluster.</source>
-        <translation>Hãy nhập tên cho cụm.</translation>
+        <translation>Hãy nhập tên cho cluster.</translation>
     </message>
     <message>
         <source>A name consists of letters, digits, “.”, “_” and “-”.</source>
@@ -5948,14 +5948,14 @@ rack của controller</translation>
     </message>
     <message>
         <source>Choose the file with the client certificate.</source>
-        <translation>Hãy chọn tệp chứa chứng chỉ máy khách.</translation>
+        <translation>Hãy chọn tệp chứa chứng chỉ client.</translation>
     </message>
 </context>
 <context>
     <name>ui::ContextList</name>
     <message>
         <source>External clusters</source>
-        <translation>Các cụm bên ngoài</translation>
+        <translation>Các cluster bên ngoài</translation>
     </message>
     <message>
         <source>Production</source>
@@ -5990,7 +5990,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Controller %1 at %2: keeps the cluster&apos;s metadata log</source>
-        <translation>Controller %1 tại %2: giữ log siêu dữ liệu của cụm</translation>
+        <translation>Controller %1 tại %2: giữ log siêu dữ liệu của cluster</translation>
     </message>
     <message>
         <source>active</source>
@@ -5998,7 +5998,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>follower</source>
-        <translation>theo sau</translation>
+        <translation>follower</translation>
     </message>
     <message>
         <source>epoch %1</source>
@@ -6030,7 +6030,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Controller %1: keeps the cluster&apos;s metadata log</source>
-        <translation>Controller %1: giữ log metadata của cụm</translation>
+        <translation>Controller %1: giữ log metadata của cluster</translation>
     </message>
 </context>
 <context>
@@ -6112,7 +6112,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The copied records stay on the target. Start the same copy again to continue after them.</source>
-        <translation>Các bản ghi đã sao chép vẫn ở cụm đích. Chạy lại đúng lần sao chép này để tiếp tục.</translation>
+        <translation>Các bản ghi đã sao chép vẫn ở cluster đích. Chạy lại đúng lần sao chép này để tiếp tục.</translation>
     </message>
     <message>
         <source>Stop copying</source>
@@ -6282,7 +6282,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>No topic of the source matches. The pattern .* matches every topic.</source>
-        <translation>Không có topic nào của cụm nguồn khớp. Mẫu .* khớp mọi topic.</translation>
+        <translation>Không có topic nào của cluster nguồn khớp. Mẫu .* khớp mọi topic.</translation>
     </message>
     <message>
         <source>Select at least one topic.</source>
@@ -6293,7 +6293,7 @@ rack của controller</translation>
     <name>ui::CopyWizard</name>
     <message>
         <source>Copy topics to another cluster</source>
-        <translation>Sao chép topic sang cụm khác</translation>
+        <translation>Sao chép topic sang cluster khác</translation>
     </message>
     <message>
         <source>Back</source>
@@ -6313,7 +6313,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Topics are copied with their configuration and records. Each record keeps its key, headers, timestamp and partition, and is written exactly once. The source is only read.</source>
-        <translation>Topic được sao chép cùng cấu hình và bản ghi. Mỗi bản ghi giữ nguyên key, header, timestamp và partition, và được ghi đúng một lần. Cụm nguồn chỉ được đọc.</translation>
+        <translation>Topic được sao chép cùng cấu hình và bản ghi. Mỗi bản ghi giữ nguyên key, header, timestamp và partition, và được ghi đúng một lần. Cluster nguồn chỉ được đọc.</translation>
     </message>
     <message>
         <source>Consumer group offsets</source>
@@ -6321,7 +6321,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Offsets are translated, so that consumers continue at the same record on the target.</source>
-        <translation>Offset được chuyển đổi để consumer tiếp tục đúng bản ghi đó trên cụm đích.</translation>
+        <translation>Offset được chuyển đổi để consumer tiếp tục đúng bản ghi đó trên cluster đích.</translation>
     </message>
     <message>
         <source>ACLs</source>
@@ -6329,7 +6329,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Principals keep their access on the target.</source>
-        <translation>Các principal giữ quyền truy cập trên cụm đích.</translation>
+        <translation>Các principal giữ quyền truy cập trên cluster đích.</translation>
     </message>
     <message>
         <source>Follow</source>
@@ -6357,7 +6357,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Clusters</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>Topics</source>
@@ -6421,23 +6421,23 @@ rack của controller</translation>
     </message>
     <message>
         <source>The target %1 is a production cluster.</source>
-        <translation>Cụm đích %1 là cụm production.</translation>
+        <translation>Cluster đích %1 là cluster production.</translation>
     </message>
     <message>
         <source>Choose the source cluster.</source>
-        <translation>Hãy chọn cụm nguồn.</translation>
+        <translation>Hãy chọn cluster nguồn.</translation>
     </message>
     <message>
         <source>Choose the target cluster. It must be open, or have a saved context.</source>
-        <translation>Hãy chọn cụm đích. Cụm phải đang mở hoặc có context đã lưu.</translation>
+        <translation>Hãy chọn cluster đích. Cluster phải đang mở hoặc có context đã lưu.</translation>
     </message>
     <message>
         <source>The source and the target must differ.</source>
-        <translation>Cụm nguồn và cụm đích phải khác nhau.</translation>
+        <translation>Cluster nguồn và cluster đích phải khác nhau.</translation>
     </message>
     <message>
         <source>%1 is read-only. To allow changes, open it and click “Read-only” above the page.</source>
-        <translation>%1 đang ở chế độ chỉ đọc. Để cho phép thay đổi, hãy mở cụm và nhấp “Chỉ đọc” phía trên trang.</translation>
+        <translation>%1 đang ở chế độ chỉ đọc. Để cho phép thay đổi, hãy mở cluster và nhấp “Chỉ đọc” phía trên trang.</translation>
     </message>
     <message>
         <source>Schemas</source>
@@ -6456,7 +6456,7 @@ rack của controller</translation>
     <name>ui::CostPage</name>
     <message>
         <source>Serverless: cluster-hours</source>
-        <translation>Serverless: giờ cụm</translation>
+        <translation>Serverless: giờ cluster</translation>
     </message>
     <message>
         <source>Serverless: partition-hours</source>
@@ -6488,7 +6488,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>What if: replication factor</source>
-        <translation>Giả sử: số bản sao</translation>
+        <translation>Giả sử: số replica</translation>
     </message>
     <message>
         <source>Follower fetching</source>
@@ -6536,7 +6536,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>What would this cluster cost on AWS?</source>
-        <translation>Cụm này sẽ tốn bao nhiêu trên AWS?</translation>
+        <translation>Cluster này sẽ tốn bao nhiêu trên AWS?</translation>
     </message>
     <message>
         <source>Serverless: GB stored</source>
@@ -6544,7 +6544,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Cross-AZ client traffic: GB</source>
-        <translation>Lưu lượng máy khách liên AZ: GB</translation>
+        <translation>Lưu lượng client liên AZ: GB</translation>
     </message>
     <message>
         <source>Express: GB stored</source>
@@ -6731,7 +6731,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Replication factor</source>
-        <translation>Số bản sao</translation>
+        <translation>Số replica</translation>
     </message>
     <message>
         <source>compact and delete: both</source>
@@ -6759,7 +6759,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>There is one broker: each partition has one replica.</source>
-        <translation>Chỉ có một broker: mỗi partition có một bản sao.</translation>
+        <translation>Chỉ có một broker: mỗi partition có một replica.</translation>
     </message>
     <message>
         <source>Additional configuration</source>
@@ -6767,11 +6767,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>One replica: a partition is offline while its broker is down.</source>
-        <translation>Một bản sao: partition ngoại tuyến khi broker của nó ngừng.</translation>
+        <translation>Một replica: partition ngoại tuyến khi broker của nó ngừng.</translation>
     </message>
     <message>
         <source>Replicas on %1 brokers, spread across AZs where possible.</source>
-        <translation>Bản sao trên %1 broker, trải đều các AZ nếu có thể.</translation>
+        <translation>Replica trên %1 broker, trải đều các AZ nếu có thể.</translation>
     </message>
     <message>
         <source>Retention</source>
@@ -6845,7 +6845,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>Broker</source>
@@ -6861,7 +6861,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Topics and groups are listed while the cluster runs.</source>
-        <translation>Topic và group được liệt kê khi cụm đang chạy.</translation>
+        <translation>Topic và group được liệt kê khi cluster đang chạy.</translation>
     </message>
     <message>
         <source>Name</source>
@@ -6985,7 +6985,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Custom dashboards are available for all clusters.</source>
-        <translation>Bảng theo dõi tùy chỉnh dùng được cho mọi cụm.</translation>
+        <translation>Bảng theo dõi tùy chỉnh dùng được cho mọi cluster.</translation>
     </message>
     <message>
         <source>Enter a unique name.</source>
@@ -7172,12 +7172,12 @@ rack của controller</translation>
     </message>
     <message>
         <source>The graph is too large to show in full. Use the filter, or focus on a node.</source>
-        <translation>Sơ đồ quá lớn để hiện đầy đủ. Hãy dùng bộ lọc hoặc tập trung vào một nút.</translation>
+        <translation>Sơ đồ quá lớn để hiện đầy đủ. Hãy dùng bộ lọc hoặc tập trung vào một node.</translation>
     </message>
     <message numerus="yes">
         <source>%n node(s)</source>
         <translation>
-            <numerusform>%n nút</numerusform>
+            <numerusform>%n node</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -7192,11 +7192,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Start cluster</source>
-        <translation>Khởi động cụm</translation>
+        <translation>Khởi động cluster</translation>
     </message>
     <message>
         <source>No matching nodes</source>
-        <translation>Không có nút nào khớp</translation>
+        <translation>Không có node nào khớp</translation>
     </message>
     <message>
         <source>Show all</source>
@@ -7212,7 +7212,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Select a node first.</source>
-        <translation>Hãy chọn một nút trước.</translation>
+        <translation>Hãy chọn một node trước.</translation>
     </message>
     <message>
         <source>Focus</source>
@@ -7220,7 +7220,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Show only what is upstream and downstream of the selected node</source>
-        <translation>Chỉ hiện thượng nguồn và hạ nguồn của nút đã chọn</translation>
+        <translation>Chỉ hiện thượng nguồn và hạ nguồn của node đã chọn</translation>
     </message>
     <message>
         <source>This system is outside Riparium.</source>
@@ -7232,7 +7232,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Search the topics upstream and downstream of the selected node</source>
-        <translation>Tìm trong các topic ở thượng nguồn và hạ nguồn của nút đã chọn</translation>
+        <translation>Tìm trong các topic ở thượng nguồn và hạ nguồn của node đã chọn</translation>
     </message>
     <message>
         <source>Producer</source>
@@ -7296,7 +7296,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Connected nodes</source>
-        <translation>Các nút được nối</translation>
+        <translation>Các node được nối</translation>
     </message>
     <message>
         <source>Direction</source>
@@ -7336,7 +7336,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Graphviz failed or timed out, so the layout is simplified. Use the filter to show fewer nodes.</source>
-        <translation>Graphviz bị lỗi hoặc quá thời gian chờ nên bố cục được đơn giản hóa. Hãy dùng bộ lọc để hiện ít nút hơn.</translation>
+        <translation>Graphviz bị lỗi hoặc quá thời gian chờ nên bố cục được đơn giản hóa. Hãy dùng bộ lọc để hiện ít node hơn.</translation>
     </message>
     <message>
         <source>The program dot was not found, so the layout is simplified. Install the package graphviz.</source>
@@ -7344,7 +7344,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>An external cluster does not report its producers, consumers without a group, or request errors. Rates are estimated from offsets.</source>
-        <translation>Cụm bên ngoài không báo cáo producer, consumer không có group hay lỗi yêu cầu. Tốc độ được ước tính từ offset.</translation>
+        <translation>Cluster bên ngoài không báo cáo producer, consumer không có group hay lỗi yêu cầu. Tốc độ được ước tính từ offset.</translation>
     </message>
     <message>
         <source>Some clients are missing, because there were too many to count.</source>
@@ -7382,7 +7382,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>SQL push query</source>
@@ -7457,7 +7457,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>%1: not supported by this cluster. %2</source>
-        <translation>%1: cụm này không hỗ trợ. %2</translation>
+        <translation>%1: cluster này không hỗ trợ. %2</translation>
     </message>
     <message>
         <source>%1: not authorized. %2</source>
@@ -7583,7 +7583,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Restarting the nodes one at a time…</source>
-        <translation>Đang khởi động lại lần lượt từng nút…</translation>
+        <translation>Đang khởi động lại lần lượt từng node…</translation>
     </message>
     <message>
         <source>Access is now denied by default.</source>
@@ -7598,15 +7598,15 @@ rack của controller</translation>
     <name>ui::DefaultPort</name>
     <message>
         <source>This cluster cannot answer on localhost:9092. %1</source>
-        <translation>Cụm này không thể trả lời tại localhost:9092. %1</translation>
+        <translation>Cluster này không thể trả lời tại localhost:9092. %1</translation>
     </message>
     <message>
         <source>This cluster also answers on localhost:9092, the default of most clients.</source>
-        <translation>Cụm này cũng trả lời tại localhost:9092, địa chỉ mặc định của hầu hết máy khách.</translation>
+        <translation>Cluster này cũng trả lời tại localhost:9092, địa chỉ mặc định của hầu hết client.</translation>
     </message>
     <message>
         <source>This cluster also answers on localhost:9092 while it is running.</source>
-        <translation>Khi đang chạy, cụm này cũng trả lời tại localhost:9092.</translation>
+        <translation>Khi đang chạy, cluster này cũng trả lời tại localhost:9092.</translation>
     </message>
     <message>
         <source>Answer on localhost:9092</source>
@@ -7633,7 +7633,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Also delete the cluster file %1</source>
-        <translation>Xóa cả tệp cụm %1</translation>
+        <translation>Xóa cả tệp cluster %1</translation>
     </message>
     <message>
         <source>Delete cluster</source>
@@ -7661,7 +7661,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Nothing was deleted, because the cluster&apos;s AWS account could not be opened: %1</source>
-        <translation>Chưa xóa gì, vì không mở được tài khoản AWS của cụm: %1</translation>
+        <translation>Chưa xóa gì, vì không mở được tài khoản AWS của cluster: %1</translation>
     </message>
     <message>
         <source>Stopping the cluster…</source>
@@ -7677,7 +7677,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster could not be removed from the AWS account.</source>
-        <translation>Không gỡ được cụm khỏi tài khoản AWS.</translation>
+        <translation>Không gỡ được cluster khỏi tài khoản AWS.</translation>
     </message>
     <message>
         <source>The folder %1 was kept, because it contains other files.</source>
@@ -7835,7 +7835,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Start the cluster first. It has addresses only while running.</source>
-        <translation>Hãy khởi động cụm trước. Cụm chỉ có địa chỉ khi đang chạy.</translation>
+        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
 </context>
 <context>
@@ -7877,7 +7877,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
-        <translation>Tài liệu cụm (*.riparium *.yaml *.yml *.json)</translation>
+        <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
     <message>
         <source>All files (*)</source>
@@ -8040,11 +8040,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>The document declares the cluster&apos;s AZs, topics, users, ACLs, quotas, schemas and connectors, so that you can keep them in version control. It contains no records and no passwords.</source>
-        <translation>Tài liệu khai báo AZ, topic, người dùng, ACL, quota, schema và connector của cụm để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
+        <translation>Tài liệu khai báo AZ, topic, người dùng, ACL, quota, schema và connector của cluster để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
     </message>
     <message>
         <source>The cluster has not been read yet.</source>
-        <translation>Cụm chưa được đọc xong.</translation>
+        <translation>Cluster chưa được đọc xong.</translation>
     </message>
     <message>
         <source>Continue without these parts</source>
@@ -8078,15 +8078,15 @@ rack của controller</translation>
     </message>
     <message>
         <source>Client configuration for %1</source>
-        <translation>Cấu hình máy khách cho %1</translation>
+        <translation>Cấu hình client cho %1</translation>
     </message>
     <message>
         <source>Clients connect with %1.</source>
-        <translation>Máy khách kết nối bằng %1.</translation>
+        <translation>Client kết nối bằng %1.</translation>
     </message>
     <message>
         <source>Stored secrets are never shown. Fill in the credentials, and add certificates if the cluster needs them.</source>
-        <translation>Thông tin bí mật đã lưu không bao giờ được hiển thị. Hãy điền thông tin xác thực, và thêm chứng chỉ nếu cụm cần.</translation>
+        <translation>Thông tin bí mật đã lưu không bao giờ được hiển thị. Hãy điền thông tin xác thực, và thêm chứng chỉ nếu cluster cần.</translation>
     </message>
     <message>
         <source>bootstrap servers</source>
@@ -8109,7 +8109,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cụm trước.</translation>
+        <translation>Hãy khởi động cluster trước.</translation>
     </message>
 </context>
 <context>
@@ -8144,7 +8144,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>the cluster is down until it returns; no data is lost</source>
-        <translation>cụm ngừng cho đến khi nó trở lại; không mất dữ liệu</translation>
+        <translation>cluster ngừng cho đến khi nó trở lại; không mất dữ liệu</translation>
     </message>
     <message>
         <source>One AZ fails</source>
@@ -8164,15 +8164,15 @@ rack của controller</translation>
     </message>
     <message>
         <source>New topics have 3 replicas; 2 must be in sync to accept acks=all.</source>
-        <translation>Topic mới có 3 bản sao; 2 phải đồng bộ để nhận acks=all.</translation>
+        <translation>Topic mới có 3 replica; 2 phải đồng bộ để nhận acks=all.</translation>
     </message>
     <message>
         <source>New topics have 2 replicas; 1 must be in sync to accept acks=all.</source>
-        <translation>Topic mới có 2 bản sao; 1 phải đồng bộ để nhận acks=all.</translation>
+        <translation>Topic mới có 2 replica; 1 phải đồng bộ để nhận acks=all.</translation>
     </message>
     <message>
         <source>New topics have one replica: a failed broker&apos;s partitions are offline until it returns.</source>
-        <translation>Topic mới có một bản sao: partition của broker hỏng ngoại tuyến cho đến khi nó trở lại.</translation>
+        <translation>Topic mới có một replica: partition của broker hỏng ngoại tuyến cho đến khi nó trở lại.</translation>
     </message>
 </context>
 <context>
@@ -8299,11 +8299,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Power loss of the whole cluster…</source>
-        <translation>Mất điện toàn cụm…</translation>
+        <translation>Mất điện toàn cluster…</translation>
     </message>
     <message>
         <source>Cut the power of the whole cluster</source>
-        <translation>Cắt điện toàn cụm</translation>
+        <translation>Cắt điện toàn cluster</translation>
     </message>
     <message>
         <source>Restore disk</source>
@@ -8439,7 +8439,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Every partition has another in-sync replica, from which it is copied again.</source>
-        <translation>Mọi partition đều có một bản sao đồng bộ khác, và sẽ được chép lại từ đó.</translation>
+        <translation>Mọi partition đều có một replica đồng bộ khác, và sẽ được chép lại từ đó.</translation>
     </message>
     <message>
         <source>Lose the volume of %1?</source>
@@ -8463,7 +8463,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Partitions without another in-sync replica: %1. Their records are lost for good.</source>
-        <translation>Số partition không có bản sao đồng bộ nào khác: %1. Bản ghi của chúng sẽ mất vĩnh viễn.</translation>
+        <translation>Số partition không có replica đồng bộ nào khác: %1. Bản ghi của chúng sẽ mất vĩnh viễn.</translation>
     </message>
 </context>
 <context>
@@ -9092,7 +9092,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Inferred from the client&apos;s address.</source>
-        <translation>Suy ra từ địa chỉ của máy khách.</translation>
+        <translation>Suy ra từ địa chỉ của client.</translation>
     </message>
     <message>
         <source>The age of the next record to consume, by its timestamp</source>
@@ -9183,11 +9183,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Filter groups</source>
-        <translation>Lọc nhóm</translation>
+        <translation>Lọc group</translation>
     </message>
     <message>
         <source>Groups may be missing: a coordinator is offline.</source>
-        <translation>Có thể thiếu nhóm: một coordinator đang ngoại tuyến.</translation>
+        <translation>Có thể thiếu group: một coordinator đang ngoại tuyến.</translation>
     </message>
 </context>
 <context>
@@ -9325,7 +9325,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Under-replicated</source>
-        <translation>Thiếu bản sao</translation>
+        <translation>Thiếu replica</translation>
     </message>
     <message>
         <source>What if %1?</source>
@@ -9333,7 +9333,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>%1 replicas</source>
-        <translation>%1 bản sao</translation>
+        <translation>%1 replica</translation>
     </message>
     <message>
         <source>Load sample</source>
@@ -9381,11 +9381,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>Partitions that have out-of-sync replicas or are offline</source>
-        <translation>Partition có bản sao mất đồng bộ hoặc ngoại tuyến</translation>
+        <translation>Partition có replica mất đồng bộ hoặc ngoại tuyến</translation>
     </message>
     <message>
         <source>Its records stay on disk. Start it so that Kafka clients can connect.</source>
-        <translation>Bản ghi vẫn còn trên đĩa. Hãy khởi động để máy khách Kafka kết nối.</translation>
+        <translation>Bản ghi vẫn còn trên đĩa. Hãy khởi động để client Kafka kết nối.</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -9405,7 +9405,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Show client</source>
-        <translation>Xem máy khách</translation>
+        <translation>Xem client</translation>
     </message>
     <message>
         <source>%1 of %2 used. The forecast uses the produce rate of the last minutes and each topic&apos;s retention.</source>
@@ -9418,7 +9418,7 @@ rack của controller</translation>
     <message numerus="yes">
         <source>%n more failing</source>
         <translation>
-            <numerusform>thêm %n máy khách lỗi</numerusform>
+            <numerusform>thêm %n client lỗi</numerusform>
         </translation>
     </message>
 </context>
@@ -9430,7 +9430,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cụm trước. Cụm chỉ có địa chỉ khi đang chạy.</translation>
+        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
         <source>Overview</source>
@@ -9549,7 +9549,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Their policies control what IAM clients can do.</source>
-        <translation>Chính sách của họ quyết định máy khách IAM được làm gì.</translation>
+        <translation>Chính sách của họ quyết định client IAM được làm gì.</translation>
     </message>
     <message>
         <source>Policy simulator</source>
@@ -9569,7 +9569,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>This cluster&apos;s IAM listener is disabled. Enable it under Security.</source>
-        <translation>Listener IAM của cụm này đang tắt. Hãy bật ở Bảo mật.</translation>
+        <translation>Listener IAM của cluster này đang tắt. Hãy bật ở Bảo mật.</translation>
     </message>
     <message>
         <source>Only these identities can authenticate with IAM.</source>
@@ -9605,15 +9605,15 @@ rack của controller</translation>
     </message>
     <message>
         <source>It gets an editable policy for this cluster.</source>
-        <translation>Danh tính này sẽ có một chính sách sửa được cho cụm này.</translation>
+        <translation>Danh tính này sẽ có một chính sách sửa được cho cluster này.</translation>
     </message>
     <message>
         <source>Its policies and access keys are deleted too. Connected clients that use it lose all access.</source>
-        <translation>Chính sách và khóa truy cập cũng bị xóa. Máy khách đang dùng nó sẽ mất mọi quyền.</translation>
+        <translation>Chính sách và khóa truy cập cũng bị xóa. Client đang dùng nó sẽ mất mọi quyền.</translation>
     </message>
     <message>
         <source>Valid for 12 hours. Add this to ~/.aws/config and start the client with AWS_PROFILE=riparium-%1. Unset AWS_ACCESS_KEY_ID, which takes precedence.</source>
-        <translation>Có hiệu lực 12 giờ. Thêm nội dung này vào ~/.aws/config và chạy máy khách với AWS_PROFILE=riparium-%1. Hãy bỏ AWS_ACCESS_KEY_ID vì biến này được ưu tiên.</translation>
+        <translation>Có hiệu lực 12 giờ. Thêm nội dung này vào ~/.aws/config và chạy client với AWS_PROFILE=riparium-%1. Hãy bỏ AWS_ACCESS_KEY_ID vì biến này được ưu tiên.</translation>
     </message>
     <message>
         <source>Policies apply to these identities. Unknown access keys from your own operating-system user act as the root, unless you turn that off under AWS account.</source>
@@ -9876,7 +9876,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster is no longer encrypted.</source>
-        <translation>Cụm không còn được mã hóa.</translation>
+        <translation>Cluster không còn được mã hóa.</translation>
     </message>
     <message>
         <source>Delete key %1?</source>
@@ -9936,7 +9936,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Provide the master key to list the keys and start the cluster.</source>
-        <translation>Hãy cung cấp khóa chính để xem các khóa và khởi động cụm.</translation>
+        <translation>Hãy cung cấp khóa chính để xem các khóa và khởi động cluster.</translation>
     </message>
     <message>
         <source>Not encrypted at rest</source>
@@ -9972,7 +9972,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Records and metadata are rewritten with AES-256-GCM. A running cluster is stopped while this happens. The data cannot be read without the master key.</source>
-        <translation>Bản ghi và metadata được ghi lại bằng AES-256-GCM. Cụm đang chạy sẽ dừng trong lúc này. Không có khóa chính thì không đọc được dữ liệu.</translation>
+        <translation>Bản ghi và metadata được ghi lại bằng AES-256-GCM. Cluster đang chạy sẽ dừng trong lúc này. Không có khóa chính thì không đọc được dữ liệu.</translation>
     </message>
     <message>
         <source>Store the master key in the system keyring</source>
@@ -9988,11 +9988,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>The cluster is encrypted with the existing master key in %1.</source>
-        <translation>Cụm được mã hóa bằng khóa chính có sẵn trong %1.</translation>
+        <translation>Cluster được mã hóa bằng khóa chính có sẵn trong %1.</translation>
     </message>
     <message>
         <source>The cluster is encrypted at rest.</source>
-        <translation>Cụm được mã hóa khi lưu trữ.</translation>
+        <translation>Cluster được mã hóa khi lưu trữ.</translation>
     </message>
     <message>
         <source>Waiting for the system keyring…</source>
@@ -10004,11 +10004,11 @@ rack của controller</translation>
     </message>
     <message>
         <source>All records are rewritten unencrypted. A running cluster is stopped while this happens.</source>
-        <translation>Mọi bản ghi được ghi lại không mã hóa. Cụm đang chạy sẽ dừng trong lúc này.</translation>
+        <translation>Mọi bản ghi được ghi lại không mã hóa. Cluster đang chạy sẽ dừng trong lúc này.</translation>
     </message>
     <message>
         <source>Files that use older keys are rewritten with the newest key. A running cluster is stopped while this happens.</source>
-        <translation>Tệp dùng khóa cũ được ghi lại bằng khóa mới nhất. Cụm đang chạy sẽ dừng trong lúc này.</translation>
+        <translation>Tệp dùng khóa cũ được ghi lại bằng khóa mới nhất. Cluster đang chạy sẽ dừng trong lúc này.</translation>
     </message>
     <message>
         <source>All files use the newest key. You can delete the others.</source>
@@ -10028,7 +10028,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>%1 was not overwritten: it may be the only key of another cluster. Choose a new name.</source>
-        <translation>Không ghi đè %1: đó có thể là khóa duy nhất của cụm khác. Hãy chọn tên mới.</translation>
+        <translation>Không ghi đè %1: đó có thể là khóa duy nhất của cluster khác. Hãy chọn tên mới.</translation>
     </message>
     <message>
         <source>Could not read the master key from the system keyring: %1</source>
@@ -10036,7 +10036,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Anyone who has %1 can decrypt the cluster.</source>
-        <translation>Ai có %1 đều giải mã được cụm.</translation>
+        <translation>Ai có %1 đều giải mã được cluster.</translation>
     </message>
     <message>
         <source>Choose the key file.</source>
@@ -10079,7 +10079,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Paste it into a terminal to use command-line tools on the lab&apos;s cluster.</source>
-        <translation>Dán vào terminal để dùng các công cụ dòng lệnh với cụm của bài thực hành.</translation>
+        <translation>Dán vào terminal để dùng các công cụ dòng lệnh với cluster của bài thực hành.</translation>
     </message>
     <message>
         <source>Leave</source>
@@ -10087,7 +10087,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>The lab&apos;s cluster is deleted, and your progress is kept.</source>
-        <translation>Cụm của bài thực hành bị xóa, còn tiến độ của bạn được giữ lại.</translation>
+        <translation>Cluster của bài thực hành bị xóa, còn tiến độ của bạn được giữ lại.</translation>
     </message>
     <message>
         <source>Question %1 of %2</source>
@@ -10167,7 +10167,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Starting the lab&apos;s cluster…</source>
-        <translation>Đang khởi động cụm của bài thực hành…</translation>
+        <translation>Đang khởi động cluster của bài thực hành…</translation>
     </message>
     <message>
         <source>Restoring your progress…</source>
@@ -10214,7 +10214,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Learn Kafka and Amazon MSK by doing. Each lab has its own temporary cluster. You can leave it and resume later.</source>
-        <translation>Học Kafka và Amazon MSK qua thực hành. Mỗi bài có một cụm tạm thời riêng. Bạn có thể rời bài và tiếp tục sau.</translation>
+        <translation>Học Kafka và Amazon MSK qua thực hành. Mỗi bài có một cluster tạm thời riêng. Bạn có thể rời bài và tiếp tục sau.</translation>
     </message>
     <message>
         <source>Try again</source>
@@ -10285,7 +10285,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>time waiting for the log, replicas, records or other members</source>
-        <translation>thời gian chờ log, bản sao, bản ghi hoặc thành viên khác</translation>
+        <translation>thời gian chờ log, replica, bản ghi hoặc thành viên khác</translation>
     </message>
     <message>
         <source>response queue</source>
@@ -10402,7 +10402,7 @@ rack của controller</translation>
     </message>
     <message>
         <source>Affects all traffic between the two AZs: replication, the metadata quorum and cross-AZ clients. Packet loss appears as TCP retransmission delay.</source>
-        <translation>Ảnh hưởng mọi lưu lượng giữa hai AZ: sao chép, quorum metadata và máy khách liên AZ. Mất gói biểu hiện thành độ trễ truyền lại của TCP.</translation>
+        <translation>Ảnh hưởng mọi lưu lượng giữa hai AZ: sao chép, quorum metadata và client liên AZ. Mất gói biểu hiện thành độ trễ truyền lại của TCP.</translation>
     </message>
     <message>
         <source>Same in both directions</source>
@@ -10484,7 +10484,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Clients need</source>
-        <translation>Máy khách cần</translation>
+        <translation>Client cần</translation>
     </message>
     <message>
         <source>State</source>
@@ -10492,7 +10492,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Client certificates</source>
-        <translation>Chứng chỉ máy khách</translation>
+        <translation>Chứng chỉ client</translation>
     </message>
     <message>
         <source>not requested</source>
@@ -10564,15 +10564,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>This machine had no address on that network at startup. Restart the cluster when it has one.</source>
-        <translation>Lúc khởi động, máy này không có địa chỉ trên mạng đó. Hãy khởi động lại cụm khi đã có.</translation>
+        <translation>Lúc khởi động, máy này không có địa chỉ trên mạng đó. Hãy khởi động lại cluster khi đã có.</translation>
     </message>
     <message>
         <source>Any host on this network can try passwords and flood the brokers. Authenticated clients are limited only by ACLs.</source>
-        <translation>Mọi máy trong mạng này có thể thử mật khẩu và làm quá tải broker. Máy khách đã xác thực chỉ bị giới hạn bởi ACL.</translation>
+        <translation>Mọi máy trong mạng này có thể thử mật khẩu và làm quá tải broker. Client đã xác thực chỉ bị giới hạn bởi ACL.</translation>
     </message>
     <message>
         <source>All containers on this machine can reach all enabled listeners. See Client configuration for the addresses.</source>
-        <translation>Mọi container trên máy này truy cập được mọi listener đang bật. Xem địa chỉ ở Cấu hình máy khách.</translation>
+        <translation>Mọi container trên máy này truy cập được mọi listener đang bật. Xem địa chỉ ở Cấu hình client.</translation>
     </message>
     <message>
         <source>Applications in containers cannot connect to 127.x.</source>
@@ -10615,19 +10615,19 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Enable at least one listener, or clients cannot connect.</source>
-        <translation>Hãy bật ít nhất một listener, nếu không máy khách không thể kết nối.</translation>
+        <translation>Hãy bật ít nhất một listener, nếu không client không thể kết nối.</translation>
     </message>
     <message>
         <source>Network access requires SCRAM over TLS, IAM or required client certificates.</source>
-        <translation>Truy cập qua mạng yêu cầu SCRAM qua TLS, IAM hoặc chứng chỉ máy khách bắt buộc.</translation>
+        <translation>Truy cập qua mạng yêu cầu SCRAM qua TLS, IAM hoặc chứng chỉ client bắt buộc.</translation>
     </message>
     <message>
         <source>SCRAM, IAM and client certificates require inter-broker TLS.</source>
-        <translation>SCRAM, IAM và chứng chỉ máy khách yêu cầu TLS giữa các broker.</translation>
+        <translation>SCRAM, IAM và chứng chỉ client yêu cầu TLS giữa các broker.</translation>
     </message>
     <message>
         <source>Public access with SCRAM or client certificates requires “Deny by default”. Turn it on in the ACLs tab.</source>
-        <translation>Truy cập công khai bằng SCRAM hoặc chứng chỉ máy khách yêu cầu “Mặc định từ chối”. Hãy bật ở thẻ ACL.</translation>
+        <translation>Truy cập công khai bằng SCRAM hoặc chứng chỉ client yêu cầu “Mặc định từ chối”. Hãy bật ở thẻ ACL.</translation>
     </message>
     <message>
         <source>SCRAM requires TLS.</source>
@@ -10635,7 +10635,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Client certificates require the TLS listener. Enable it.</source>
-        <translation>Chứng chỉ máy khách yêu cầu listener TLS. Hãy bật nó.</translation>
+        <translation>Chứng chỉ client yêu cầu listener TLS. Hãy bật nó.</translation>
     </message>
     <message>
         <source>Enforce MSK&apos;s rules</source>
@@ -10659,7 +10659,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Enable or disable listeners to control how clients connect.</source>
-        <translation>Bật hoặc tắt listener để quyết định cách máy khách kết nối.</translation>
+        <translation>Bật hoặc tắt listener để quyết định cách client kết nối.</translation>
     </message>
     <message>
         <source>The change takes effect at the next start.</source>
@@ -10667,15 +10667,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The broker restarts, and clients wait until it is back.</source>
-        <translation>Broker khởi động lại, máy khách phải chờ đến khi xong.</translation>
+        <translation>Broker khởi động lại, client phải chờ đến khi xong.</translation>
     </message>
     <message>
         <source>A rolling restart follows. Clients keep using the other brokers.</source>
-        <translation>Sau đó sẽ khởi động lại luân phiên. Máy khách tiếp tục dùng các broker khác.</translation>
+        <translation>Sau đó sẽ khởi động lại luân phiên. Client tiếp tục dùng các broker khác.</translation>
     </message>
     <message>
         <source>Clients that use %1 will be disconnected. Update them first (see Client configuration).</source>
-        <translation>Máy khách dùng %1 sẽ bị ngắt. Hãy cập nhật chúng trước (xem Cấu hình máy khách).</translation>
+        <translation>Client dùng %1 sẽ bị ngắt. Hãy cập nhật chúng trước (xem Cấu hình client).</translation>
     </message>
     <message>
         <source>A rolling restart is in progress.</source>
@@ -10872,7 +10872,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Client error</source>
-        <translation>Lỗi máy khách</translation>
+        <translation>Lỗi client</translation>
     </message>
     <message>
         <source>Count</source>
@@ -10884,11 +10884,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>No client errors.</source>
-        <translation>Không có lỗi máy khách.</translation>
+        <translation>Không có lỗi client.</translation>
     </message>
     <message>
         <source>Client errors</source>
-        <translation>Lỗi máy khách</translation>
+        <translation>Lỗi client</translation>
     </message>
     <message>
         <source>Time from sending a record to its acknowledgement, over the last 10 s</source>
@@ -10932,7 +10932,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Records that a member of the group had already read</source>
-        <translation>Các bản ghi mà một thành viên của nhóm đã đọc rồi</translation>
+        <translation>Các bản ghi mà một thành viên của group đã đọc rồi</translation>
     </message>
     <message>
         <source>Records that were written to the topic twice</source>
@@ -11018,7 +11018,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Replica</source>
-        <translation>Bản sao</translation>
+        <translation>Replica</translation>
     </message>
     <message>
         <source>Segments</source>
@@ -11162,7 +11162,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Log segments</source>
-        <translation>Phân đoạn log</translation>
+        <translation>Segment log</translation>
     </message>
     <message>
         <source>Base offset</source>
@@ -11178,7 +11178,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The active segment keeps its indexes in memory and is never compacted.</source>
-        <translation>Phân đoạn đang hoạt động giữ chỉ mục trong bộ nhớ và không bao giờ được compact.</translation>
+        <translation>Segment đang hoạt động giữ chỉ mục trong bộ nhớ và không bao giờ được compact.</translation>
     </message>
     <message>
         <source>Incomplete batch at position %1.</source>
@@ -11229,7 +11229,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Node</source>
-        <translation>Nút</translation>
+        <translation>Node</translation>
     </message>
     <message>
         <source>Category</source>
@@ -11253,7 +11253,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>All nodes</source>
-        <translation>Mọi nút</translation>
+        <translation>Mọi node</translation>
     </message>
     <message>
         <source>Deliver broker logs</source>
@@ -11313,7 +11313,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Kafka&apos;s protocol gives no access to broker logs. The cluster&apos;s log has the changes that Riparium has observed.</source>
-        <translation>Giao thức Kafka không cho truy cập log của broker. Log của cụm có các thay đổi mà Riparium đã quan sát được.</translation>
+        <translation>Giao thức Kafka không cho truy cập log của broker. Log của cluster có các thay đổi mà Riparium đã quan sát được.</translation>
     </message>
     <message>
         <source>This program</source>
@@ -11352,7 +11352,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Stop cluster</source>
-        <translation>Dừng cụm</translation>
+        <translation>Dừng cluster</translation>
     </message>
     <message>
         <source>Still running: %1. Stop and quit?</source>
@@ -11506,7 +11506,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::Menus</name>
     <message>
         <source>&amp;Cluster</source>
-        <translation>&amp;Cụm</translation>
+        <translation>&amp;Cluster</translation>
     </message>
     <message>
         <source>&amp;Edit</source>
@@ -11530,7 +11530,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Open a cluster first.</source>
-        <translation>Hãy mở một cụm trước.</translation>
+        <translation>Hãy mở một cluster trước.</translation>
     </message>
     <message>
         <source>F&amp;aults</source>
@@ -11538,7 +11538,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>No recent clusters</source>
-        <translation>Không có cụm gần đây</translation>
+        <translation>Không có cluster gần đây</translation>
     </message>
     <message>
         <source>&amp;Migration</source>
@@ -11558,7 +11558,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>This cluster</source>
-        <translation>Cụm này</translation>
+        <translation>Cluster này</translation>
     </message>
 </context>
 <context>
@@ -11613,7 +11613,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Not applicable to a local cluster.</source>
-        <translation>Không áp dụng cho cụm cục bộ.</translation>
+        <translation>Không áp dụng cho cluster cục bộ.</translation>
     </message>
     <message>
         <source>total</source>
@@ -11720,7 +11720,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>%1 from client %2</source>
-        <translation>%1 từ máy khách %2</translation>
+        <translation>%1 từ client %2</translation>
     </message>
 </context>
 <context>
@@ -11743,11 +11743,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Copy topics to another cluster…</source>
-        <translation>Sao chép topic sang cụm khác…</translation>
+        <translation>Sao chép topic sang cluster khác…</translation>
     </message>
     <message>
         <source>Cluster document (YAML or JSON)</source>
-        <translation>Tài liệu cụm (YAML hoặc JSON)</translation>
+        <translation>Tài liệu cluster (YAML hoặc JSON)</translation>
     </message>
     <message>
         <source>The AZs, topics, users, ACLs, quotas, schemas and connectors, for version control. Leaves out records and passwords.</source>
@@ -11800,11 +11800,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Cluster name</source>
-        <translation>Tên cụm</translation>
+        <translation>Tên cluster</translation>
     </message>
     <message>
         <source>Cluster type</source>
-        <translation>Loại cụm</translation>
+        <translation>Loại cluster</translation>
     </message>
     <message>
         <source>Provisioned</source>
@@ -11860,7 +11860,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Import a cluster</source>
-        <translation>Nhập một cụm</translation>
+        <translation>Nhập một cluster</translation>
     </message>
     <message>
         <source>CloudFormation, Terraform, DescribeClusterV2 (*.yaml *.yml *.json *.template *.tf)</source>
@@ -11880,11 +11880,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The cluster is imported as %1.</source>
-        <translation>Cụm đã được nhập với tên %1.</translation>
+        <translation>Cluster đã được nhập với tên %1.</translation>
     </message>
     <message>
         <source>New MSK-style cluster</source>
-        <translation>Cụm kiểu MSK mới</translation>
+        <translation>Cluster kiểu MSK mới</translation>
     </message>
     <message>
         <source>Uses MSK&apos;s options, rules and defaults. The brokers run on this machine.</source>
@@ -11896,7 +11896,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Client encryption</source>
-        <translation>Mã hóa máy khách</translation>
+        <translation>Mã hóa client</translation>
     </message>
     <message>
         <source>On AWS, without traffic: %1 a month</source>
@@ -11911,7 +11911,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::MskListDialog</name>
     <message>
         <source>Add an Amazon MSK cluster</source>
-        <translation>Thêm cụm Amazon MSK</translation>
+        <translation>Thêm cluster Amazon MSK</translation>
     </message>
     <message>
         <source>Listing needs the permissions kafka:ListClustersV2 and kafka:GetBootstrapBrokers.</source>
@@ -11931,15 +11931,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>List clusters</source>
-        <translation>Liệt kê cụm</translation>
+        <translation>Liệt kê cluster</translation>
     </message>
     <message>
         <source>MSK clusters</source>
-        <translation>Các cụm MSK</translation>
+        <translation>Các cluster MSK</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>State</source>
@@ -11959,11 +11959,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Add cluster</source>
-        <translation>Thêm cụm</translation>
+        <translation>Thêm cluster</translation>
     </message>
     <message>
         <source>Select a listener of an active cluster first.</source>
-        <translation>Hãy chọn một listener của cụm đang hoạt động trước.</translation>
+        <translation>Hãy chọn một listener của cluster đang hoạt động trước.</translation>
     </message>
     <message>
         <source>Enter a region</source>
@@ -11979,11 +11979,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Could not list the clusters</source>
-        <translation>Không liệt kê được các cụm</translation>
+        <translation>Không liệt kê được các cluster</translation>
     </message>
     <message>
         <source>No MSK clusters in %1</source>
-        <translation>Không có cụm MSK nào trong %1</translation>
+        <translation>Không có cluster MSK nào trong %1</translation>
     </message>
     <message>
         <source>Try another region or profile.</source>
@@ -12018,7 +12018,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Client certificates</source>
-        <translation>Chứng chỉ máy khách</translation>
+        <translation>Chứng chỉ client</translation>
     </message>
     <message>
         <source>Configuration</source>
@@ -12142,15 +12142,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Start the cluster first. The export includes its topics, users and ACLs.</source>
-        <translation>Hãy khởi động cụm trước. Bản xuất gồm topic, người dùng và ACL.</translation>
+        <translation>Hãy khởi động cluster trước. Bản xuất gồm topic, người dùng và ACL.</translation>
     </message>
     <message>
         <source>Creates this cluster on AWS with its topics, users and ACLs. Passwords are not included.</source>
-        <translation>Tạo cụm này trên AWS cùng topic, người dùng và ACL. Không gồm mật khẩu.</translation>
+        <translation>Tạo cluster này trên AWS cùng topic, người dùng và ACL. Không gồm mật khẩu.</translation>
     </message>
     <message>
         <source>AWS would reject this cluster: %1</source>
-        <translation>AWS sẽ từ chối cụm này: %1</translation>
+        <translation>AWS sẽ từ chối cluster này: %1</translation>
     </message>
     <message>
         <source>Storage mode</source>
@@ -12182,7 +12182,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Cluster version</source>
-        <translation>Phiên bản cụm</translation>
+        <translation>Phiên bản cluster</translation>
     </message>
     <message>
         <source>TLS or plaintext</source>
@@ -12237,7 +12237,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>A file that creates the cluster and its topics on AWS. Leaves out records and passwords. Only Terraform also creates the ACLs.</source>
-        <translation>Tệp dùng để tạo cụm và các topic trên AWS. Không gồm bản ghi và mật khẩu. Chỉ Terraform mới tạo cả ACL.</translation>
+        <translation>Tệp dùng để tạo cluster và các topic trên AWS. Không gồm bản ghi và mật khẩu. Chỉ Terraform mới tạo cả ACL.</translation>
     </message>
 </context>
 <context>
@@ -12248,15 +12248,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>CREATING: the MSK API gives out bootstrap brokers once the cluster is ACTIVE.</source>
-        <translation>CREATING: API MSK sẽ cung cấp các bootstrap broker khi cụm ở trạng thái ACTIVE.</translation>
+        <translation>CREATING: API MSK sẽ cung cấp các bootstrap broker khi cluster ở trạng thái ACTIVE.</translation>
     </message>
     <message>
         <source>%1: a cluster operation is in progress. Brokers may restart one at a time.</source>
-        <translation>%1: một thao tác trên cụm đang diễn ra. Các broker có thể khởi động lại lần lượt.</translation>
+        <translation>%1: một thao tác trên cluster đang diễn ra. Các broker có thể khởi động lại lần lượt.</translation>
     </message>
     <message>
         <source>DELETING: the cluster and its data are being removed.</source>
-        <translation>DELETING: cụm và dữ liệu của nó đang được xóa.</translation>
+        <translation>DELETING: cluster và dữ liệu của nó đang được xóa.</translation>
     </message>
     <message>
         <source>Restart</source>
@@ -12323,7 +12323,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>No client can connect</source>
-        <translation>Không máy khách nào kết nối được</translation>
+        <translation>Không client nào kết nối được</translation>
     </message>
     <message>
         <source>Add a rule to allow inbound connections.</source>
@@ -12351,7 +12351,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Connections that match no rule are rejected. Local programs connect from 127.0.0.1. The cluster&apos;s own nodes are always allowed.</source>
-        <translation>Kết nối không khớp quy tắc nào sẽ bị từ chối. Chương trình cục bộ kết nối từ 127.0.0.1. Các node của cụm luôn được phép.</translation>
+        <translation>Kết nối không khớp quy tắc nào sẽ bị từ chối. Chương trình cục bộ kết nối từ 127.0.0.1. Các node của cluster luôn được phép.</translation>
     </message>
     <message>
         <source>Enter an address or a range.</source>
@@ -12359,7 +12359,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>No client can connect: the security groups %1 have no inbound rule.</source>
-        <translation>Không máy khách nào kết nối được: các security group %1 không có quy tắc inbound nào.</translation>
+        <translation>Không client nào kết nối được: các security group %1 không có quy tắc inbound nào.</translation>
     </message>
     <message>
         <source>The security groups %1 allow only these sources and ports: %2.</source>
@@ -12374,7 +12374,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::NewClusterDialog</name>
     <message>
         <source>New cluster</source>
-        <translation>Cụm mới</translation>
+        <translation>Cluster mới</translation>
     </message>
     <message>
         <source>Single broker</source>
@@ -12460,7 +12460,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>This cluster already exists. Choose another name, or open it.</source>
-        <translation>Cụm này đã tồn tại. Hãy chọn tên khác hoặc mở nó.</translation>
+        <translation>Cluster này đã tồn tại. Hãy chọn tên khác hoặc mở nó.</translation>
     </message>
     <message>
         <source>The size of each broker&apos;s volume. No disk space is reserved.</source>
@@ -12496,7 +12496,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Clients need a password or a certificate.</source>
-        <translation>Máy khách cần mật khẩu hoặc chứng chỉ.</translation>
+        <translation>Client cần mật khẩu hoặc chứng chỉ.</translation>
     </message>
     <message>
         <source>Moves old segments to a folder or to S3.</source>
@@ -12567,7 +12567,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Replicas</source>
-        <translation>Bản sao</translation>
+        <translation>Replica</translation>
     </message>
     <message>
         <source>Disk</source>
@@ -12751,11 +12751,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::Operations</name>
     <message>
         <source>Every partition is led by its preferred replica.</source>
-        <translation>Mọi partition đều do bản sao ưu tiên làm leader.</translation>
+        <translation>Mọi partition đều do replica ưu tiên làm leader.</translation>
     </message>
     <message>
         <source>Stop the cluster first: Apache Kafka takes over its folders.</source>
-        <translation>Hãy dừng cụm trước: Apache Kafka sẽ tiếp quản các thư mục của nó.</translation>
+        <translation>Hãy dừng cluster trước: Apache Kafka sẽ tiếp quản các thư mục của nó.</translation>
     </message>
     <message>
         <source>Show the folder</source>
@@ -12827,7 +12827,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Only a local cluster can be exported.</source>
-        <translation>Chỉ xuất được cụm cục bộ.</translation>
+        <translation>Chỉ xuất được cluster cục bộ.</translation>
     </message>
     <message>
         <source>Export failed</source>
@@ -12885,7 +12885,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Simulates MSK patching: the next broker restarts once all replicas are back in sync. On MSK, each broker is down for 5 to 15 minutes.</source>
-        <translation>Mô phỏng việc vá lỗi của MSK: broker kế tiếp khởi động lại khi mọi bản sao đã đồng bộ. Trên MSK, mỗi broker ngừng 5 đến 15 phút.</translation>
+        <translation>Mô phỏng việc vá lỗi của MSK: broker kế tiếp khởi động lại khi mọi replica đã đồng bộ. Trên MSK, mỗi broker ngừng 5 đến 15 phút.</translation>
     </message>
     <message>
         <source>only while it restarts</source>
@@ -12967,7 +12967,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cụm trước.</translation>
+        <translation>Hãy khởi động cluster trước.</translation>
     </message>
     <message>
         <source>Create a topic first.</source>
@@ -13017,7 +13017,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
+        <translation>Khởi động cluster</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -13066,7 +13066,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::PartitionDetail</name>
     <message>
         <source>Replica sync</source>
-        <translation>Đồng bộ bản sao</translation>
+        <translation>Đồng bộ replica</translation>
     </message>
     <message>
         <source>Elect preferred leader</source>
@@ -13102,7 +13102,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The preferred replica on broker %1 is not in sync.</source>
-        <translation>Bản sao ưu tiên trên broker %1 chưa đồng bộ.</translation>
+        <translation>Replica ưu tiên trên broker %1 chưa đồng bộ.</translation>
     </message>
     <message>
         <source>Make broker %1 the leader again</source>
@@ -13113,7 +13113,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::PartitionMatrix</name>
     <message>
         <source>All replicas by broker</source>
-        <translation>Mọi bản sao theo broker</translation>
+        <translation>Mọi replica theo broker</translation>
     </message>
     <message>
         <source>%1 on broker %2: %3</source>
@@ -13139,7 +13139,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>under-replicated</source>
-        <translation>thiếu bản sao</translation>
+        <translation>thiếu replica</translation>
     </message>
     <message>
         <source>at min ISR</source>
@@ -13163,11 +13163,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>its only replica is %1</source>
-        <translation>bản sao duy nhất %1</translation>
+        <translation>replica duy nhất %1</translation>
     </message>
     <message>
         <source>Every replica is in sync.</source>
-        <translation>Mọi bản sao đều đồng bộ.</translation>
+        <translation>Mọi replica đều đồng bộ.</translation>
     </message>
     <message>
         <source>killed</source>
@@ -13235,19 +13235,19 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Some replicas are out of sync. Writes still succeed if one more is lost.</source>
-        <translation>Một số bản sao mất đồng bộ. Vẫn ghi được nếu mất thêm một bản sao.</translation>
+        <translation>Một số replica mất đồng bộ. Vẫn ghi được nếu mất thêm một replica.</translation>
     </message>
     <message>
         <source>Writes succeed, but acks=all writes fail if one more replica is lost.</source>
-        <translation>Vẫn ghi được, nhưng ghi với acks=all sẽ lỗi nếu mất thêm một bản sao.</translation>
+        <translation>Vẫn ghi được, nhưng ghi với acks=all sẽ lỗi nếu mất thêm một replica.</translation>
     </message>
     <message>
         <source>Writes with acks=all stall: a replica has stopped fetching but is still in the ISR. Reads continue.</source>
-        <translation>Ghi với acks=all bị nghẽn: một bản sao đã ngừng fetch nhưng vẫn trong ISR. Vẫn đọc được.</translation>
+        <translation>Ghi với acks=all bị nghẽn: một replica đã ngừng fetch nhưng vẫn trong ISR. Vẫn đọc được.</translation>
     </message>
     <message>
         <source>Writes with acks=all are refused: fewer replicas are in sync than min.insync.replicas, or the leader&apos;s disk is full. Reads continue.</source>
-        <translation>Ghi với acks=all bị từ chối: số bản sao đồng bộ ít hơn min.insync.replicas, hoặc đĩa của leader đầy. Vẫn đọc được.</translation>
+        <translation>Ghi với acks=all bị từ chối: số replica đồng bộ ít hơn min.insync.replicas, hoặc đĩa của leader đầy. Vẫn đọc được.</translation>
     </message>
     <message>
         <source>The partition has no reachable leader, so it cannot be written or read.</source>
@@ -13279,7 +13279,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Writes are refused: an in-sync replica is on a full volume. Reads continue.</source>
-        <translation>Ghi bị từ chối: một bản sao đồng bộ nằm trên ổ đĩa đã đầy. Vẫn đọc được.</translation>
+        <translation>Ghi bị từ chối: một replica đồng bộ nằm trên ổ đĩa đã đầy. Vẫn đọc được.</translation>
     </message>
     <message>
         <source>on a lost volume</source>
@@ -13291,14 +13291,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Writes may be refused: some replicas are out of sync, and min.insync.replicas has not been read.</source>
-        <translation>Việc ghi có thể bị từ chối: một số bản sao không đồng bộ, và chưa đọc được min.insync.replicas.</translation>
+        <translation>Việc ghi có thể bị từ chối: một số replica không đồng bộ, và chưa đọc được min.insync.replicas.</translation>
     </message>
 </context>
 <context>
     <name>ui::PartitionsModel</name>
     <message>
         <source>Consumers read up to here: every in-sync replica has the records below.</source>
-        <translation>Consumer đọc tới đây: mọi bản sao đồng bộ đều có các bản ghi bên dưới.</translation>
+        <translation>Consumer đọc tới đây: mọi replica đồng bộ đều có các bản ghi bên dưới.</translation>
     </message>
     <message>
         <source>The offset the next record gets on the leader.</source>
@@ -13318,7 +13318,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Replicas</source>
-        <translation>Bản sao</translation>
+        <translation>Replica</translation>
     </message>
     <message>
         <source>Log start</source>
@@ -13389,7 +13389,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Every replica of the cluster as a square, by broker</source>
-        <translation>Mỗi bản sao của cụm là một ô vuông, xếp theo broker</translation>
+        <translation>Mỗi replica của cluster là một ô vuông, xếp theo broker</translation>
     </message>
     <message>
         <source>Smaller squares</source>
@@ -13740,7 +13740,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::PipelineMonitor</name>
     <message>
         <source>Pipelines run in the local AWS account, which has only local clusters. Use Migration to clone this cluster to a local one.</source>
-        <translation>Pipeline chạy trong tài khoản AWS cục bộ, nơi chỉ có các cụm cục bộ. Hãy dùng Di chuyển để nhân bản cụm này thành cụm cục bộ.</translation>
+        <translation>Pipeline chạy trong tài khoản AWS cục bộ, nơi chỉ có các cluster cục bộ. Hãy dùng Di chuyển để nhân bản cluster này thành cluster cục bộ.</translation>
     </message>
 </context>
 <context>
@@ -14115,7 +14115,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Connectors that use it fail in all your local clusters until you install it again. They keep their configuration and offsets.</source>
-        <translation>Các connector dùng nó sẽ lỗi ở mọi cụm cục bộ cho đến khi bạn cài lại. Cấu hình và offset của chúng được giữ lại.</translation>
+        <translation>Các connector dùng nó sẽ lỗi ở mọi cluster cục bộ cho đến khi bạn cài lại. Cấu hình và offset của chúng được giữ lại.</translation>
     </message>
     <message>
         <source>Remove plugin</source>
@@ -14137,15 +14137,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Ask what to do with running clusters</source>
-        <translation>Hỏi phải làm gì với các cụm đang chạy</translation>
+        <translation>Hỏi phải làm gì với các cluster đang chạy</translation>
     </message>
     <message>
         <source>Keep clusters running</source>
-        <translation>Để các cụm tiếp tục chạy</translation>
+        <translation>Để các cluster tiếp tục chạy</translation>
     </message>
     <message>
         <source>Stop the clusters</source>
-        <translation>Dừng các cụm</translation>
+        <translation>Dừng các cluster</translation>
     </message>
     <message>
         <source>Preferences</source>
@@ -14295,15 +14295,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>fewer replicas are in sync than min.insync.replicas</source>
-        <translation>số bản sao đồng bộ ít hơn min.insync.replicas</translation>
+        <translation>số replica đồng bộ ít hơn min.insync.replicas</translation>
     </message>
     <message>
         <source>%1 has %2 of %3 replicas in sync</source>
-        <translation>%1 có %2/%3 bản sao đồng bộ</translation>
+        <translation>%1 có %2/%3 replica đồng bộ</translation>
     </message>
     <message>
         <source>%1 have %2 of %3 replicas in sync</source>
-        <translation>%1 có %2/%3 bản sao đồng bộ</translation>
+        <translation>%1 có %2/%3 replica đồng bộ</translation>
     </message>
     <message>
         <source>writes still accepted: min.insync.replicas is %1</source>
@@ -14363,7 +14363,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>safe, one replica fewer</source>
-        <translation>an toàn, bớt một bản sao</translation>
+        <translation>an toàn, bớt một replica</translation>
     </message>
     <message>
         <source>broker %1 leads; %2 in sync, %3 needed</source>
@@ -14427,11 +14427,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>nodes waited for the CPU or the disk %1 % of the time, so requests and failure detection are slower. Stop other programs or reduce the load.</source>
-        <translation>các nút phải chờ CPU hoặc đĩa %1 % thời gian, nên yêu cầu và việc phát hiện sự cố chậm hơn. Hãy dừng chương trình khác hoặc giảm tải.</translation>
+        <translation>các node phải chờ CPU hoặc đĩa %1 % thời gian, nên yêu cầu và việc phát hiện sự cố chậm hơn. Hãy dừng chương trình khác hoặc giảm tải.</translation>
     </message>
     <message>
         <source>unreachable from other AZs and from clients</source>
-        <translation>không truy cập được từ các AZ khác và từ máy khách</translation>
+        <translation>không truy cập được từ các AZ khác và từ client</translation>
     </message>
     <message>
         <source>injected %1</source>
@@ -14495,11 +14495,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>acks=all waits for every replica in the ISR, and one has stopped fetching</source>
-        <translation>acks=all chờ mọi bản sao trong ISR, và một bản sao đã ngừng fetch</translation>
+        <translation>acks=all chờ mọi replica trong ISR, và một replica đã ngừng fetch</translation>
     </message>
     <message>
         <source>%1 are under-replicated</source>
-        <translation>%1 thiếu bản sao</translation>
+        <translation>%1 thiếu replica</translation>
     </message>
     <message>
         <source>Losing one more broker would block writes</source>
@@ -14523,11 +14523,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>%1 was truncated from a replica</source>
-        <translation>%1 bị cắt khỏi một bản sao</translation>
+        <translation>%1 bị cắt khỏi một replica</translation>
     </message>
     <message>
         <source>%1 were truncated from replicas</source>
-        <translation>%1 bị cắt khỏi các bản sao</translation>
+        <translation>%1 bị cắt khỏi các replica</translation>
     </message>
     <message>
         <source>the leader changed before they were replicated; they were not acknowledged to acks=all producers</source>
@@ -14543,7 +14543,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>clients that verify host names reject this broker</source>
-        <translation>máy khách có kiểm tra tên host sẽ từ chối broker này</translation>
+        <translation>client có kiểm tra tên host sẽ từ chối broker này</translation>
     </message>
     <message>
         <source>new TLS connections fail from %1</source>
@@ -14559,11 +14559,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>consumers are blocked at the corrupt batch until an intact replica becomes leader; see the Log for the file name</source>
-        <translation>consumer bị chặn ở lô hỏng cho đến khi một bản sao nguyên vẹn làm leader; xem tên tệp trong Log</translation>
+        <translation>consumer bị chặn ở lô hỏng cho đến khi một replica nguyên vẹn làm leader; xem tên tệp trong Log</translation>
     </message>
     <message>
         <source>its groups or transactions are unavailable until an intact replica becomes leader</source>
-        <translation>các group hoặc giao dịch của nó không dùng được cho đến khi một bản sao nguyên vẹn làm leader</translation>
+        <translation>các group hoặc giao dịch của nó không dùng được cho đến khi một replica nguyên vẹn làm leader</translation>
     </message>
     <message>
         <source>Hanging transaction in %1</source>
@@ -14591,7 +14591,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>the cluster fails</source>
-        <translation>cụm hỏng</translation>
+        <translation>cluster hỏng</translation>
     </message>
     <message>
         <source>AZ %1 fails</source>
@@ -14615,7 +14615,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>%1 stay available with one replica fewer</source>
-        <translation>%1 vẫn dùng được, bớt một bản sao</translation>
+        <translation>%1 vẫn dùng được, bớt một replica</translation>
     </message>
     <message>
         <source>%1 are unaffected</source>
@@ -14635,7 +14635,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>no in-sync replica is left</source>
-        <translation>không còn bản sao đồng bộ</translation>
+        <translation>không còn replica đồng bộ</translation>
     </message>
     <message>
         <source>You can undo this at any time in the Problems tab.</source>
@@ -14643,11 +14643,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Undoing the fault restores power. Acknowledged records are safe because other in-sync replicas have them.</source>
-        <translation>Hoàn tác sự cố sẽ có điện lại. Bản ghi đã xác nhận an toàn vì các bản sao đồng bộ khác có chúng.</translation>
+        <translation>Hoàn tác sự cố sẽ có điện lại. Bản ghi đã xác nhận an toàn vì các replica đồng bộ khác có chúng.</translation>
     </message>
     <message>
         <source>Undoing the fault restores power, but not unflushed data. All in-sync replicas of %1 lose power. Brokers flush every %2 ms; later records are lost permanently, even if acknowledged with acks=all.</source>
-        <translation>Hoàn tác sự cố sẽ có điện lại, nhưng không lấy lại dữ liệu chưa flush. Mọi bản sao đồng bộ của %1 đều mất điện. Broker flush mỗi %2 ms; bản ghi sau đó mất vĩnh viễn, dù đã xác nhận với acks=all.</translation>
+        <translation>Hoàn tác sự cố sẽ có điện lại, nhưng không lấy lại dữ liệu chưa flush. Mọi replica đồng bộ của %1 đều mất điện. Broker flush mỗi %2 ms; bản ghi sau đó mất vĩnh viễn, dù đã xác nhận với acks=all.</translation>
     </message>
     <message>
         <source>The volume of %1 is full</source>
@@ -14691,19 +14691,19 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Client %1 is failing: %2</source>
-        <translation>Máy khách %1 đang lỗi: %2</translation>
+        <translation>Client %1 đang lỗi: %2</translation>
     </message>
     <message>
         <source>Client %1 is degraded: %2</source>
-        <translation>Máy khách %1 bị suy giảm: %2</translation>
+        <translation>Client %1 bị suy giảm: %2</translation>
     </message>
     <message>
         <source>Show client</source>
-        <translation>Xem máy khách</translation>
+        <translation>Xem client</translation>
     </message>
     <message>
         <source>More unhealthy clients: %1</source>
-        <translation>Máy khách không ổn khác: %1</translation>
+        <translation>Client không ổn khác: %1</translation>
     </message>
     <message>
         <source>Show denied requests</source>
@@ -14711,7 +14711,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Show group</source>
-        <translation>Xem nhóm</translation>
+        <translation>Xem group</translation>
     </message>
     <message>
         <source>(no client.id)</source>
@@ -14747,7 +14747,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Requests to %1 time out until their brokers return or other replicas take over.</source>
-        <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc bản sao khác tiếp quản.</translation>
+        <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc replica khác tiếp quản.</translation>
     </message>
     <message>
         <source>Stalled</source>
@@ -14755,7 +14755,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>group %1 has stopped, %2 records behind</source>
-        <translation>nhóm %1 đã dừng, còn trễ %2 bản ghi</translation>
+        <translation>group %1 đã dừng, còn trễ %2 bản ghi</translation>
     </message>
     <message>
         <source>Lagging</source>
@@ -14763,7 +14763,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>the lag of group %1 is %2 records and growing</source>
-        <translation>độ trễ của nhóm %1 là %2 bản ghi và đang tăng</translation>
+        <translation>độ trễ của group %1 là %2 bản ghi và đang tăng</translation>
     </message>
     <message>
         <source>Add consumers, up to one per partition, or process records faster.</source>
@@ -14791,7 +14791,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Raise the quota, or lower the client&apos;s rate.</source>
-        <translation>Hãy tăng quota, hoặc giảm tốc độ của máy khách.</translation>
+        <translation>Hãy tăng quota, hoặc giảm tốc độ của client.</translation>
     </message>
     <message>
         <source>Healthy</source>
@@ -14835,7 +14835,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>%1 stays available with one replica fewer</source>
-        <translation>%1 vẫn dùng được, bớt một bản sao</translation>
+        <translation>%1 vẫn dùng được, bớt một replica</translation>
     </message>
     <message>
         <source>%1 is unaffected</source>
@@ -14859,7 +14859,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>the cluster does not report its controllers</source>
-        <translation>cụm không cho biết các controller của nó</translation>
+        <translation>cluster không cho biết các controller của nó</translation>
     </message>
     <message>
         <source>Kafka does not report the racks of dedicated controllers</source>
@@ -14894,7 +14894,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The cluster is not running</source>
-        <translation>Cụm không chạy</translation>
+        <translation>Cluster không chạy</translation>
     </message>
     <message>
         <source>Undo</source>
@@ -14910,7 +14910,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Waiting until the cluster is healthy</source>
-        <translation>Đang chờ cụm ổn định</translation>
+        <translation>Đang chờ cluster ổn định</translation>
     </message>
     <message>
         <source>Injected faults</source>
@@ -14938,7 +14938,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>All partitions have a leader and are in sync, but clients may still be affected.</source>
-        <translation>Mọi partition đều có leader và đồng bộ, nhưng máy khách vẫn có thể bị ảnh hưởng.</translation>
+        <translation>Mọi partition đều có leader và đồng bộ, nhưng client vẫn có thể bị ảnh hưởng.</translation>
     </message>
     <message>
         <source>No problems</source>
@@ -14950,7 +14950,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The cluster is not connected</source>
-        <translation>Cụm chưa được kết nối</translation>
+        <translation>Cluster chưa được kết nối</translation>
     </message>
     <message>
         <source>All partitions have a leader and are in sync.</source>
@@ -15003,7 +15003,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>leader</source>
-        <translation>dẫn đầu</translation>
+        <translation>leader</translation>
     </message>
     <message>
         <source>none</source>
@@ -15107,15 +15107,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Waiting for the in-sync replicas</source>
-        <translation>Đang chờ các bản sao đồng bộ</translation>
+        <translation>Đang chờ các replica đồng bộ</translation>
     </message>
     <message>
         <source>Waiting for in-sync replicas: partition %1 has %2, acks=all needs %3</source>
-        <translation>Đang chờ bản sao đồng bộ: partition %1 có %2, acks=all cần %3</translation>
+        <translation>Đang chờ replica đồng bộ: partition %1 có %2, acks=all cần %3</translation>
     </message>
     <message>
         <source>Waiting for the in-sync replicas of partition %1</source>
-        <translation>Đang chờ các bản sao đồng bộ của partition %1</translation>
+        <translation>Đang chờ các replica đồng bộ của partition %1</translation>
     </message>
     <message>
         <source>for %1 s</source>
@@ -15131,7 +15131,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>acks=all: wait for all in-sync replicas</source>
-        <translation>acks=all: chờ mọi bản sao đồng bộ</translation>
+        <translation>acks=all: chờ mọi replica đồng bộ</translation>
     </message>
     <message>
         <source>acks=1: wait for the leader</source>
@@ -15167,7 +15167,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The leader appended the record. It is kept if enough replicas catch up.</source>
-        <translation>Leader đã ghi bản ghi. Bản ghi được giữ nếu đủ bản sao bắt kịp.</translation>
+        <translation>Leader đã ghi bản ghi. Bản ghi được giữ nếu đủ replica bắt kịp.</translation>
     </message>
     <message>
         <source>The record may have been written. Check before you send it again.</source>
@@ -15271,7 +15271,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>cluster default</source>
-        <translation>mặc định của cụm</translation>
+        <translation>mặc định của cluster</translation>
     </message>
     <message>
         <source>no limit</source>
@@ -15310,7 +15310,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Clients that exceed a quota are throttled. No data is lost.</source>
-        <translation>Máy khách vượt quota sẽ bị điều tiết. Không mất dữ liệu.</translation>
+        <translation>Client vượt quota sẽ bị điều tiết. Không mất dữ liệu.</translation>
     </message>
     <message>
         <source>Entity type</source>
@@ -15318,11 +15318,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Client ID</source>
-        <translation>ID máy khách</translation>
+        <translation>ID client</translation>
     </message>
     <message>
         <source>User and client ID</source>
-        <translation>Người dùng và ID máy khách</translation>
+        <translation>Người dùng và ID client</translation>
     </message>
     <message>
         <source>IP address</source>
@@ -15338,15 +15338,15 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>default client ID</source>
-        <translation>ID máy khách mặc định</translation>
+        <translation>ID client mặc định</translation>
     </message>
     <message>
         <source>Unauthenticated clients are the user ANONYMOUS.</source>
-        <translation>Máy khách chưa xác thực là người dùng ANONYMOUS.</translation>
+        <translation>Client chưa xác thực là người dùng ANONYMOUS.</translation>
     </message>
     <message>
         <source>Matches the client.id that a client sends.</source>
-        <translation>Khớp với client.id mà máy khách gửi.</translation>
+        <translation>Khớp với client.id mà client gửi.</translation>
     </message>
     <message>
         <source>No changes.</source>
@@ -15420,7 +15420,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>default client ID</source>
-        <translation>ID máy khách mặc định</translation>
+        <translation>ID client mặc định</translation>
     </message>
     <message>
         <source>IP %1</source>
@@ -15487,11 +15487,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Throttled clients</source>
-        <translation>Máy khách bị điều tiết</translation>
+        <translation>Client bị điều tiết</translation>
     </message>
     <message>
         <source>Limit a user, client ID or IP address</source>
-        <translation>Giới hạn người dùng, ID máy khách hoặc địa chỉ IP</translation>
+        <translation>Giới hạn người dùng, ID client hoặc địa chỉ IP</translation>
     </message>
     <message>
         <source>Edit the selected quota (Enter)</source>
@@ -15511,7 +15511,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>A quota limits how much of each broker a user, client ID or IP address can use, so that one application cannot starve the others.</source>
-        <translation>Quota giới hạn phần broker mà một người dùng, ID máy khách hoặc địa chỉ IP được dùng, để một ứng dụng không lấn át các ứng dụng khác.</translation>
+        <translation>Quota giới hạn phần broker mà một người dùng, ID client hoặc địa chỉ IP được dùng, để một ứng dụng không lấn át các ứng dụng khác.</translation>
     </message>
     <message>
         <source>Removed the quota of %1.</source>
@@ -15519,7 +15519,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>No client is throttled.</source>
-        <translation>Không máy khách nào bị hãm.</translation>
+        <translation>Không client nào bị hãm.</translation>
     </message>
 </context>
 <context>
@@ -15557,7 +15557,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>then remove it from the cluster</source>
-        <translation>rồi gỡ nó khỏi cụm</translation>
+        <translation>rồi gỡ nó khỏi cluster</translation>
     </message>
     <message>
         <source>Throttle</source>
@@ -15569,7 +15569,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Replicas before and after</source>
-        <translation>Bản sao trước và sau</translation>
+        <translation>Replica trước và sau</translation>
     </message>
     <message>
         <source>broker %1: %2</source>
@@ -15577,11 +15577,11 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Replicas on %1</source>
-        <translation>Bản sao trên %1</translation>
+        <translation>Replica trên %1</translation>
     </message>
     <message>
         <source>%1 would keep fewer replicas: there are not enough other brokers.</source>
-        <translation>%1 sẽ còn ít bản sao hơn: không đủ broker khác.</translation>
+        <translation>%1 sẽ còn ít replica hơn: không đủ broker khác.</translation>
     </message>
     <message>
         <source>Drain and remove broker %1</source>
@@ -15605,7 +15605,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Replication factor</source>
-        <translation>Số bản sao</translation>
+        <translation>Số replica</translation>
     </message>
     <message>
         <source>no throttle</source>
@@ -15633,7 +15633,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>The other brokers cannot take all replicas. Add a broker first.</source>
-        <translation>Các broker khác không nhận hết được bản sao. Hãy thêm broker trước.</translation>
+        <translation>Các broker khác không nhận hết được replica. Hãy thêm broker trước.</translation>
     </message>
     <message>
         <source>All %1 partitions have been reassigned.</source>
@@ -15645,7 +15645,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Pending reassignments were cancelled. Those partitions keep their original replicas.</source>
-        <translation>Đã hủy các lần gán lại đang chờ. Các partition đó giữ bản sao ban đầu.</translation>
+        <translation>Đã hủy các lần gán lại đang chờ. Các partition đó giữ replica ban đầu.</translation>
     </message>
     <message>
         <source>Broker</source>
@@ -16207,7 +16207,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
+        <translation>Khởi động cluster</translation>
     </message>
     <message>
         <source>The records could not be read</source>
@@ -16379,7 +16379,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Produce one here, or connect a producer to the cluster.</source>
-        <translation>Hãy ghi một bản ghi tại đây, hoặc kết nối producer vào cụm.</translation>
+        <translation>Hãy ghi một bản ghi tại đây, hoặc kết nối producer vào cluster.</translation>
     </message>
     <message>
         <source>Control records cannot be resent.</source>
@@ -16425,7 +16425,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::RegistryAccess</name>
     <message>
         <source>Add a schema registry to this cluster&apos;s connection first.</source>
-        <translation>Hãy thêm schema registry vào kết nối của cụm này trước.</translation>
+        <translation>Hãy thêm schema registry vào kết nối của cluster này trước.</translation>
     </message>
     <message>
         <source>Enable Schema Registry on the Schemas page first.</source>
@@ -16488,7 +16488,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>A profile in ~/.aws. The cluster stores only its name.</source>
-        <translation>Một hồ sơ trong ~/.aws. Cụm chỉ lưu tên hồ sơ.</translation>
+        <translation>Một hồ sơ trong ~/.aws. Cluster chỉ lưu tên hồ sơ.</translation>
     </message>
     <message>
         <source>Enter the absolute path of the remote store&apos;s folder.</source>
@@ -16511,7 +16511,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <name>ui::ReplicaChip</name>
     <message>
         <source>leader</source>
-        <translation>dẫn đầu</translation>
+        <translation>leader</translation>
     </message>
     <message>
         <source>in sync</source>
@@ -16574,7 +16574,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>Replicas of %1-%2</source>
-        <translation>Bản sao của %1-%2</translation>
+        <translation>Replica của %1-%2</translation>
     </message>
     <message>
         <source>Broker %1</source>
@@ -16687,11 +16687,11 @@ phút vừa qua</translation>
     </message>
     <message>
         <source>Target topic names</source>
-        <translation>Tên topic ở cụm đích</translation>
+        <translation>Tên topic ở cluster đích</translation>
     </message>
     <message>
         <source>Prefixed with the source&apos;s alias</source>
-        <translation>Thêm tiền tố là bí danh của cụm nguồn</translation>
+        <translation>Thêm tiền tố là bí danh của cluster nguồn</translation>
     </message>
     <message>
         <source>Identical</source>
@@ -16734,7 +16734,7 @@ phút vừa qua</translation>
     </message>
     <message>
         <source>Target topic names</source>
-        <translation>Tên topic ở cụm đích</translation>
+        <translation>Tên topic ở cluster đích</translation>
     </message>
     <message>
         <source>Identical</source>
@@ -16818,7 +16818,7 @@ phút vừa qua</translation>
     </message>
     <message>
         <source>A replicator continuously copies topics, ACLs and consumer group offsets from one cluster to another. It needs two local clusters in this AWS account, and copies while both are running. For an external cluster, use Migration &gt; Copy topics to another cluster.</source>
-        <translation>Replicator liên tục sao chép topic, ACL và offset của consumer group từ cụm này sang cụm khác. Nó cần hai cụm cục bộ trong tài khoản AWS này và sao chép khi cả hai đang chạy. Với cụm bên ngoài, hãy dùng Di chuyển &gt; Sao chép topic sang cụm khác.</translation>
+        <translation>Replicator liên tục sao chép topic, ACL và offset của consumer group từ cluster này sang cluster khác. Nó cần hai cluster cục bộ trong tài khoản AWS này và sao chép khi cả hai đang chạy. Với cluster bên ngoài, hãy dùng Di chuyển &gt; Sao chép topic sang cluster khác.</translation>
     </message>
     <message>
         <source>Replicator details</source>
@@ -16846,7 +16846,7 @@ phút vừa qua</translation>
     </message>
     <message>
         <source>A replicator needs two clusters. Create or open a second local cluster.</source>
-        <translation>Replicator cần hai cụm. Hãy tạo hoặc mở cụm cục bộ thứ hai.</translation>
+        <translation>Replicator cần hai cluster. Hãy tạo hoặc mở cluster cục bộ thứ hai.</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -16854,7 +16854,7 @@ phút vừa qua</translation>
     </message>
     <message>
         <source>Replication stops. The topics and records that were copied stay on the target.</source>
-        <translation>Việc sao chép sẽ dừng. Các topic và bản ghi đã sao chép vẫn ở cụm đích.</translation>
+        <translation>Việc sao chép sẽ dừng. Các topic và bản ghi đã sao chép vẫn ở cluster đích.</translation>
     </message>
     <message>
         <source>Delete</source>
@@ -17696,7 +17696,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <name>ui::ScenarioCard</name>
     <message>
         <source>This cluster detects failures faster than MSK. For Kafka&apos;s timings, copy the command and run it without --data-dir.</source>
-        <translation>Cụm này phát hiện sự cố nhanh hơn MSK. Để dùng thời gian chờ của Kafka, hãy sao chép lệnh và chạy mà không có --data-dir.</translation>
+        <translation>Cluster này phát hiện sự cố nhanh hơn MSK. Để dùng thời gian chờ của Kafka, hãy sao chép lệnh và chạy mà không có --data-dir.</translation>
     </message>
     <message>
         <source>Waiting until the application processes records…</source>
@@ -17775,7 +17775,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <name>ui::ScenarioText</name>
     <message>
         <source>The producer does not wait for the replicas, so a record is lost if its leader fails. Set acks=all, with min.insync.replicas=2 on the topic.</source>
-        <translation>Producer không chờ các bản sao, nên bản ghi sẽ mất nếu leader của nó gặp sự cố. Hãy đặt acks=all, cùng với min.insync.replicas=2 trên topic.</translation>
+        <translation>Producer không chờ các replica, nên bản ghi sẽ mất nếu leader của nó gặp sự cố. Hãy đặt acks=all, cùng với min.insync.replicas=2 trên topic.</translation>
     </message>
     <message>
         <source>The application cannot get past a record that it cannot read. Catch the error for each record, and skip the record or send it to a dead letter topic. In Kafka Streams, set deserialization.exception.handler.</source>
@@ -17795,11 +17795,11 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     </message>
     <message>
         <source>The cluster refused its login. Fetch a fresh token or password for each login, not only at the start.</source>
-        <translation>Cụm đã từ chối lần đăng nhập của ứng dụng. Hãy lấy token hoặc mật khẩu mới cho mỗi lần đăng nhập, không chỉ lúc khởi động.</translation>
+        <translation>Cluster đã từ chối lần đăng nhập của ứng dụng. Hãy lấy token hoặc mật khẩu mới cho mỗi lần đăng nhập, không chỉ lúc khởi động.</translation>
     </message>
     <message>
         <source>The cluster denied one of its requests. Allow it in the ACLs or the IAM policy.</source>
-        <translation>Cụm đã từ chối một yêu cầu của ứng dụng. Hãy cho phép yêu cầu đó trong ACL hoặc chính sách IAM.</translation>
+        <translation>Cluster đã từ chối một yêu cầu của ứng dụng. Hãy cho phép yêu cầu đó trong ACL hoặc chính sách IAM.</translation>
     </message>
     <message>
         <source>It is still throttled, because one request far exceeded a quota. Lower fetch.max.bytes or batch.size, or raise --recovery-timeout.</source>
@@ -17811,7 +17811,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     </message>
     <message>
         <source>It probably still waits for a failed broker or a former member of its group. Lower request.timeout.ms (socket.timeout.ms in librdkafka), metadata.max.age.ms and session.timeout.ms.</source>
-        <translation>Có lẽ ứng dụng vẫn chờ một broker đã hỏng hoặc một thành viên cũ của nhóm. Hãy giảm request.timeout.ms (socket.timeout.ms trong librdkafka), metadata.max.age.ms và session.timeout.ms.</translation>
+        <translation>Có lẽ ứng dụng vẫn chờ một broker đã hỏng hoặc một thành viên cũ của group. Hãy giảm request.timeout.ms (socket.timeout.ms trong librdkafka), metadata.max.age.ms và session.timeout.ms.</translation>
     </message>
     <message>
         <source>No consumer group was running at the end.</source>
@@ -17827,7 +17827,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     </message>
     <message>
         <source>A replica that lacked them became the leader. Use a replication factor of 3, min.insync.replicas=2 and unclean.leader.election.enable=false. If all replicas can lose power at once, also set flush.messages=1.</source>
-        <translation>Một bản sao thiếu các bản ghi đó đã trở thành leader. Hãy dùng replication factor 3, min.insync.replicas=2 và unclean.leader.election.enable=false. Nếu mọi bản sao có thể mất điện cùng lúc, hãy đặt thêm flush.messages=1.</translation>
+        <translation>Một replica thiếu các bản ghi đó đã trở thành leader. Hãy dùng replication factor 3, min.insync.replicas=2 và unclean.leader.election.enable=false. Nếu mọi replica có thể mất điện cùng lúc, hãy đặt thêm flush.messages=1.</translation>
     </message>
     <message>
         <source>The application has not caught up. Fix its lag first.</source>
@@ -18095,7 +18095,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     </message>
     <message>
         <source>This scenario needs a cluster with three AZs.</source>
-        <translation>Kịch bản này cần một cụm có ba AZ.</translation>
+        <translation>Kịch bản này cần một cluster có ba AZ.</translation>
     </message>
     <message>
         <source>This scenario needs an application that logs in with SCRAM or IAM (--listeners scram, or --aws).</source>
@@ -18210,7 +18210,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     </message>
     <message>
         <source>No fault was injected since the cluster&apos;s start or the last scenario. Use the Faults menu first.</source>
-        <translation>Chưa có sự cố nào được tạo từ khi cụm khởi động hoặc từ kịch bản gần nhất. Hãy dùng menu Sự cố trước.</translation>
+        <translation>Chưa có sự cố nào được tạo từ khi cluster khởi động hoặc từ kịch bản gần nhất. Hãy dùng menu Sự cố trước.</translation>
     </message>
     <message>
         <source>Save faults as scenario</source>
@@ -18281,7 +18281,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     </message>
     <message>
         <source>The draft is kept until you close the cluster</source>
-        <translation>Bản nháp được giữ cho đến khi bạn đóng cụm</translation>
+        <translation>Bản nháp được giữ cho đến khi bạn đóng cluster</translation>
     </message>
     <message>
         <source>Register</source>
@@ -18844,7 +18844,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>the cluster</source>
-        <translation>cụm</translation>
+        <translation>cluster</translation>
     </message>
     <message>
         <source>topic %1</source>
@@ -18916,7 +18916,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Cluster</source>
-        <translation>Cụm</translation>
+        <translation>Cluster</translation>
     </message>
     <message>
         <source>Delegation token</source>
@@ -19076,11 +19076,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>The certificate of %1 was signed by a CA that this cluster does not trust</source>
-        <translation>Chứng chỉ của %1 do một CA mà cụm này không tin cậy ký</translation>
+        <translation>Chứng chỉ của %1 do một CA mà cluster này không tin cậy ký</translation>
     </message>
     <message>
         <source>The certificate of %1 is not valid yet: the client&apos;s or broker&apos;s clock is wrong</source>
-        <translation>Chứng chỉ của %1 chưa có hiệu lực: đồng hồ của máy khách hoặc broker sai</translation>
+        <translation>Chứng chỉ của %1 chưa có hiệu lực: đồng hồ của client hoặc broker sai</translation>
     </message>
     <message>
         <source>%1 may not connect: blocked by the network rules</source>
@@ -19172,15 +19172,15 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>a client certificate (mutual TLS)</source>
-        <translation>chứng chỉ máy khách (TLS hai chiều)</translation>
+        <translation>chứng chỉ client (TLS hai chiều)</translation>
     </message>
     <message>
         <source>the CA certificate; optionally a client certificate</source>
-        <translation>chứng chỉ CA; chứng chỉ máy khách là tùy chọn</translation>
+        <translation>chứng chỉ CA; chứng chỉ client là tùy chọn</translation>
     </message>
     <message>
         <source>the CA certificate; no client authentication</source>
-        <translation>chứng chỉ CA; không xác thực máy khách</translation>
+        <translation>chứng chỉ CA; không xác thực client</translation>
     </message>
     <message>
         <source>a user name, a password and the CA certificate</source>
@@ -19204,7 +19204,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>cluster action</source>
-        <translation>thao tác cụm</translation>
+        <translation>thao tác cluster</translation>
     </message>
     <message>
         <source>describe configs</source>
@@ -19256,11 +19256,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Use the bootstrap servers shown in Client configuration.</source>
-        <translation>Hãy dùng các bootstrap server trong Cấu hình máy khách.</translation>
+        <translation>Hãy dùng các bootstrap server trong Cấu hình client.</translation>
     </message>
     <message>
         <source>Set security.protocol to SSL or SASL_SSL in the client, or use the plaintext port.</source>
-        <translation>Hãy đặt security.protocol là SSL hoặc SASL_SSL trong máy khách, hoặc dùng cổng không mã hóa.</translation>
+        <translation>Hãy đặt security.protocol là SSL hoặc SASL_SSL trong client, hoặc dùng cổng không mã hóa.</translation>
     </message>
     <message>
         <source>Use the bootstrap servers of the TLS listener, which has its own port.</source>
@@ -19272,11 +19272,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Issue a client certificate and configure the client to use it.</source>
-        <translation>Hãy cấp chứng chỉ máy khách và cấu hình máy khách dùng nó.</translation>
+        <translation>Hãy cấp chứng chỉ client và cấu hình client dùng nó.</translation>
     </message>
     <message>
         <source>Issue a certificate here. Only this cluster&apos;s CA is trusted.</source>
-        <translation>Hãy cấp chứng chỉ tại đây. Chỉ CA của cụm này được tin cậy.</translation>
+        <translation>Hãy cấp chứng chỉ tại đây. Chỉ CA của cluster này được tin cậy.</translation>
     </message>
     <message>
         <source>Issue a new certificate.</source>
@@ -19284,7 +19284,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>The client does not trust the issuer. Give it the CA certificate (ca.pem or the truststore).</source>
-        <translation>Máy khách không tin cậy bên cấp. Hãy cung cấp chứng chỉ CA (ca.pem hoặc truststore).</translation>
+        <translation>Client không tin cậy bên cấp. Hãy cung cấp chứng chỉ CA (ca.pem hoặc truststore).</translation>
     </message>
     <message>
         <source>Renew the CA, or the certificate that was imported for this broker.</source>
@@ -19292,19 +19292,19 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Import a certificate that includes the broker&apos;s address, or renew it to have the cluster issue one.</source>
-        <translation>Hãy nhập chứng chỉ có địa chỉ của broker, hoặc gia hạn để cụm tự cấp.</translation>
+        <translation>Hãy nhập chứng chỉ có địa chỉ của broker, hoặc gia hạn để cluster tự cấp.</translation>
     </message>
     <message>
         <source>Use the addresses shown in Client configuration, which match the certificate.</source>
-        <translation>Hãy dùng các địa chỉ trong Cấu hình máy khách, vốn khớp với chứng chỉ.</translation>
+        <translation>Hãy dùng các địa chỉ trong Cấu hình client, vốn khớp với chứng chỉ.</translation>
     </message>
     <message>
         <source>The client probably does not trust the cluster&apos;s CA. Give it ca.pem.</source>
-        <translation>Có thể máy khách không tin cậy CA của cụm. Hãy cung cấp ca.pem.</translation>
+        <translation>Có thể client không tin cậy CA của cluster. Hãy cung cấp ca.pem.</translation>
     </message>
     <message>
         <source>Correct the password in the client, or set a new one.</source>
-        <translation>Hãy sửa mật khẩu trong máy khách hoặc đặt mật khẩu mới.</translation>
+        <translation>Hãy sửa mật khẩu trong client hoặc đặt mật khẩu mới.</translation>
     </message>
     <message>
         <source>Use a client library that supports re-authentication (KIP-368).</source>
@@ -19312,11 +19312,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Compare the client&apos;s security.protocol and sasl.mechanism with Client configuration.</source>
-        <translation>Hãy so security.protocol và sasl.mechanism của máy khách với Cấu hình máy khách.</translation>
+        <translation>Hãy so security.protocol và sasl.mechanism của client với Cấu hình client.</translation>
     </message>
     <message>
         <source>Compare the client&apos;s AWS_REGION with the cluster&apos;s, and its credentials and policies with those under IAM.</source>
-        <translation>Hãy so AWS_REGION của máy khách với của cụm, và so thông tin xác thực, chính sách với trang IAM.</translation>
+        <translation>Hãy so AWS_REGION của client với của cluster, và so thông tin xác thực, chính sách với trang IAM.</translation>
     </message>
     <message>
         <source>Allow that action in one of the principal&apos;s policies, under IAM. No action implies another.</source>
@@ -19340,11 +19340,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Add an ACL that allows it. If it needs the denied operation, also remove that ACL.</source>
-        <translation>Hãy thêm một ACL cho phép. Nếu máy khách cần thao tác bị từ chối, hãy xóa cả ACL đó.</translation>
+        <translation>Hãy thêm một ACL cho phép. Nếu client cần thao tác bị từ chối, hãy xóa cả ACL đó.</translation>
     </message>
     <message>
         <source>Add the rule with “aws ec2 authorize-security-group-ingress”, or start the client with RIPARIUM_SECURITY_GROUPS set to a group that a rule allows.</source>
-        <translation>Hãy thêm quy tắc bằng “aws ec2 authorize-security-group-ingress”, hoặc chạy máy khách với RIPARIUM_SECURITY_GROUPS là một group được quy tắc cho phép.</translation>
+        <translation>Hãy thêm quy tắc bằng “aws ec2 authorize-security-group-ingress”, hoặc chạy client với RIPARIUM_SECURITY_GROUPS là một group được quy tắc cho phép.</translation>
     </message>
     <message>
         <source>%1 may not connect: %2</source>
@@ -19566,7 +19566,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <name>ui::Sidebar</name>
     <message>
         <source>Pages of the cluster</source>
-        <translation>Các trang của cụm</translation>
+        <translation>Các trang của cluster</translation>
     </message>
 </context>
 <context>
@@ -20014,7 +20014,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>A SQL server writes to the cluster, and this connection is read-only. You can name an existing ksqlDB server instead.</source>
-        <translation>Máy chủ SQL ghi vào cụm, mà kết nối này chỉ đọc. Bạn có thể chỉ định một máy chủ ksqlDB có sẵn.</translation>
+        <translation>Máy chủ SQL ghi vào cluster, mà kết nối này chỉ đọc. Bạn có thể chỉ định một máy chủ ksqlDB có sẵn.</translation>
     </message>
     <message>
         <source>Try again</source>
@@ -20026,7 +20026,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>The server runs on this computer, and creates its internal topics in the cluster.</source>
-        <translation>Máy chủ chạy trên máy này và tạo các topic nội bộ trong cụm.</translation>
+        <translation>Máy chủ chạy trên máy này và tạo các topic nội bộ trong cluster.</translation>
     </message>
     <message>
         <source>Riparium downloads Kafka Streams and other open-source libraries (%1) into your cache folder and verifies their checksums. It needs Java 17 or later.</source>
@@ -20433,7 +20433,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>A real Kafka client produces sample orders to a topic and reports the results.</source>
-        <translation>Một máy khách Kafka thật ghi đơn hàng mẫu vào topic và báo kết quả.</translation>
+        <translation>Một client Kafka thật ghi đơn hàng mẫu vào topic và báo kết quả.</translation>
     </message>
     <message>
         <source>Topic</source>
@@ -20642,7 +20642,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Local cluster</source>
-        <translation>Cụm cục bộ</translation>
+        <translation>Cluster cục bộ</translation>
     </message>
     <message>
         <source>Running in another process</source>
@@ -20666,7 +20666,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>External cluster</source>
-        <translation>Cụm bên ngoài</translation>
+        <translation>Cluster bên ngoài</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -20682,7 +20682,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
-        <translation>Liệt kê cả các topic, nhóm và máy khách mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
+        <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
     </message>
 </context>
 <context>
@@ -20745,7 +20745,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Restarting the nodes one at a time: %1 of %2 done</source>
-        <translation>Đang lần lượt khởi động lại các nút: xong %1 trên %2</translation>
+        <translation>Đang lần lượt khởi động lại các node: xong %1 trên %2</translation>
     </message>
     <message>
         <source>Topics can then move their old segments to the remote store. As on MSK, this cannot be turned off again.</source>
@@ -20753,7 +20753,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>The nodes restart one at a time.</source>
-        <translation>Các nút sẽ lần lượt khởi động lại.</translation>
+        <translation>Các node sẽ lần lượt khởi động lại.</translation>
     </message>
     <message>
         <source>Change the remote store</source>
@@ -20781,7 +20781,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>The location can be changed only while the cluster is stopped, and if no remote segment would be left behind.</source>
-        <translation>Chỉ đổi được vị trí khi cụm đã dừng và không có segment từ xa nào bị bỏ lại.</translation>
+        <translation>Chỉ đổi được vị trí khi cluster đã dừng và không có segment từ xa nào bị bỏ lại.</translation>
     </message>
     <message>
         <source>Has space</source>
@@ -20892,7 +20892,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Enable for the cluster first…</source>
-        <translation>Bật cho cụm trước…</translation>
+        <translation>Bật cho cluster trước…</translation>
     </message>
 </context>
 <context>
@@ -21350,7 +21350,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Nodes</source>
-        <translation>Nút</translation>
+        <translation>Node</translation>
     </message>
     <message>
         <source>Leaders</source>
@@ -21414,7 +21414,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Broker %1 truncated %2 replicas to match their leaders</source>
-        <translation>Broker %1 đã cắt %2 bản sao để khớp với leader</translation>
+        <translation>Broker %1 đã cắt %2 replica để khớp với leader</translation>
     </message>
     <message>
         <source>%1 partitions lost %2 acknowledged records: broker %3 became leader without them</source>
@@ -21471,7 +21471,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Show the events on a time axis, and the cluster&apos;s state at the selected event</source>
-        <translation>Hiện các sự kiện trên trục thời gian, và trạng thái của cụm tại sự kiện đã chọn</translation>
+        <translation>Hiện các sự kiện trên trục thời gian, và trạng thái của cluster tại sự kiện đã chọn</translation>
     </message>
     <message>
         <source>Time range of the axis</source>
@@ -21503,7 +21503,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Past cluster state</source>
-        <translation>Trạng thái cụm trước đây</translation>
+        <translation>Trạng thái cluster trước đây</translation>
     </message>
     <message>
         <source>Back to now</source>
@@ -21527,7 +21527,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>The cluster at %1</source>
-        <translation>Cụm lúc %1</translation>
+        <translation>Cluster lúc %1</translation>
     </message>
 </context>
 <context>
@@ -21593,15 +21593,15 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cụm trước.</translation>
+        <translation>Hãy khởi động cluster trước.</translation>
     </message>
     <message>
         <source>Stop cluster…</source>
-        <translation>Dừng cụm…</translation>
+        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Start cluster</source>
-        <translation>Khởi động cụm</translation>
+        <translation>Khởi động cluster</translation>
     </message>
     <message>
         <source>Client config…</source>
@@ -21609,11 +21609,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Client configuration: bootstrap servers and example settings</source>
-        <translation>Cấu hình máy khách: bootstrap server và thiết lập mẫu</translation>
+        <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
     </message>
     <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cụm trước. Cụm chỉ có địa chỉ khi đang chạy.</translation>
+        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
         <source>Predict the effect of an AZ or node failure (Ctrl+Shift+W)</source>
@@ -21671,11 +21671,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>1 replica</source>
-        <translation>1 bản sao</translation>
+        <translation>1 replica</translation>
     </message>
     <message>
         <source>%1 replicas</source>
-        <translation>%1 bản sao</translation>
+        <translation>%1 replica</translation>
     </message>
     <message>
         <source>1 record</source>
@@ -21705,7 +21705,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>%1 records at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
 %2 bytes on disk, all replicas</source>
         <translation>Nhiều nhất %1 bản ghi: high watermark trừ log start offset qua mọi partition; việc nén và dấu mốc giao dịch làm con số thật nhỏ hơn.
-%2 byte trên đĩa, mọi bản sao</translation>
+%2 byte trên đĩa, mọi replica</translation>
     </message>
     <message>
         <source>Partitions ⚠ %1</source>
@@ -21737,7 +21737,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Log segments</source>
-        <translation>Phân đoạn log</translation>
+        <translation>Segment log</translation>
     </message>
     <message>
         <source>This topic no longer exists.</source>
@@ -21822,7 +21822,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Enable tiered storage for the cluster first, on the Storage page.</source>
-        <translation>Hãy bật lưu trữ phân tầng cho cụm trước, ở trang Lưu trữ.</translation>
+        <translation>Hãy bật lưu trữ phân tầng cho cluster trước, ở trang Lưu trữ.</translation>
     </message>
     <message>
         <source>Save</source>
@@ -22354,7 +22354,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>The cluster stores only a salted hash. Copy the password now: it cannot be shown again.</source>
-        <translation>Cụm chỉ lưu mã băm có salt. Hãy chép mật khẩu ngay: không thể hiện lại.</translation>
+        <translation>Cluster chỉ lưu mã băm có salt. Hãy chép mật khẩu ngay: không thể hiện lại.</translation>
     </message>
     <message>
         <source>Generate</source>
@@ -22489,7 +22489,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Show the client configuration for this user</source>
-        <translation>Hiện cấu hình máy khách cho người dùng này</translation>
+        <translation>Hiện cấu hình client cho người dùng này</translation>
     </message>
     <message>
         <source>No SCRAM listener is enabled. Enable one on the Listeners tab.</source>
@@ -22540,7 +22540,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Clients</source>
-        <translation>Máy khách</translation>
+        <translation>Client</translation>
     </message>
     <message>
         <source>Wire inspector</source>
@@ -22560,7 +22560,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Log segments</source>
-        <translation>Phân đoạn log</translation>
+        <translation>Segment log</translation>
     </message>
     <message>
         <source>Add chart…</source>
@@ -22591,11 +22591,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Lay out availability zones and brokers, start them here, and connect any Kafka client on this machine.</source>
-        <translation>Bày các vùng sẵn sàng và broker, khởi động tại đây, và kết nối bất kỳ máy khách Kafka nào trên máy này.</translation>
+        <translation>Bày các vùng sẵn sàng và broker, khởi động tại đây, và kết nối bất kỳ client Kafka nào trên máy này.</translation>
     </message>
     <message>
         <source>New cluster…</source>
-        <translation>Cụm mới…</translation>
+        <translation>Cluster mới…</translation>
     </message>
     <message>
         <source>Open…</source>
@@ -22603,7 +22603,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Recent clusters</source>
-        <translation>Cụm gần đây</translation>
+        <translation>Cluster gần đây</translation>
     </message>
     <message>
         <source>A .riparium file can also be dropped here.</source>
@@ -22611,7 +22611,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>A Kafka cluster on your desktop</source>
-        <translation>Một cụm Kafka trên máy tính của bạn</translation>
+        <translation>Một cluster Kafka trên máy tính của bạn</translation>
     </message>
     <message>
         <source>Remove from list (keeps the file)</source>
@@ -22623,7 +22623,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Add external cluster…</source>
-        <translation>Thêm cụm bên ngoài…</translation>
+        <translation>Thêm cluster bên ngoài…</translation>
     </message>
 </context>
 <context>
@@ -22713,11 +22713,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <name>ui::WindowActions</name>
     <message>
         <source>Open a cluster</source>
-        <translation>Mở một cụm</translation>
+        <translation>Mở một cluster</translation>
     </message>
     <message>
         <source>New cluster…</source>
-        <translation>Cụm mới…</translation>
+        <translation>Cluster mới…</translation>
     </message>
     <message>
         <source>Open…</source>
@@ -22733,7 +22733,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Close cluster</source>
-        <translation>Đóng cụm</translation>
+        <translation>Đóng cluster</translation>
     </message>
     <message>
         <source>Quit</source>
@@ -22785,11 +22785,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Start cluster</source>
-        <translation>Khởi động cụm</translation>
+        <translation>Khởi động cluster</translation>
     </message>
     <message>
         <source>Stop cluster…</source>
-        <translation>Dừng cụm…</translation>
+        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Language: %1</source>
@@ -22829,19 +22829,19 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>New MSK-style cluster…</source>
-        <translation>Cụm kiểu MSK mới…</translation>
+        <translation>Cluster kiểu MSK mới…</translation>
     </message>
     <message>
         <source>The cluster is already running.</source>
-        <translation>Cụm đang chạy rồi.</translation>
+        <translation>Cluster đang chạy rồi.</translation>
     </message>
     <message>
         <source>The cluster is already stopping.</source>
-        <translation>Cụm đang dừng rồi.</translation>
+        <translation>Cluster đang dừng rồi.</translation>
     </message>
     <message>
         <source>The cluster is not running.</source>
-        <translation>Cụm không chạy.</translation>
+        <translation>Cluster không chạy.</translation>
     </message>
     <message>
         <source>This is already selected.</source>
@@ -22857,15 +22857,15 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Save a copy of the cluster file</source>
-        <translation>Lưu bản sao của tệp cụm</translation>
+        <translation>Lưu bản sao của tệp cluster</translation>
     </message>
     <message>
         <source>This cluster is not managed by this window.</source>
-        <translation>Cụm này không do cửa sổ này quản lý.</translation>
+        <translation>Cluster này không do cửa sổ này quản lý.</translation>
     </message>
     <message>
         <source>Switch cluster…</source>
-        <translation>Chuyển cụm…</translation>
+        <translation>Chuyển cluster…</translation>
     </message>
     <message>
         <source>Focus the next area</source>
@@ -22877,15 +22877,15 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
-        <translation>Tài liệu cụm (*.riparium *.yaml *.yml *.json)</translation>
+        <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
     <message>
         <source>Cluster file</source>
-        <translation>Tệp cụm</translation>
+        <translation>Tệp cluster</translation>
     </message>
     <message>
         <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
-        <translation>Bản sao của tệp cụm, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
+        <translation>Bản sao của tệp cluster, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
     </message>
     <message>
         <source>Next related page</source>
@@ -22913,7 +22913,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Show internal topics, groups and clients</source>
-        <translation>Hiện topic, nhóm và máy khách nội bộ</translation>
+        <translation>Hiện topic, group và client nội bộ</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -23064,7 +23064,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Capture client requests</source>
-        <translation>Bắt yêu cầu của máy khách</translation>
+        <translation>Bắt yêu cầu của client</translation>
     </message>
     <message>
         <source>Shows each request and response field by field, after TLS and authentication.</source>
@@ -23207,7 +23207,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Client failing</source>
-        <translation>Máy khách lỗi</translation>
+        <translation>Client lỗi</translation>
     </message>
     <message>
         <source>Partitions offline</source>
@@ -23265,7 +23265,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Workers in the default group</source>
-        <translation>Số worker trong nhóm mặc định</translation>
+        <translation>Số worker trong group mặc định</translation>
     </message>
     <message>
         <source>Apply</source>

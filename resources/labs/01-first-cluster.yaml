@@ -5,7 +5,7 @@ preset: ha
 lab:
   title:
     en: Your first cluster
-    vi: Cụm đầu tiên của bạn
+    vi: Cluster đầu tiên của bạn
   summary:
     en: Start here. Write a record, cut off an availability zone, and watch Kafka carry on.
     vi: Hãy bắt đầu từ đây. Ghi một bản ghi, cắt rời một vùng sẵn sàng và xem Kafka vẫn chạy tiếp.
@@ -27,7 +27,7 @@ lab:
           A topic has 6 partitions and a replication factor of 3, on three brokers. How many of its replicas does each
           broker store?
         vi: >-
-          Một topic có 6 partition và số bản sao là 3, trên ba broker. Mỗi broker lưu bao nhiêu bản sao của topic đó?
+          Một topic có 6 partition và số replica là 3, trên ba broker. Mỗi broker lưu bao nhiêu replica của topic đó?
       choices:
         - en: '2'
           vi: '2'
@@ -41,11 +41,11 @@ lab:
           There are 6 × 3 = 18 replicas, and a broker never has two of the same partition. So each broker stores six,
           and normally leads two of them.
         vi: >-
-          Có 6 × 3 = 18 bản sao, và một broker không bao giờ giữ hai bản sao của cùng một partition. Vậy mỗi broker lưu
-          sáu bản sao, và thường là leader của hai trong số đó.
+          Có 6 × 3 = 18 replica, và một broker không bao giờ giữ hai replica của cùng một partition. Vậy mỗi broker lưu
+          sáu replica, và thường là leader của hai trong số đó.
     - question:
         en: Why should a client's `bootstrap.servers` list a broker from each AZ?
-        vi: Vì sao `bootstrap.servers` của máy khách nên có broker của từng AZ?
+        vi: Vì sao `bootstrap.servers` của client nên có broker của từng AZ?
       choices:
         - en: It can then start while an AZ is down
           vi: Để vẫn khởi động được khi một AZ gặp sự cố
@@ -59,11 +59,11 @@ lab:
           A client asks any reachable broker of the list about the whole cluster, and then connects to the leaders. With
           a single address, it cannot start while that broker is down.
         vi: >-
-          Máy khách hỏi một broker bất kỳ còn kết nối được trong danh sách để biết toàn cụm, rồi kết nối tới các leader.
+          Client hỏi một broker bất kỳ còn kết nối được trong danh sách để biết toàn cluster, rồi kết nối tới các leader.
           Nếu chỉ có một địa chỉ, nó không khởi động được khi broker đó ngừng.
     - question:
         en: Which job remains yours on a provisioned Amazon MSK cluster?
-        vi: Với cụm Amazon MSK cấp trước (provisioned), việc nào vẫn là của bạn?
+        vi: Với cluster Amazon MSK cấp trước (provisioned), việc nào vẫn là của bạn?
       choices:
         - en: Replacing a failed broker
           vi: Thay broker bị hỏng
@@ -79,8 +79,8 @@ lab:
           AWS runs the machines, and you design the topics and configure the clients. To practise on a cluster that you
           keep, choose **New cluster…**, or call `create-cluster` on Riparium's AWS endpoint with the AWS CLI or boto3.
         vi: >-
-          AWS vận hành máy chủ, còn bạn thiết kế topic và cấu hình máy khách. Để thực hành trên một cụm được giữ lại,
-          hãy chọn **Cụm mới…**, hoặc gọi `create-cluster` tới endpoint AWS của Riparium bằng AWS CLI hay boto3.
+          AWS vận hành máy chủ, còn bạn thiết kế topic và cấu hình client. Để thực hành trên một cluster được giữ lại,
+          hãy chọn **Cluster mới…**, hoặc gọi `create-cluster` tới endpoint AWS của Riparium bằng AWS CLI hay boto3.
 
 steps:
   - title:
@@ -95,14 +95,14 @@ steps:
         Records live in a **topic**. A topic is split into **partitions**, and each partition has copies, called
         **replicas**.
       vi: >-
-        Chào mừng bạn! Bài này đã khởi động một cụm riêng cho bạn, nên cứ thoải mái thử. Cụm có ba máy chủ, gọi là
+        Chào mừng bạn! Bài này đã khởi động một cluster riêng cho bạn, nên cứ thoải mái thử. Cluster có ba máy chủ, gọi là
         **broker**. Như trên Amazon MSK, chúng nằm ở các **vùng sẵn sàng** (AZ) độc lập với nhau.
 
 
-        Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, và mỗi partition có nhiều **bản sao**.
+        Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, và mỗi partition có nhiều **replica**.
     task:
       en: Click **Create topic…**. Name it `orders`, with 3 partitions and a replication factor of 3.
-      vi: Bấm **Tạo topic…**. Đặt tên `orders`, với 3 partition và số bản sao là 3.
+      vi: Bấm **Tạo topic…**. Đặt tên `orders`, với 3 partition và số replica là 3.
     hint:
       en: >-
         If you chose another replication factor, delete the topic and create it again. In a terminal:
@@ -110,7 +110,7 @@ steps:
 
         `ripariumctl topic create orders -p 3 -r 3`
       vi: >-
-        Nếu đã chọn số bản sao khác, hãy xóa topic rồi tạo lại. Trong terminal:
+        Nếu đã chọn số replica khác, hãy xóa topic rồi tạo lại. Trong terminal:
 
 
         `ripariumctl topic create orders -p 3 -r 3`
@@ -134,8 +134,8 @@ steps:
         A **producer** sends each record to one replica of a partition, its **leader**. The leader gives the record a
         number, its **offset**, and the other replicas copy it.
       vi: >-
-        **Producer** gửi mỗi bản ghi tới một bản sao của partition, gọi là **leader**. Leader gán cho bản ghi một số thứ
-        tự, gọi là **offset**, rồi các bản sao khác chép lại.
+        **Producer** gửi mỗi bản ghi tới một replica của partition, gọi là **leader**. Leader gán cho bản ghi một số thứ
+        tự, gọi là **offset**, rồi các replica khác chép lại.
     task:
       en: Double-click `orders` and click **Produce…**. Type `hello` as the value, and click **Send**.
       vi: Bấm đúp vào `orders` rồi bấm **Ghi…**. Nhập giá trị `hello` và bấm **Gửi**.
@@ -163,7 +163,7 @@ steps:
 
   - title:
       en: Bring it to life
-      vi: Cho dữ liệu chảy qua cụm
+      vi: Cho dữ liệu chảy qua cluster
     text:
       en: >-
         A **consumer** reads records. Consumers that share the work form a **consumer group**, and the records that it
@@ -176,7 +176,7 @@ steps:
         chưa xử lý là **độ trễ** (lag).
 
 
-        **Bộ tạo tải** là các máy khách Kafka thật, ghi và đọc đơn hàng mẫu giúp bạn.
+        **Bộ tạo tải** là các client Kafka thật, ghi và đọc đơn hàng mẫu giúp bạn.
     task:
       en: >-
         Click **Start a producer…**, and then **Start consumers…**. Use the topic `orders`, and keep the other settings.
@@ -234,8 +234,8 @@ steps:
           takes about a second here, and about nine with Kafka's default timeout. A client may pause until its own
           request times out.
         vi: >-
-          **Controller**, thành phần quản lý cụm, chọn leader mới trong các **bản sao đồng bộ** (ISR). Ở đây việc này
-          mất khoảng một giây, còn với thời gian chờ mặc định của Kafka là khoảng chín giây. Máy khách có thể khựng lại
+          **Controller**, thành phần quản lý cluster, chọn leader mới trong các **replica đồng bộ** (ISR). Ở đây việc này
+          mất khoảng một giây, còn với thời gian chờ mặc định của Kafka là khoảng chín giây. Client có thể khựng lại
           tới khi yêu cầu của nó hết hạn.
     task:
       en: On **Overview**, right-click AZ b and choose **Cut off**. Watch the leaders move.
@@ -270,7 +270,7 @@ steps:
 
   - title:
       en: Watch it recover
-      vi: Xem cụm phục hồi
+      vi: Xem cluster phục hồi
     text:
       en: >-
         The cluster works, but each partition is one replica short: it is **under-replicated**. **Dashboards** shows
@@ -279,7 +279,7 @@ steps:
 
         When the AZ returns, its broker fetches what it has missed.
       vi: >-
-        Cụm vẫn chạy, nhưng mỗi partition đang **thiếu bản sao** (under-replicated). **Bảng theo dõi** cho thấy điều đó
+        Cluster vẫn chạy, nhưng mỗi partition đang **thiếu replica** (under-replicated). **Bảng theo dõi** cho thấy điều đó
         bằng chính các chỉ số của MSK, còn **Vấn đề** ở bảng phía dưới giải thích nguyên nhân.
 
 
@@ -306,7 +306,7 @@ steps:
     measure:
       - label:
           en: In-sync replicas of partition 0
-          vi: Các bản sao đồng bộ của partition 0
+          vi: Các replica đồng bộ của partition 0
         run: topic describe orders
         show: $[0].partition_details[0].isr
 
@@ -319,7 +319,7 @@ steps:
         tries first. Press Ctrl+K and open **Client configuration…** for settings to paste into Java, Python, Go or
         Node.js.
       vi: >-
-        Mọi máy khách Kafka trên máy này đều kết nối được. Nó chỉ cần **bootstrap server**, tức các địa chỉ nó thử đầu
+        Mọi client Kafka trên máy này đều kết nối được. Nó chỉ cần **bootstrap server**, tức các địa chỉ nó thử đầu
         tiên. Nhấn Ctrl+K và mở **Cấu hình client…** để lấy cấu hình cho Java, Python, Go hoặc Node.js.
     predict:
       question:
@@ -343,7 +343,7 @@ steps:
         Read `orders` as the group `my-app`. Use your own client, or click **Start consumers…** and enter that
         **Group**.
       vi: >-
-        Đọc `orders` bằng group `my-app`. Hãy dùng máy khách của bạn, hoặc bấm **Khởi động consumer…** và nhập tên đó
+        Đọc `orders` bằng group `my-app`. Hãy dùng client của bạn, hoặc bấm **Khởi động consumer…** và nhập tên đó
         vào **Group**.
     hint:
       en: >-
@@ -352,7 +352,7 @@ steps:
 
         `ripariumctl consume orders --group my-app -n 5`
       vi: >-
-        Nút này ở **Máy khách → Bộ tạo tải**. Trong terminal:
+        Nút này ở **Client → Bộ tạo tải**. Trong terminal:
 
 
         `ripariumctl consume orders --group my-app -n 5`
@@ -374,7 +374,7 @@ steps:
 
   - title:
       en: Create a cluster as on AWS
-      vi: Tạo cụm như trên AWS
+      vi: Tạo cluster như trên AWS
     text:
       en: >-
         On AWS, you give MSK one **subnet** for each AZ, and a number of brokers that is a multiple of the number of
@@ -386,7 +386,7 @@ steps:
       en: >-
         Create the cluster `shop` in three AZs. With boto3, run `python3 create_cluster.py` in the lab's terminal.
       vi: >-
-        Tạo cụm `shop` ở ba AZ. Nếu có boto3, hãy chạy `python3 create_cluster.py` trong terminal của bài.
+        Tạo cluster `shop` ở ba AZ. Nếu có boto3, hãy chạy `python3 create_cluster.py` trong terminal của bài.
     hint:
       en: >-
         Without boto3: `ripariumctl aws call kafka CreateCluster "$(cat cluster.json)"`
@@ -401,6 +401,6 @@ steps:
     measure:
       - label:
           en: ARN of the new cluster
-          vi: ARN của cụm mới
+          vi: ARN của cluster mới
         shell: ripariumctl aws call kafka ListClusters clusterNameFilter=shop
         show: $.clusterInfoList[0].clusterArn

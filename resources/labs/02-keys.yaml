@@ -48,7 +48,7 @@ lab:
         - en: More consumers in the group
           vi: Thêm consumer vào group
         - en: A higher replication factor
-          vi: Tăng số bản sao
+          vi: Tăng số replica
       answer: 1
       explanation:
         en: >-
@@ -314,7 +314,7 @@ steps:
         Kiểm toán viên muốn mọi bản ghi theo một thứ tự duy nhất. Chỉ topic có một partition mới bảo đảm được điều đó.
 
 
-        Kinesis gộp được shard, còn Kafka không bớt được partition. Bạn phải tạo topic khác rồi chuyển máy khách sang.
+        Kinesis gộp được shard, còn Kafka không bớt được partition. Bạn phải tạo topic khác rồi chuyển client sang.
     task:
       en: Create the topic `ledger` with 1 partition. The lab then tries to shrink `orders`, to show you the error.
       vi: Tạo topic `ledger` có 1 partition. Sau đó bài thực hành sẽ thử thu nhỏ `orders` để bạn thấy lỗi.

@@ -25,7 +25,7 @@ lab:
         - en: One group.id, and twice the partitions
           vi: Chung group.id, gấp đôi số partition
         - en: A replica for each service
-          vi: Mỗi dịch vụ một bản sao
+          vi: Mỗi dịch vụ một replica
       answer: 2
       explanation:
         en: >-
@@ -33,7 +33,7 @@ lab:
           offsets. `client.id` only names a client in logs, metrics and quotas.
         vi: >-
           Các thành viên trong một group chia nhau bản ghi. Các group khác nhau thì đều đọc toàn bộ và có offset
-          riêng. `client.id` chỉ là tên của máy khách trong log, chỉ số và quota.
+          riêng. `client.id` chỉ là tên của client trong log, chỉ số và quota.
     - question:
         en: >-
           A group's committed offset is 100. Its consumer processes up to offset 149, and crashes before it commits.
@@ -114,7 +114,7 @@ steps:
 
         In a terminal: `ripariumctl load-generator consume orders --group billing`
       vi: >-
-        Ở trang **Máy khách → Bộ tạo tải**, bấm **Khởi động consumer…** rồi nhập tên group. Lần commit đầu có thể mất
+        Ở trang **Client → Bộ tạo tải**, bấm **Khởi động consumer…** rồi nhập tên group. Lần commit đầu có thể mất
         vài giây.
 
 

@@ -31,7 +31,7 @@ lab:
           A topic has three replicas in three AZs. If one AZ fails, writes must continue and no acknowledged record
           may be lost. Which settings do that?
         vi: >-
-          Một topic có ba bản sao ở ba AZ. Khi một AZ hỏng, việc ghi phải tiếp tục và không được mất bản ghi nào đã
+          Một topic có ba replica ở ba AZ. Khi một AZ hỏng, việc ghi phải tiếp tục và không được mất bản ghi nào đã
           xác nhận. Thiết lập nào đáp ứng được?
       choices:
         - en: acks=1, min.insync.replicas=2
@@ -55,7 +55,7 @@ lab:
           Three replicas are in sync, and min.insync.replicas is 2. How many must have a record before a write with
           acks=all is acknowledged?
         vi: >-
-          Có ba bản sao đang đồng bộ và min.insync.replicas là 2. Bao nhiêu bản sao phải có bản ghi thì lần ghi với
+          Có ba replica đang đồng bộ và min.insync.replicas là 2. Bao nhiêu replica phải có bản ghi thì lần ghi với
           acks=all mới được xác nhận?
       choices:
         - en: All three
@@ -77,13 +77,13 @@ lab:
           All in-sync replicas are down, and an out-of-sync one is running. What does
           unclean.leader.election.enable=true do?
         vi: >-
-          Mọi bản sao đồng bộ đều ngừng chạy, chỉ còn một bản sao chưa đồng bộ. unclean.leader.election.enable=true
+          Mọi replica đồng bộ đều ngừng chạy, chỉ còn một replica chưa đồng bộ. unclean.leader.election.enable=true
           dẫn đến điều gì?
       choices:
         - en: The partition waits for the ISR
           vi: Partition chờ ISR quay lại
         - en: That replica serves only reads
-          vi: Bản sao đó chỉ phục vụ đọc
+          vi: Replica đó chỉ phục vụ đọc
         - en: It leads, and the logs are merged later
           vi: Nó làm leader, sau đó các log được gộp lại
         - en: It leads, and what it lacks is lost
@@ -109,8 +109,8 @@ steps:
 
         The topic has `min.insync.replicas=2`, which is MSK's default for three AZs.
       vi: >-
-        Topic `payments` có một bản sao ở mỗi AZ trong ba AZ. Broker 1 là **leader**, các broker còn lại chép log của
-        nó. Những bản sao theo kịp tạo thành tập **bản sao đồng bộ** (ISR).
+        Topic `payments` có một replica ở mỗi AZ trong ba AZ. Broker 1 là **leader**, các broker còn lại chép log của
+        nó. Những replica theo kịp tạo thành tập **replica đồng bộ** (ISR).
 
 
         Topic có `min.insync.replicas=2`, đúng như mặc định của MSK với ba AZ.
@@ -135,7 +135,7 @@ steps:
         en: >-
           `acks=all` means all in-sync replicas. Broker 3 has left the ISR, and the other two still meet the minimum.
         vi: >-
-          `acks=all` nghĩa là mọi bản sao đồng bộ. Broker 3 đã rời ISR, và hai bản sao còn lại vẫn đủ mức tối thiểu.
+          `acks=all` nghĩa là mọi replica đồng bộ. Broker 3 đã rời ISR, và hai replica còn lại vẫn đủ mức tối thiểu.
     task:
       en: Stop or kill broker 3.
       vi: Dừng hoặc giết broker 3.

@@ -13,7 +13,7 @@ load:
 lab:
   title:
     en: Patching and scaling out
-    vi: Vá lỗi và mở rộng cụm
+    vi: Vá lỗi và mở rộng cluster
   summary:
     en: Restart every broker under load, add brokers, and move partitions to them.
     vi: Khởi động lại từng broker khi đang có tải, thêm broker rồi chuyển partition sang đó.
@@ -24,7 +24,7 @@ lab:
           During each MSK maintenance, producers get NOT_ENOUGH_REPLICAS for minutes. The topic has three replicas.
           What is the likely cause?
         vi: >-
-          Mỗi lần MSK bảo trì, producer nhận lỗi NOT_ENOUGH_REPLICAS trong nhiều phút. Topic có ba bản sao. Nguyên
+          Mỗi lần MSK bảo trì, producer nhận lỗi NOT_ENOUGH_REPLICAS trong nhiều phút. Topic có ba replica. Nguyên
           nhân nhiều khả năng là gì?
       choices:
         - en: The producers use acks=1
@@ -41,11 +41,11 @@ lab:
           While one broker restarts, only two replicas are in sync. Keep the minimum below the replication factor. A
           single bootstrap address is a risk too, but it causes connection errors when a client starts.
         vi: >-
-          Khi một broker khởi động lại, chỉ còn hai bản sao đồng bộ. Hãy đặt mức tối thiểu thấp hơn số bản sao. Chỉ
-          dùng một địa chỉ bootstrap cũng rủi ro, nhưng nó gây lỗi kết nối lúc máy khách khởi động.
+          Khi một broker khởi động lại, chỉ còn hai replica đồng bộ. Hãy đặt mức tối thiểu thấp hơn số replica. Chỉ
+          dùng một địa chỉ bootstrap cũng rủi ro, nhưng nó gây lỗi kết nối lúc client khởi động.
     - question:
         en: An MSK cluster has 6 Standard brokers in 3 AZs. What is the next larger broker count?
-        vi: Một cụm MSK có 6 broker Standard ở 3 AZ. Số broker hợp lệ kế tiếp là bao nhiêu?
+        vi: Một cluster MSK có 6 broker Standard ở 3 AZ. Số broker hợp lệ kế tiếp là bao nhiêu?
       choices:
         - en: "7 brokers"
           vi: "7 broker"
@@ -62,7 +62,7 @@ lab:
     - question:
         en: All Standard brokers of a cluster are at 65% CPU. What relieves them without moving partitions?
         vi: >-
-          Mọi broker Standard của một cụm đều dùng 65% CPU. Cách nào giảm tải cho chúng mà không phải chuyển
+          Mọi broker Standard của một cluster đều dùng 65% CPU. Cách nào giảm tải cho chúng mà không phải chuyển
           partition?
       choices:
         - en: A larger broker size
@@ -72,7 +72,7 @@ lab:
         - en: Storage auto scaling
           vi: Tự động tăng dung lượng
         - en: A higher replication factor
-          vi: Tăng số bản sao
+          vi: Tăng số replica
       answer: 1
       explanation:
         en: >-
@@ -98,7 +98,7 @@ steps:
         lại rồi bắt kịp dữ liệu.
 
 
-        Producer `shop` đang ghi vào `orders`, topic có ba bản sao. Topic `legacy` chỉ có một.
+        Producer `shop` đang ghi vào `orders`, topic có ba replica. Topic `legacy` chỉ có một.
     predict:
       question:
         en: What will the restart do to these topics?
@@ -168,10 +168,10 @@ steps:
         lab, you do it yourself.
       vi: >-
         Broker khởi động lại sau cùng không làm leader cho partition nào của `orders`, nên các broker khác phải phục
-        vụ hết máy khách.
+        vụ hết client.
 
 
-        Bản sao đầu tiên của partition là **leader ưu tiên**. Cứ năm phút Kafka lại trả vai trò leader về đó. Trong
+        Replica đầu tiên của partition là **leader ưu tiên**. Cứ năm phút Kafka lại trả vai trò leader về đó. Trong
         bài này, bạn tự làm việc ấy.
     task:
       en: Elect the preferred leaders.
@@ -183,7 +183,7 @@ steps:
 
         In a terminal: `ripariumctl elect-leaders`
       vi: >-
-        Chọn **Cụm → Bầu leader ưu tiên**. Không có dữ liệu nào phải sao chép.
+        Chọn **Cluster → Bầu leader ưu tiên**. Không có dữ liệu nào phải sao chép.
 
 
         Trong terminal: `ripariumctl elect-leaders`
@@ -208,11 +208,11 @@ steps:
         The topic `legacy` needs more replicas. The replication factor is not a topic config. You change it with a
         **reassignment**, which gives each partition a new list of brokers.
       vi: >-
-        Topic `legacy` cần thêm bản sao. Số bản sao không phải là một cấu hình của topic. Bạn đổi nó bằng cách **gán
+        Topic `legacy` cần thêm replica. Số replica không phải là một cấu hình của topic. Bạn đổi nó bằng cách **gán
         lại partition**, tức là cấp cho mỗi partition một danh sách broker mới.
     task:
       en: Give `legacy` three replicas.
-      vi: Tăng `legacy` lên ba bản sao.
+      vi: Tăng `legacy` lên ba replica.
     hint:
       en: >-
         Choose **Cluster → Reassign partitions…**, and the goal **Change the replication factor**.
@@ -220,7 +220,7 @@ steps:
 
         In a terminal: `ripariumctl reassign legacy 0 1,2,3`
       vi: >-
-        Chọn **Cụm → Gán lại partition…** với mục tiêu **Đổi hệ số sao chép**.
+        Chọn **Cluster → Gán lại partition…** với mục tiêu **Đổi hệ số sao chép**.
 
 
         Trong terminal: `ripariumctl reassign legacy 0 1,2,3`
@@ -245,14 +245,14 @@ steps:
         Traffic is growing. MSK's `UpdateBrokerCount` adds the same number of brokers to each AZ, while the cluster
         keeps running.
       vi: >-
-        Lưu lượng đang tăng. `UpdateBrokerCount` của MSK thêm số broker như nhau vào mỗi AZ trong khi cụm vẫn chạy.
+        Lưu lượng đang tăng. `UpdateBrokerCount` của MSK thêm số broker như nhau vào mỗi AZ trong khi cluster vẫn chạy.
     predict:
       question:
         en: How many of the existing replicas will move to three new Standard brokers?
-        vi: Bao nhiêu bản sao hiện có sẽ chuyển sang ba broker Standard mới?
+        vi: Bao nhiêu replica hiện có sẽ chuyển sang ba broker Standard mới?
       choices:
         - en: None of them
-          vi: Không bản sao nào
+          vi: Không replica nào
         - en: Half of them
           vi: Một nửa
         - en: Only the followers
@@ -291,12 +291,12 @@ steps:
     measure:
       - label:
           en: Replicas on broker 1
-          vi: Số bản sao trên broker 1
+          vi: Số replica trên broker 1
         run: status
         show: $.brokers[0].replicas
       - label:
           en: Replicas on broker 4
-          vi: Số bản sao trên broker 4
+          vi: Số replica trên broker 4
         run: status
         show: $.brokers[3].replicas
 
@@ -311,15 +311,15 @@ steps:
 
         Keep one replica in each AZ. In production, throttle the copying and move a few partitions at a time.
       vi: >-
-        Khi gán lại, các bản sao mới chép log rồi vào ISR. Sau đó bản sao cũ mới bị xóa, nên máy khách vẫn làm việc
+        Khi gán lại, các replica mới chép log rồi vào ISR. Sau đó replica cũ mới bị xóa, nên client vẫn làm việc
         bình thường.
 
 
-        Hãy giữ mỗi AZ một bản sao. Trên môi trường thật, hãy giới hạn tốc độ sao chép và mỗi lần chỉ chuyển vài
+        Hãy giữ mỗi AZ một replica. Trên môi trường thật, hãy giới hạn tốc độ sao chép và mỗi lần chỉ chuyển vài
         partition.
     task:
       en: Reassign `orders`, so that brokers 4, 5 and 6 each have replicas of it.
-      vi: Gán lại `orders` sao cho các broker 4, 5 và 6 đều có bản sao của nó.
+      vi: Gán lại `orders` sao cho các broker 4, 5 và 6 đều có replica của nó.
     hint:
       en: >-
         Choose **Cluster → Reassign partitions…**, and the goal **Balance across all brokers**.
@@ -327,7 +327,7 @@ steps:
 
         In a terminal: `ripariumctl reassign orders 3 4,5,6`
       vi: >-
-        Chọn **Cụm → Gán lại partition…** với mục tiêu **Cân bằng trên mọi broker**.
+        Chọn **Cluster → Gán lại partition…** với mục tiêu **Cân bằng trên mọi broker**.
 
 
         Trong terminal: `ripariumctl reassign orders 3 4,5,6`

@@ -42,13 +42,13 @@ lab:
           You add a revision with a higher message.max.bytes to a cluster's MSK configuration. Large records are still
           refused. What is missing?
         vi: >-
-          Bạn thêm vào cấu hình MSK của cụm một bản sửa đổi có message.max.bytes cao hơn. Bản ghi lớn vẫn bị từ chối.
+          Bạn thêm vào cấu hình MSK của cluster một bản sửa đổi có message.max.bytes cao hơn. Bản ghi lớn vẫn bị từ chối.
           Còn thiếu bước nào?
       choices:
         - en: Rebooting each broker
           vi: Khởi động lại từng broker
         - en: Applying the revision to the cluster
-          vi: Áp dụng bản sửa đổi cho cụm
+          vi: Áp dụng bản sửa đổi cho cluster
         - en: A quota increase from AWS
           vi: Xin AWS tăng quota
         - en: Creating the topics again
@@ -59,7 +59,7 @@ lab:
           A cluster uses one revision, and stays on it even after a reboot. `UpdateClusterConfiguration` selects the
           new one, and MSK then restarts the brokers one at a time.
         vi: >-
-          Cụm dùng một bản sửa đổi cụ thể và vẫn giữ nó sau khi khởi động lại. `UpdateClusterConfiguration` chọn bản
+          Cluster dùng một bản sửa đổi cụ thể và vẫn giữ nó sau khi khởi động lại. `UpdateClusterConfiguration` chọn bản
           mới, rồi MSK khởi động lại lần lượt từng broker.
     - question:
         en: An application on MSK Serverless must pass on videos of 50 MB. What should it do?
@@ -275,7 +275,7 @@ steps:
 
   - title:
       en: Raise the cluster's limit
-      vi: Nâng giới hạn của cả cụm
+      vi: Nâng giới hạn của cả cluster
     text:
       en: >-
         The broker config `message.max.bytes` is the default of all topics. Raise `replica.fetch.max.bytes` with it,
@@ -335,7 +335,7 @@ steps:
         With the **claim check** pattern, the producer puts the file in S3 and sends only its location. The object
         must then live at least as long as the record.
       vi: >-
-        Mỗi ảnh chụp chiếm 30 MB trên ba bản sao và làm chậm các bản ghi phía sau.
+        Mỗi ảnh chụp chiếm 30 MB trên ba replica và làm chậm các bản ghi phía sau.
 
 
         Với mẫu **claim check**, producer lưu tệp vào S3 và chỉ gửi vị trí của nó. Khi đó đối tượng trên S3 phải tồn

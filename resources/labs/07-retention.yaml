@@ -26,8 +26,8 @@ lab:
           A topic has 10 partitions, 3 replicas and a retention.bytes of 1 GiB. About how much disk space can it keep
           in the cluster?
         vi: >-
-          Một topic có 10 partition, 3 bản sao và retention.bytes là 1 GiB. Nó có thể chiếm khoảng bao nhiêu dung
-          lượng đĩa trong cụm?
+          Một topic có 10 partition, 3 replica và retention.bytes là 1 GiB. Nó có thể chiếm khoảng bao nhiêu dung
+          lượng đĩa trong cluster?
       choices:
         - en: "1 GiB"
           vi: "1 GiB"
@@ -43,14 +43,14 @@ lab:
           The limit applies to each partition, and every replica has a full copy. Only whole segments are deleted, so
           each can exceed the limit by about one segment.
         vi: >-
-          Giới hạn áp dụng cho từng partition, và mỗi bản sao giữ một bản đầy đủ. Kafka chỉ xóa nguyên segment, nên
-          mỗi bản sao có thể vượt giới hạn khoảng một segment.
+          Giới hạn áp dụng cho từng partition, và mỗi replica giữ một bản đầy đủ. Kafka chỉ xóa nguyên segment, nên
+          mỗi replica có thể vượt giới hạn khoảng một segment.
     - question:
         en: >-
           Storage auto scaling has doubled the volumes of an MSK cluster. A week later they are 10% full. What does
           MSK do?
         vi: >-
-          Tính năng tự động tăng dung lượng đã nhân đôi ổ đĩa của một cụm MSK. Một tuần sau chúng chỉ đầy 10%. MSK sẽ
+          Tính năng tự động tăng dung lượng đã nhân đôi ổ đĩa của một cluster MSK. Một tuần sau chúng chỉ đầy 10%. MSK sẽ
           làm gì?
       choices:
         - en: It keeps their size, and bills for it
@@ -67,7 +67,7 @@ lab:
           The volumes of Standard brokers only grow, and you pay for the provisioned size. Smaller ones need a new
           cluster. Six hours is the minimum time between two increases.
         vi: >-
-          Ổ đĩa của broker Standard chỉ tăng được, và bạn trả tiền theo dung lượng đã cấp. Muốn ổ nhỏ hơn phải tạo cụm
+          Ổ đĩa của broker Standard chỉ tăng được, và bạn trả tiền theo dung lượng đã cấp. Muốn ổ nhỏ hơn phải tạo cluster
           mới. Sáu giờ là khoảng cách tối thiểu giữa hai lần tăng.
     - question:
         en: >-
@@ -255,7 +255,7 @@ steps:
         - en: It stops serving, and leaves the ISR
           vi: Ngừng phục vụ và rời ISR
         - en: It moves replicas to other brokers
-          vi: Chuyển bản sao sang broker khác
+          vi: Chuyển replica sang broker khác
       answer: 2
       explanation:
         en: >-
@@ -264,7 +264,7 @@ steps:
           `KafkaDataLogsDiskUsed`.
         vi: >-
           Kafka không bao giờ xóa sớm bản ghi để lấy chỗ. Broker của Kafka sẽ dừng hẳn, còn broker của Riparium bị
-          loại khỏi cụm. Các broker khác lưu cùng dữ liệu nên thường sẽ đầy theo. AWS khuyên đặt cảnh báo khi
+          loại khỏi cluster. Các broker khác lưu cùng dữ liệu nên thường sẽ đầy theo. AWS khuyên đặt cảnh báo khi
           `KafkaDataLogsDiskUsed` đạt 85%.
     task:
       en: Simulate a full disk on broker 1. The lab then writes a record to `audit`.
@@ -360,7 +360,7 @@ steps:
         sau `local.retention.ms`.
 
 
-        Bạn bật nó cho cụm trước (ở đây đã bật sẵn), rồi bật cho từng topic.
+        Bạn bật nó cho cluster trước (ở đây đã bật sẵn), rồi bật cho từng topic.
     predict:
       question:
         en: Offset 0 has left the brokers' disks. What does a consumer need to read it?

@@ -11,7 +11,7 @@ lab:
     vi: TLS, SCRAM, mTLS và ACL
   summary:
     en: Lock down an open cluster, and see a client denied and then allowed.
-    vi: Siết chặt một cụm đang mở, rồi xem một máy khách bị từ chối và sau đó được cho phép.
+    vi: Siết chặt một cluster đang mở, rồi xem một client bị từ chối và sau đó được cho phép.
   minutes: 14
   files:
     read-as-billing.sh: |
@@ -48,7 +48,7 @@ lab:
         en: >-
           The private key of a client's certificate has leaked. What keeps its holder away from your topics on MSK?
         vi: >-
-          Khóa riêng của một chứng chỉ máy khách bị lộ. Cách nào ngăn người giữ khóa truy cập các topic của bạn trên
+          Khóa riêng của một chứng chỉ client bị lộ. Cách nào ngăn người giữ khóa truy cập các topic của bạn trên
           MSK?
       choices:
         - en: A Deny ACL for its subject
@@ -58,7 +58,7 @@ lab:
         - en: A new certificate for the same subject
           vi: Cấp chứng chỉ mới cho cùng chủ thể
         - en: Rotating the cluster's KMS key
-          vi: Xoay vòng khóa KMS của cụm
+          vi: Xoay vòng khóa KMS của cluster
       answer: 1
       explanation:
         en: >-
@@ -66,7 +66,7 @@ lab:
           overrides every Allow. Give the real client a certificate with another subject.
         vi: >-
           MSK không kiểm tra danh sách thu hồi, nên chứng chỉ vẫn dùng được đến khi hết hạn. ACL từ chối luôn thắng
-          mọi ACL cho phép. Hãy cấp cho máy khách thật một chứng chỉ với chủ thể khác.
+          mọi ACL cho phép. Hãy cấp cho client thật một chứng chỉ với chủ thể khác.
     - question:
         en: Which statement about encryption at rest on MSK is true?
         vi: Phát biểu nào về mã hóa khi lưu trữ trên MSK là đúng?
@@ -78,14 +78,14 @@ lab:
         - en: You enable it for each topic
           vi: Bạn bật nó cho từng topic
         - en: It is always on, and invisible to clients
-          vi: Nó luôn bật và trong suốt với máy khách
+          vi: Nó luôn bật và trong suốt với client
       answer: 4
       explanation:
         en: >-
           MSK encrypts its storage with an AWS managed key, or with the KMS key that you name when you create the
           cluster. That protects the disks. It replaces neither TLS nor access control.
         vi: >-
-          MSK mã hóa nơi lưu trữ bằng khóa do AWS quản lý, hoặc bằng khóa KMS bạn chỉ định khi tạo cụm. Điều đó bảo vệ
+          MSK mã hóa nơi lưu trữ bằng khóa do AWS quản lý, hoặc bằng khóa KMS bạn chỉ định khi tạo cluster. Điều đó bảo vệ
           ổ đĩa, chứ không thay thế được TLS hay kiểm soát truy cập.
 
 steps:
@@ -101,11 +101,11 @@ steps:
         It has three kinds of authentication, all over TLS: client certificates (**mTLS**) on port 9094, passwords
         (**SCRAM**) on 9096, and **IAM** on 9098.
       vi: >-
-        Bất kỳ ai kết nối được tới cổng 9092 đều đọc được cụm này. MSK luôn mã hóa đĩa bằng KMS, nhưng điều đó không
-        chặn được máy khách.
+        Bất kỳ ai kết nối được tới cổng 9092 đều đọc được cluster này. MSK luôn mã hóa đĩa bằng KMS, nhưng điều đó không
+        chặn được client.
 
 
-        MSK có ba kiểu xác thực, đều chạy trên TLS: chứng chỉ máy khách (**mTLS**) ở cổng 9094, mật khẩu (**SCRAM**) ở
+        MSK có ba kiểu xác thực, đều chạy trên TLS: chứng chỉ client (**mTLS**) ở cổng 9094, mật khẩu (**SCRAM**) ở
         9096 và **IAM** ở 9098.
     setup:
       - {run: produce orders, input: order-1}
@@ -113,7 +113,7 @@ steps:
     predict:
       question:
         en: Plaintext is turned off. What happens to a client that still uses port 9092?
-        vi: Plaintext bị tắt. Điều gì xảy ra với máy khách vẫn dùng cổng 9092?
+        vi: Plaintext bị tắt. Điều gì xảy ra với client vẫn dùng cổng 9092?
       choices:
         - en: It is redirected to TLS
           vi: Nó được chuyển hướng sang TLS
@@ -127,11 +127,11 @@ steps:
           Each listener has its own port and bootstrap string. In production, add the new listeners first, move the
           clients, and only then close the old one.
         vi: >-
-          Mỗi listener có cổng và chuỗi bootstrap riêng. Trên môi trường thật, hãy thêm listener mới trước, chuyển máy
-          khách sang, rồi mới đóng listener cũ.
+          Mỗi listener có cổng và chuỗi bootstrap riêng. Trên môi trường thật, hãy thêm listener mới trước, chuyển client
+          sang, rồi mới đóng listener cũ.
     task:
       en: Enable SCRAM and TLS with client certificates, and turn plaintext off.
-      vi: Bật SCRAM và TLS kèm chứng chỉ máy khách, đồng thời tắt plaintext.
+      vi: Bật SCRAM và TLS kèm chứng chỉ client, đồng thời tắt plaintext.
     hint:
       en: >-
         On **Security → Listeners**, switch the listeners, set **Client certificates** to **required**, turn on
@@ -140,7 +140,7 @@ steps:
 
         In a terminal: `ripariumctl listeners mtls,scram`
       vi: >-
-        Ở **Bảo mật → Listener**, bật tắt các listener, đặt **Chứng chỉ máy khách** là **bắt buộc**, bật **TLS giữa
+        Ở **Bảo mật → Listener**, bật tắt các listener, đặt **Chứng chỉ client** là **bắt buộc**, bật **TLS giữa
         các broker** rồi bấm **Áp dụng**.
 
 
@@ -205,7 +205,7 @@ steps:
 
   - title:
       en: Issue a client certificate
-      vi: Cấp chứng chỉ máy khách
+      vi: Cấp chứng chỉ client
     text:
       en: >-
         Billing will use mTLS. Its principal is the subject of its certificate: `User:CN=billing`. On MSK, AWS Private
@@ -236,11 +236,11 @@ steps:
           Authentication only says who a client is. MSK sets `allow.everyone.if.no.acl.found=true`, so a resource
           without ACLs is open to all. Apache Kafka's default is false.
         vi: >-
-          Xác thực chỉ cho biết máy khách là ai. MSK đặt `allow.everyone.if.no.acl.found=true`, nên tài nguyên chưa có
+          Xác thực chỉ cho biết client là ai. MSK đặt `allow.everyone.if.no.acl.found=true`, nên tài nguyên chưa có
           ACL thì mở cho tất cả. Mặc định của Apache Kafka là false.
     task:
       en: Issue a client certificate for `CN=billing`.
-      vi: Cấp một chứng chỉ máy khách cho `CN=billing`.
+      vi: Cấp một chứng chỉ client cho `CN=billing`.
     hint:
       en: >-
         On the **Certificates** tab, click **Issue certificate…**.
@@ -381,11 +381,11 @@ steps:
 
         On MSK, first give an administrator ACLs on the cluster, or you lock yourself out. Here you are a super user.
       vi: >-
-        Mọi máy khách vẫn đọc được `salaries`, thậm chí sửa được ACL. Chỉ một cấu hình broker là đủ để đóng mọi tài
+        Mọi client vẫn đọc được `salaries`, thậm chí sửa được ACL. Chỉ một cấu hình broker là đủ để đóng mọi tài
         nguyên chưa có ACL.
 
 
-        Trên MSK, hãy cấp ACL trên cụm cho quản trị viên trước, nếu không bạn sẽ tự khóa mình ở ngoài. Ở đây bạn là
+        Trên MSK, hãy cấp ACL trên cluster cho quản trị viên trước, nếu không bạn sẽ tự khóa mình ở ngoài. Ở đây bạn là
         super user.
     task:
       en: Set `allow.everyone.if.no.acl.found` to `false`.

@@ -92,7 +92,7 @@ lab:
           bind SCRAM, mTLS or unauthenticated clients. Turn off the listeners that you do not use.
         vi: >-
           ACL của Kafka không có tác dụng với danh tính IAM, nên bạn cần một Deny trong policy IAM. Ngược lại, policy
-          IAM không ràng buộc máy khách SCRAM, mTLS hay không xác thực. Hãy tắt các listener không dùng.
+          IAM không ràng buộc client SCRAM, mTLS hay không xác thực. Hãy tắt các listener không dùng.
     - question:
         en: Which requirement rules out MSK Serverless?
         vi: Yêu cầu nào khiến bạn không dùng được MSK Serverless?
@@ -152,7 +152,7 @@ steps:
 
         To get the lab's terminal from the window, click **Copy terminal setup** and paste it into any terminal.
       vi: >-
-        Với **kiểm soát truy cập IAM**, máy khách đăng nhập ở cổng 9098 bằng thông tin xác thực AWS, và policy quyết
+        Với **kiểm soát truy cập IAM**, client đăng nhập ở cổng 9098 bằng thông tin xác thực AWS, và policy quyết
         định nó được làm gì.
 
 
@@ -178,8 +178,8 @@ steps:
           `kafka:` actions belong to the MSK API, which creates and deletes clusters. An application should not have
           them all, so the lab removes that policy next. Kafka clients need `kafka-cluster:` actions.
         vi: >-
-          Các action `kafka:` thuộc API của MSK, dùng để tạo và xóa cụm. Ứng dụng không nên có hết các quyền đó, nên ở
-          bước sau bài sẽ gỡ policy này. Máy khách Kafka cần các action `kafka-cluster:`.
+          Các action `kafka:` thuộc API của MSK, dùng để tạo và xóa cluster. Ứng dụng không nên có hết các quyền đó, nên ở
+          bước sau bài sẽ gỡ policy này. Client Kafka cần các action `kafka-cluster:`.
     task:
       en: >-
         Try it in the lab's terminal, then look at **Security → Denied**:
@@ -194,7 +194,7 @@ steps:
     hint:
       en: '`as.sh` runs `ripariumctl` with a role''s credentials. Other IAM clients can use the AWS profile `checkout`.'
       vi: >-
-        `as.sh` chạy `ripariumctl` bằng thông tin xác thực của một vai trò. Máy khách IAM khác có thể dùng profile AWS
+        `as.sh` chạy `ripariumctl` bằng thông tin xác thực của một vai trò. Client IAM khác có thể dùng profile AWS
         `checkout`.
     page: security
     check:
@@ -220,7 +220,7 @@ steps:
 
         A colleague has written a policy in a hurry.
       vi: >-
-        Producer cần `Connect` trên cụm, cùng `DescribeTopic` và `WriteData` trên topic. Producer idempotent cần thêm
+        Producer cần `Connect` trên cluster, cùng `DescribeTopic` và `WriteData` trên topic. Producer idempotent cần thêm
         `WriteDataIdempotently`. Không action nào bao hàm action khác.
 
 
@@ -280,7 +280,7 @@ steps:
 
 
         ARN của topic kết thúc bằng `topic/CLUSTER/UUID/NAME`. Dùng `*` cho UUID giúp policy vẫn đúng khi bạn tạo lại
-        cụm.
+        cluster.
     task:
       en: Edit `checkout.json`, so that the role can only describe and write to `orders`. Attach it again.
       vi: Sửa `checkout.json` để vai trò chỉ được mô tả và ghi vào `orders`. Sau đó gắn lại policy.
@@ -389,18 +389,18 @@ steps:
 
   - title:
       en: Create a Serverless cluster
-      vi: Tạo một cụm Serverless
+      vi: Tạo một cluster Serverless
     text:
       en: >-
         For a **provisioned** cluster, you choose the brokers' type, number and configuration. For **MSK Serverless**,
         you choose only a name and a network, and AWS scales it. Each partition takes up to 5 MB/s in and 10 MB/s out.
       vi: >-
-        Với cụm **cấp trước** (provisioned), bạn chọn loại, số lượng và cấu hình broker. Với **MSK Serverless**, bạn chỉ
+        Với cluster **cấp trước** (provisioned), bạn chọn loại, số lượng và cấu hình broker. Với **MSK Serverless**, bạn chỉ
         chọn tên và mạng, còn AWS lo việc co giãn. Mỗi partition nhận tối đa 5 MB/s vào và 10 MB/s ra.
     predict:
       question:
         en: How can clients sign in to a Serverless cluster?
-        vi: Máy khách đăng nhập vào cụm Serverless bằng cách nào?
+        vi: Client đăng nhập vào cluster Serverless bằng cách nào?
       choices:
         - en: Only with IAM
           vi: Chỉ bằng IAM
@@ -414,8 +414,8 @@ steps:
           Serverless has one bootstrap address, on the IAM port, and no Kafka ACLs. Clients that need passwords or
           certificates need a provisioned cluster.
         vi: >-
-          Serverless chỉ có một địa chỉ bootstrap ở cổng IAM, và không có ACL của Kafka. Máy khách cần mật khẩu hoặc
-          chứng chỉ phải dùng cụm cấp trước.
+          Serverless chỉ có một địa chỉ bootstrap ở cổng IAM, và không có ACL của Kafka. Client cần mật khẩu hoặc
+          chứng chỉ phải dùng cluster cấp trước.
     task:
       en: >-
         Read `serverless.json`, and create that cluster in the lab's account:
@@ -423,7 +423,7 @@ steps:
 
         `ripariumctl aws call kafka CreateClusterV2 "$(cat serverless.json)"`
       vi: >-
-        Đọc `serverless.json` rồi tạo cụm đó trong tài khoản của bài:
+        Đọc `serverless.json` rồi tạo cluster đó trong tài khoản của bài:
 
 
         `ripariumctl aws call kafka CreateClusterV2 "$(cat serverless.json)"`
@@ -432,7 +432,7 @@ steps:
         `aws kafka create-cluster-v2` with `--serverless` works too. The cluster is local and free, and is deleted with
         the lab.
       vi: >-
-        Bạn cũng có thể dùng `aws kafka create-cluster-v2` với `--serverless`. Cụm chạy trên máy bạn, không tốn phí và
+        Bạn cũng có thể dùng `aws kafka create-cluster-v2` với `--serverless`. Cluster chạy trên máy bạn, không tốn phí và
         bị xóa khi rời bài.
     check:
       - shell: ripariumctl aws call kafka ListClustersV2 clusterTypeFilter=SERVERLESS
@@ -442,7 +442,7 @@ steps:
     measure:
       - label:
           en: All its bootstrap brokers
-          vi: Toàn bộ bootstrap broker của cụm
+          vi: Toàn bộ bootstrap broker của cluster
         shell: |
           list=$(ripariumctl aws call kafka ListClustersV2 clusterTypeFilter=SERVERLESS)
           arn=${list#*'"clusterArn":"'}
@@ -460,12 +460,12 @@ steps:
 
         This cluster receives only 20 small records a second.
       vi: >-
-        MSK cấp trước tính phí theo giờ broker và dung lượng. Serverless tính theo giờ cụm, giờ partition, lưu lượng và
+        MSK cấp trước tính phí theo giờ broker và dung lượng. Serverless tính theo giờ cluster, giờ partition, lưu lượng và
         dung lượng. **Kinesis Data Streams** là dịch vụ riêng của AWS, dùng shard thay cho partition và không có API
         Kafka.
 
 
-        Cụm này chỉ nhận 20 bản ghi nhỏ mỗi giây.
+        Cluster này chỉ nhận 20 bản ghi nhỏ mỗi giây.
     setup:
       - run: topic create answer -p 1 --if-not-exists
     predict:
@@ -484,7 +484,7 @@ steps:
           does not scale to zero. Kinesis tends to be cheapest for small streams, and provisioned MSK for heavy, steady
           ones.
         vi: >-
-          Ngay cả khi không có tải, cụm Serverless vẫn tốn 0,75 đô la mỗi giờ ở us-east-1. Nó giúp bạn khỏi tính toán
+          Ngay cả khi không có tải, cluster Serverless vẫn tốn 0,75 đô la mỗi giờ ở us-east-1. Nó giúp bạn khỏi tính toán
           năng lực, nhưng chi phí không giảm về 0. Kinesis thường rẻ nhất với luồng nhỏ, còn MSK cấp trước rẻ nhất với
           tải lớn và đều.
     task:

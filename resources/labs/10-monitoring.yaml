@@ -44,7 +44,7 @@ lab:
           Below `min.insync.replicas`, the leader answers NOT_ENOUGH_REPLICAS. An under-replicated partition can still
           be writable, as during patching. An offline one has no leader.
         vi: >-
-          Khi ISR ít hơn `min.insync.replicas`, leader trả về NOT_ENOUGH_REPLICAS. Partition thiếu bản sao vẫn có thể
+          Khi ISR ít hơn `min.insync.replicas`, leader trả về NOT_ENOUGH_REPLICAS. Partition thiếu replica vẫn có thể
           ghi được, như lúc vá lỗi. Partition offline thì không có leader.
     - question:
         en: >-
@@ -87,7 +87,7 @@ lab:
           to 90%. MSK can grow a provisioned cluster's storage automatically, but does not add brokers.
         vi: >-
           Khi vá lỗi hoặc có sự cố, các broker còn lại nhận thêm leader. Ba broker ở 60% trở thành hai broker ở mức tới
-          90%. MSK có thể tự tăng dung lượng của cụm cấp trước, nhưng không tự thêm broker.
+          90%. MSK có thể tự tăng dung lượng của cluster cấp trước, nhưng không tự thêm broker.
 
 steps:
   - title:
@@ -137,7 +137,7 @@ steps:
         The cluster also has alarms on its controller, partitions, disks and CPU. Suppose that `billing` waits for a
         locked database: it stays connected, but processes nothing.
       vi: >-
-        Cụm còn có các cảnh báo về controller, partition, đĩa và CPU. Giả sử `billing` phải chờ một cơ sở dữ liệu bị
+        Cluster còn có các cảnh báo về controller, partition, đĩa và CPU. Giả sử `billing` phải chờ một cơ sở dữ liệu bị
         khóa: nó vẫn kết nối nhưng không xử lý gì.
     setup:
       - {run: load-generator list, until: '$[1].read > 50'}
@@ -151,14 +151,14 @@ steps:
         - en: Only the lag grows
           vi: Chỉ có độ trễ tăng
         - en: Partitions become under-replicated
-          vi: Các partition bị thiếu bản sao
+          vi: Các partition bị thiếu replica
       answer: 2
       explanation:
         en: >-
           Brokers and producers never wait for consumers, so a healthy cluster can hide a dead application. MSK reports
           no lag while a group rebalances, so also decide how your alarm treats missing data.
         vi: >-
-          Broker và producer không bao giờ chờ consumer, nên cụm khỏe mạnh vẫn có thể che khuất một ứng dụng đã chết.
+          Broker và producer không bao giờ chờ consumer, nên cluster khỏe mạnh vẫn có thể che khuất một ứng dụng đã chết.
           MSK không báo độ trễ khi group đang rebalance, nên hãy chọn cả cách cảnh báo xử lý dữ liệu bị thiếu.
     task:
       en: Select the load generator `billing` and choose **Pause**. Wait until your alarm appears in **Problems**.
@@ -193,7 +193,7 @@ steps:
         show: $[0].failed
       - label:
           en: Under-replicated partitions
-          vi: Số partition thiếu bản sao
+          vi: Số partition thiếu replica
         run: status
         show: $.partitions.under_replicated
 
@@ -349,7 +349,7 @@ steps:
           Each partition keeps a leader and two in-sync replicas, so it has only lost its spare. Patching does the same,
           which is why the alarm `under-replicated` waits 15 minutes.
         vi: >-
-          Mỗi partition vẫn có leader và hai bản sao đồng bộ, nên nó chỉ mất phần dự phòng. Việc vá lỗi cũng gây ra điều
+          Mỗi partition vẫn có leader và hai replica đồng bộ, nên nó chỉ mất phần dự phòng. Việc vá lỗi cũng gây ra điều
           này, vì thế cảnh báo `under-replicated` chờ 15 phút.
     task:
       en: Kill broker 3 from the **Faults** menu. Then search **Logs** for `fenced`.
@@ -379,7 +379,7 @@ steps:
     measure:
       - label:
           en: Under-replicated partitions, including internal ones
-          vi: Số partition thiếu bản sao, kể cả partition nội bộ
+          vi: Số partition thiếu replica, kể cả partition nội bộ
         run: status
         show: $.partitions.under_replicated
       - label:

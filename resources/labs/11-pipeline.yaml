@@ -49,7 +49,7 @@ lab:
           all but the last update between two polls. MSK Replicator copies only between Kafka clusters.
         vi: >-
           Debezium chụp một snapshot rồi đọc tiếp binlog, nên thấy mọi thay đổi. Truy vấn định kỳ bỏ sót thao tác xóa và
-          chỉ thấy lần sửa cuối giữa hai lần truy vấn. MSK Replicator chỉ chép giữa các cụm Kafka.
+          chỉ thấy lần sửa cuối giữa hai lần truy vấn. MSK Replicator chỉ chép giữa các cluster Kafka.
     - question:
         en: A topic must be archived in S3 within minutes, with the least operational work. What do you use?
         vi: Một topic phải được lưu vào S3 trong vòng vài phút, với ít công vận hành nhất. Bạn dùng gì?
@@ -69,7 +69,7 @@ lab:
           it. Tiered storage is not in your bucket, and only Kafka clients can read it.
         vi: >-
           Firehose không cần mã, plugin hay worker. S3 sink linh hoạt hơn, nhưng bạn phải cung cấp plugin và chọn quy
-          mô. Dữ liệu phân tầng không nằm trong bucket của bạn, và chỉ máy khách Kafka đọc được.
+          mô. Dữ liệu phân tầng không nằm trong bucket của bạn, và chỉ client Kafka đọc được.
     - question:
         en: >-
           A Lambda function falls behind a topic with two partitions. It is not throttled. What lets more invocations
@@ -83,7 +83,7 @@ lab:
         - en: More reserved concurrency
           vi: Tăng reserved concurrency
         - en: More replicas
-          vi: Thêm bản sao
+          vi: Thêm replica
       answer: 1
       explanation:
         en: >-

@@ -8,7 +8,7 @@ lab:
     vi: Di chuyển cùng offset
   summary:
     en: Move a topic and its consumer group to a new cluster, without skipping or repeating an order.
-    vi: Chuyển một topic và consumer group của nó sang cụm mới mà không bỏ sót hay lặp lại đơn hàng nào.
+    vi: Chuyển một topic và consumer group của nó sang cluster mới mà không bỏ sót hay lặp lại đơn hàng nào.
   minutes: 10
   aws: true
   questions:
@@ -17,13 +17,13 @@ lab:
           You need a standby copy of an MSK cluster in another Region, with group offsets and the least operational
           work. What do you use?
         vi: >-
-          Bạn cần bản dự phòng của một cụm MSK ở Region khác, có cả offset của group và tốn ít công vận hành nhất. Bạn
+          Bạn cần bản dự phòng của một cluster MSK ở Region khác, có cả offset của group và tốn ít công vận hành nhất. Bạn
           dùng gì?
       choices:
         - en: MirrorMaker 2 on EC2
           vi: MirrorMaker 2 trên EC2
         - en: A higher replication factor
-          vi: Tăng số bản sao
+          vi: Tăng số replica
         - en: MSK Replicator
           vi: MSK Replicator
         - en: Tiered storage
@@ -35,10 +35,10 @@ lab:
           so too, but you run it. Replicas and tiered storage belong to one cluster in one Region.
         vi: >-
           MSK Replicator là dịch vụ được quản lý, chép bản ghi, cấu hình topic và offset của group. MirrorMaker 2 cũng
-          làm được, nhưng bạn phải tự vận hành. Bản sao và lưu trữ phân tầng chỉ thuộc một cụm trong một Region.
+          làm được, nhưng bạn phải tự vận hành. Replica và lưu trữ phân tầng chỉ thuộc một cluster trong một Region.
     - question:
         en: A group moves to the new cluster without its offsets. It has `auto.offset.reset=latest`. What happens?
-        vi: Một group chuyển sang cụm mới mà không có offset. Nó dùng `auto.offset.reset=latest`. Điều gì xảy ra?
+        vi: Một group chuyển sang cluster mới mà không có offset. Nó dùng `auto.offset.reset=latest`. Điều gì xảy ra?
       choices:
         - en: It silently skips its unread records
           vi: Nó lặng lẽ bỏ qua các bản ghi chưa đọc
@@ -56,7 +56,7 @@ lab:
           `none` báo lỗi, nên là lựa chọn an toàn nhất khi di chuyển.
     - question:
         en: The source Region fails while MSK Replicator is running. What must consumers on the target expect?
-        vi: Region nguồn gặp sự cố khi MSK Replicator đang chạy. Consumer ở cụm đích phải lường trước điều gì?
+        vi: Region nguồn gặp sự cố khi MSK Replicator đang chạy. Consumer ở cluster đích phải lường trước điều gì?
       choices:
         - en: Every record exactly once
           vi: Mỗi bản ghi đến đúng một lần
@@ -70,13 +70,13 @@ lab:
           Replication between clusters is asynchronous and at least once, and offsets are synced at intervals.
           `acks=all` waits only for the source's replicas. Make consumers idempotent, and watch `MessageLag`.
         vi: >-
-          Việc sao chép giữa các cụm là bất đồng bộ và ít nhất một lần, còn offset được đồng bộ theo chu kỳ. `acks=all`
-          chỉ chờ các bản sao của cụm nguồn. Hãy viết consumer idempotent và theo dõi `MessageLag`.
+          Việc sao chép giữa các cluster là bất đồng bộ và ít nhất một lần, còn offset được đồng bộ theo chu kỳ. `acks=all`
+          chỉ chờ các replica của cluster nguồn. Hãy viết consumer idempotent và theo dõi `MessageLag`.
 
 steps:
   - title:
       en: Prepare the target
-      vi: Chuẩn bị cụm đích
+      vi: Chuẩn bị cluster đích
     text:
       en: >-
         Your shop runs on one old broker, and must move to this cluster with three AZs. In the lab's terminal, they are
@@ -86,12 +86,12 @@ steps:
         The old topic `orders` has one partition and one replica. Keep the partition count, so that keys stay in their
         partitions, but add replicas.
       vi: >-
-        Cửa hàng của bạn chạy trên một broker cũ và phải chuyển sang cụm ba AZ này. Trong terminal của bài, hai cụm là
-        `./old` và `./new`. Cửa sổ hiển thị cụm mới.
+        Cửa hàng của bạn chạy trên một broker cũ và phải chuyển sang cluster ba AZ này. Trong terminal của bài, hai cluster là
+        `./old` và `./new`. Cửa sổ hiển thị cluster mới.
 
 
-        Topic `orders` cũ có một partition và một bản sao. Hãy giữ nguyên số partition để khóa không đổi partition,
-        nhưng tăng số bản sao.
+        Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên số partition để khóa không đổi partition,
+        nhưng tăng số replica.
     setup:
       # TMPDIR puts the old cluster into the lab's folder, so that both are deleted together.
       - background: >-
@@ -106,7 +106,7 @@ steps:
     task:
       en: >-
         Click **Create topic…**. Create `orders` with 1 partition and a replication factor of 3, and leave it empty.
-      vi: Bấm **Tạo topic…**. Tạo `orders` với 1 partition, số bản sao là 3, và để trống topic.
+      vi: Bấm **Tạo topic…**. Tạo `orders` với 1 partition, số replica là 3, và để trống topic.
     hint:
       en: >-
         If you chose other numbers, delete the topic and create it again. In a terminal:
@@ -149,7 +149,7 @@ steps:
     predict:
       question:
         en: Which offset will `order-40` have on the new cluster?
-        vi: '`order-40` sẽ có offset nào trên cụm mới?'
+        vi: '`order-40` sẽ có offset nào trên cluster mới?'
       choices:
         - en: '0'
           vi: '0'
@@ -164,7 +164,7 @@ steps:
           transaction markers all make offsets differ between clusters.
         vi: >-
           Công cụ sao chép chỉ là một producer bình thường, và leader mới đánh số bản ghi từ 0. Việc xóa dữ liệu hết
-          hạn, thu gọn và các dấu giao dịch đều làm offset của hai cụm lệch nhau.
+          hạn, thu gọn và các dấu giao dịch đều làm offset của hai cluster lệch nhau.
     task:
       en: >-
         Copy the topic in the lab's terminal:
@@ -188,11 +188,11 @@ steps:
     measure:
       - label:
           en: First record on the old cluster
-          vi: Bản ghi đầu tiên trên cụm cũ
+          vi: Bản ghi đầu tiên trên cluster cũ
         shell: ripariumctl consume orders -n 1 --format '%s, offset %o' -d ./old
       - label:
           en: First record on the new cluster
-          vi: Bản ghi đầu tiên trên cụm mới
+          vi: Bản ghi đầu tiên trên cluster mới
         run: consume orders -n 1 --format '%s, offset %o'
 
   - title:
@@ -203,7 +203,7 @@ steps:
         Meanwhile, 20 more orders have arrived. For the **cutover**, the shop has now stopped its producers and
         consumers. The group `billing` has committed offset 90, so its next record is `order-90`.
       vi: >-
-        Trong lúc đó đã có thêm 20 đơn hàng. Để **chuyển hẳn sang cụm mới** (cutover), cửa hàng vừa dừng các producer và
+        Trong lúc đó đã có thêm 20 đơn hàng. Để **chuyển hẳn sang cluster mới** (cutover), cửa hàng vừa dừng các producer và
         consumer. Group `billing` đã commit offset 90, nên bản ghi kế tiếp của nó là `order-90`.
     setup:
       - shell: |
@@ -212,7 +212,7 @@ steps:
     predict:
       question:
         en: Which offset must `billing` have on the new cluster?
-        vi: '`billing` phải có offset nào trên cụm mới?'
+        vi: '`billing` phải có offset nào trên cluster mới?'
       choices:
         - en: '90'
           vi: '90'
@@ -238,7 +238,7 @@ steps:
 
         `ripariumctl copy --from ./old --to ./new --topic orders --groups`
       vi: >-
-        Group chưa được có thành viên nào trên cụm mới.
+        Group chưa được có thành viên nào trên cluster mới.
 
 
         `ripariumctl copy --from ./old --to ./new --topic orders --groups`
@@ -250,7 +250,7 @@ steps:
     measure:
       - label:
           en: Committed offset on the new cluster
-          vi: Offset đã commit trên cụm mới
+          vi: Offset đã commit trên cluster mới
         run: group describe billing
         show: $[0].partitions[0].committed
       - label:
@@ -259,12 +259,12 @@ steps:
         run: consume orders --offset 50 -n 1
       - label:
           en: Lag on the old cluster
-          vi: Độ trễ trên cụm cũ
+          vi: Độ trễ trên cluster cũ
         shell: ripariumctl group describe billing -o json -d ./old
         show: $[0].lag
       - label:
           en: Lag on the new cluster
-          vi: Độ trễ trên cụm mới
+          vi: Độ trễ trên cluster mới
         run: group describe billing
         show: $[0].lag
 
@@ -276,7 +276,7 @@ steps:
         The lag is the same on both clusters, so nothing will be skipped or repeated. The consumers keep their code and
         their `group.id`. They need only the new bootstrap servers and credentials.
       vi: >-
-        Độ trễ trên hai cụm bằng nhau, nên sẽ không có gì bị sót hay lặp. Các consumer giữ nguyên mã và `group.id`.
+        Độ trễ trên hai cluster bằng nhau, nên sẽ không có gì bị sót hay lặp. Các consumer giữ nguyên mã và `group.id`.
         Chúng chỉ cần bootstrap server và thông tin đăng nhập mới.
     task:
       en: Click **Start consumers…**, and read `orders` as the group `billing`. It should get exactly 30 records.
@@ -300,7 +300,7 @@ steps:
     measure:
       - label:
           en: Lag on the new cluster
-          vi: Độ trễ trên cụm mới
+          vi: Độ trễ trên cluster mới
         run: group describe billing
         show: $[0].lag
 
@@ -320,16 +320,16 @@ steps:
         vi: Sau đó, bạn có thể quay lui chỉ bằng cách dùng lại các địa chỉ cũ không?
       choices:
         - en: Yes, both clusters have the same data
-          vi: Có, hai cụm có cùng dữ liệu
+          vi: Có, hai cluster có cùng dữ liệu
         - en: No, the old records and offsets are out of date
-          vi: Không, bản ghi và offset của cụm cũ đã lỗi thời
+          vi: Không, bản ghi và offset của cluster cũ đã lỗi thời
       answer: 2
       explanation:
         en: >-
           The copy went one way. The old cluster lacks the new order, and `billing` would charge 30 orders again there.
           A rollback needs replication in the other direction, so plan it before the cutover.
         vi: >-
-          Việc chép chỉ đi một chiều. Cụm cũ thiếu đơn mới, và ở đó `billing` sẽ tính tiền lại 30 đơn. Muốn quay lui thì
+          Việc chép chỉ đi một chiều. Cluster cũ thiếu đơn mới, và ở đó `billing` sẽ tính tiền lại 30 đơn. Muốn quay lui thì
           phải sao chép theo chiều ngược lại, nên hãy chuẩn bị trước khi chuyển.
     task:
       en: Open `orders`, click **Produce…**, and send the value `order-120`.
@@ -341,7 +341,7 @@ steps:
 
         `echo order-120 | ripariumctl produce orders`
       vi: >-
-        Lệnh không có `-d` sẽ dùng cụm mới:
+        Lệnh không có `-d` sẽ dùng cluster mới:
 
 
         `echo order-120 | ripariumctl produce orders`
@@ -353,9 +353,9 @@ steps:
     measure:
       - label:
           en: Last record on the new cluster
-          vi: Bản ghi cuối trên cụm mới
+          vi: Bản ghi cuối trên cluster mới
         run: consume orders --tail 1
       - label:
           en: Last record on the old cluster
-          vi: Bản ghi cuối trên cụm cũ
+          vi: Bản ghi cuối trên cluster cũ
         shell: ripariumctl consume orders --tail 1 -d ./old

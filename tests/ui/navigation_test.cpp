@@ -158,7 +158,7 @@ private slots:
 
         ui::style::startLanguage();
         f.renewWindow();
-        QCOMPARE(f.find<QAction>("cluster.new")->text(), u"Cụm mới…"_s);
+        QCOMPARE(f.find<QAction>("cluster.new")->text(), u"Cluster mới…"_s);
 
         QFileDialog ofQt;
         ofQt.setOption(QFileDialog::DontUseNativeDialog);
