@@ -83,26 +83,6 @@ std::pair<std::int64_t, std::int64_t> underReplicatedCounts(const api::Summary& 
     return {summary.partitions.count(state) - hidden, hidden};
 }
 
-std::map<api::BrokerKey, api::BrokerRow> shownBrokers(const api::RowStore& rows) {
-    auto brokers = rows.brokers;
-    if (std::ranges::none_of(rows.topics, [](const auto& topic) { return isTopicHidden(topic.first.name); }))
-        return brokers;
-
-    for (auto& [key, broker] : brokers) broker.leaders = broker.replicas = 0;
-
-    for (const auto& [key, partition] : rows.partitions) {
-        if (isTopicHidden(key.topic)) continue;
-        for (const std::int32_t id : partition.replicas) {
-            if (const auto found = brokers.find({id}); found != brokers.end()) {
-                ++found->second.replicas;
-                found->second.leaders += partition.leader == id;
-            }
-        }
-    }
-
-    return brokers;
-}
-
 QString readableName(std::string_view name) {
     constexpr std::size_t max_topic_name = 249; // A longer ID is not ours, and would make matching slow.
     const QString text = qt(name);

@@ -39,9 +39,6 @@ bool isPartitionHidden(const api::PartitionRow& row, const api::Reach& reach);
 /// The under-replicated partitions of the topics that are shown, and of those that are hidden.
 std::pair<std::int64_t, std::int64_t> underReplicatedCounts(const api::Summary& summary);
 
-/// The brokers, with the leaders and replicas of hidden topics left out of their counts.
-std::map<api::BrokerKey, api::BrokerRow> shownBrokers(const api::RowStore& rows);
-
 /// "SQL query TOTALS: changelog" for the name of an internal topic, group or client. Any other name is
 /// returned as it is. Show the real name in a tooltip.
 QString readableName(std::string_view name);

@@ -31,6 +31,11 @@ QString displayName(const api::ClusterRow& cluster) {
     return cluster.state == api::ClusterState::failed ? Words::tr("not connected") : Words::tr("connecting");
 }
 
+QString capitalizedName(const api::ClusterRow& cluster) {
+    const QString name = displayName(cluster);
+    return name.left(1).toUpper() + name.mid(1);
+}
+
 QString displayName(api::NodeState state) {
     switch (state) {
     case api::NodeState::offline:

@@ -12,6 +12,8 @@ namespace ui {
 QString displayName(api::ClusterState state);
 /// The state of a local cluster, or of the connection to an external one.
 QString displayName(const api::ClusterRow& cluster);
+/// The same, for a heading.
+QString capitalizedName(const api::ClusterRow& cluster);
 QString displayName(api::NodeState state);
 QString displayName(api::LoadGeneratorState state);
 /// The overall cluster health: "Healthy", "At risk", "Writes refused", "Offline".

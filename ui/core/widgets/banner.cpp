@@ -2,6 +2,7 @@
 
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/elided_label.h"
 
 #include <QGuiApplication>
 #include <QHBoxLayout>
@@ -15,14 +16,16 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
-Banner::Banner(QWidget* parent) : QFrame(parent) {
-    message_ = new QLabel(this);
+Banner::Banner(QWidget* parent, Shape shape) : QFrame(parent), shape_(shape) {
+    const bool isLine = shape != Shape::wrapped;
+    message_ = isLine ? new ElidedLabel(this) : new QLabel(this);
     message_->setTextFormat(Qt::PlainText); // Messages contain names that clients choose.
-    message_->setWordWrap(true);
-    message_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    message_->setWordWrap(!isLine);
+    if (!isLine) message_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     message_->setFocusPolicy(Qt::NoFocus);
 
     actionButton_ = new QPushButton(this);
+    if (isLine) style::setKind(actionButton_, "link"_L1);
 
     closeButton_ = new QPushButton(this);
     style::setKind(closeButton_, "quiet"_L1);
@@ -35,8 +38,8 @@ Banner::Banner(QWidget* parent) : QFrame(parent) {
     progressBar_->setFixedWidth(96);
 
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(14, 8, 8, 8);
-    row->setSpacing(12);
+    row->setContentsMargins(isLine ? QMargins(10, 0, 2, 0) : QMargins(14, 8, 8, 8));
+    row->setSpacing(isLine ? 4 : 12);
     row->addWidget(progressBar_);
     row->addWidget(message_, 1);
     row->addWidget(actionButton_);
@@ -96,7 +99,7 @@ void Banner::display(const QString& kind, const QString& message, const QString&
     actionButton_->setText(action);
     actionButton_->setVisible(!action.isEmpty());
     closeButton_->setIcon(style::icon(u"close"_s));
-    closeButton_->setVisible(!moving);
+    closeButton_->setVisible(!moving && shape_ != Shape::lastingLine);
     progressBar_->setVisible(moving);
 
     setAccessibleName(message);

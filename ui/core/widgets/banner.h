@@ -14,7 +14,12 @@ class Banner : public QFrame {
     Q_OBJECT
 public:
     enum class Kind { info, warning, bad };
-    explicit Banner(QWidget* parent = nullptr);
+    enum class Shape {
+        wrapped,
+        line,        ///< As low as a button. The message is elided.
+        lastingLine, ///< A line that cannot be dismissed.
+    };
+    explicit Banner(QWidget* parent = nullptr, Shape shape = Shape::wrapped);
 
     /// Shows a message, with a button unless `action` is empty. A click calls `run` if it is set, and
     /// otherwise emits triggered().
@@ -36,6 +41,7 @@ signals:
 private:
     void display(const QString& kind, const QString& message, const QString& action, bool moving);
 
+    Shape shape_;
     QString problem_;
     bool wantsVisible_ = false;
     QLabel* message_ = nullptr;

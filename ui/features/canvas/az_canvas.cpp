@@ -1,368 +1,235 @@
 #include "ui/features/canvas/az_canvas.h"
 
-#include "ui/core/bridge/internal_items.h"
-#include "ui/core/models/data_status.h"
-#include "ui/core/style/colors.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
+#include "ui/features/canvas/canvas_painting.h"
 
-#include <QContextMenuEvent>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QPainter>
-#include <QToolButton>
-#include <QVBoxLayout>
-#include <algorithm>
-#include <set>
+#include <QMouseEvent>
+#include <QScrollArea>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
-AzColumn::AzColumn(int index, QWidget* parent) : QFrame(parent), index_(index) {
-    name_ = new ElidedLabel(Qt::ElideMiddle, this);
-    subnet_ = new FitOrHideLabel(this);
-    style::styleLabel(name_, style::Text::title);
-    style::styleLabel(subnet_, style::Text::caption, style::Tone::muted);
+namespace {
 
-    headerLayout_ = new QHBoxLayout;
-    headerLayout_->setSpacing(10);
-    headerLayout_->addWidget(name_);
-    headerLayout_->addWidget(subnet_);
-    headerLayout_->setStretch(1, 1);
-
-    cutOffLabel_ = new QLabel(this);
-    style::styleLabel(cutOffLabel_, style::Text::caption, style::Tone::bad);
-    cutOffLabel_->hide();
-    headerLayout_->addWidget(cutOffLabel_);
-
-    body_ = new QVBoxLayout;
-    body_->setSpacing(10);
-    clients_ = new ClientList(this);
-
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 10, 12, 12);
-    column->setSpacing(10);
-    column->addLayout(headerLayout_);
-    column->addLayout(body_);
-    column->addWidget(clients_);
-    column->addStretch(1);
+/// An external broker can come back in another rack, and a controller's rack can become known later.
+void placeNodeCard(QWidget* card, QWidget* parent, const QRect& place) {
+    if (card->parentWidget() != parent) card->setParent(parent);
+    card->setGeometry(place);
+    card->show();
 }
 
-void AzColumn::setTitle(const QString& name, const QString& subnet) {
-    constexpr qsizetype max_prefixed_length = 12; // A longer rack name needs the space.
-    name_->setText(name.isEmpty()                      ? tr("No rack")
-                   : name.size() > max_prefixed_length ? name
-                                                       : tr("AZ %1").arg(name));
-    subnet_->setText(subnet);
-    subnet_->setToolTip(subnet);
-    setAccessibleName(tr("Availability zone %1").arg(name));
-}
+/// The widget may be handling an event, so it is deleted later. Its cards may be needed elsewhere.
+template <class Widgets, class Rows>
+void removeWidgetsWithoutRow(Widgets& widgets, const Rows& rows) {
+    std::vector<QWidget*> removed;
+    std::erase_if(widgets, [&](const auto& entry) {
+        if (rows.contains({entry.first})) return false;
+        removed.push_back(entry.second);
+        return true;
+    });
 
-void AzColumn::addFoot(QWidget* widget) {
-    layout()->addWidget(widget);
-}
-
-void AzColumn::setTarget(bool target) {
-    if (isDropTarget_ == target) return;
-    isDropTarget_ = target;
-    update();
-}
-
-void AzColumn::setCut(const QString& words) {
-    if (cutOffLabel_->text() == words) return;
-    const bool other = cutOffLabel_->text().isEmpty() != words.isEmpty();
-    cutOffLabel_->setText(words);
-    cutOffLabel_->setVisible(!words.isEmpty());
-    if (other) update();
-}
-
-bool AzColumn::isCut() const {
-    return !cutOffLabel_->text().isEmpty();
-}
-
-void AzColumn::paintEvent(QPaintEvent*) {
-    const style::AzColors& az = style::azColors(index_);
-
-    // Update the label's color for the theme without giving it its own style sheet.
-    QPalette words = name_->palette();
-    if (words.color(QPalette::WindowText) != az.text) {
-        words.setColor(QPalette::WindowText, az.text);
-        name_->setPalette(words);
+    for (QWidget* widget : removed) {
+        widget->setObjectName(QString());
+        widget->hide();
+        widget->deleteLater();
     }
-
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-
-    QPen pen(az.line, isDropTarget_ ? 2 : 1);
-    if (isCut()) pen = QPen(style::colors().bad.shape, 1.5);
-    if (isDropTarget_ || isCut()) pen.setStyle(Qt::DashLine);
-
-    painter.setPen(pen);
-    painter.setBrush(az.tint);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
 }
 
-AzCanvas::AzCanvas(QWidget* parent) : QWidget(parent) {
-    columnsLayout_ = new QHBoxLayout;
-    columnsLayout_->setContentsMargins(0, 0, 0, 0);
-    columnsLayout_->setSpacing(10);
-    links_ = new LinkBand(this);
+} // namespace
 
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(0, 0, 0, 0);
-    all->setSpacing(0);
-
-    loadGenerators_ = new LoadGeneratorChips(this);
-    connect(loadGenerators_, &LoadGeneratorChips::menuRequested, this, &AzCanvas::loadGeneratorMenu);
-    connect(loadGenerators_, &LoadGeneratorChips::activated, this, &AzCanvas::loadGeneratorActivated);
-
-    all->addWidget(loadGenerators_);
-    all->addLayout(columnsLayout_);
-
-    all->addLayout(racklessControllers_ = new QHBoxLayout);
-    racklessControllers_->setSpacing(10);
-    racklessControllers_->addWidget(racklessNote_ =
-                                        new QLabel(tr("Kafka does not report\na controller's rack"), this));
-    style::styleLabel(racklessNote_, style::Text::caption, style::Tone::muted);
-    racklessNote_->hide();
-
-    all->addWidget(links_);
-    connect(links_, &LinkBand::menuRequested, this, &AzCanvas::linkMenu);
-
+AzCanvas::AzCanvas(QWidget* parent)
+    : QWidget(parent), links_(new LinkBand(this)), overlay_(new CanvasOverlay(this)),
+      input_(std::make_unique<CanvasInput>(*this)) {
     setAccessibleName(tr("Availability zones and their brokers"));
+
+    connect(links_, &LinkBand::menuRequested, this, &AzCanvas::linkMenu);
+    connect(input_.get(), &CanvasInput::marksChanged, this, &AzCanvas::placeArrows);
+    connect(input_.get(), &CanvasInput::dragEnded, this, [this] { refresh(); }, Qt::QueuedConnection);
 }
 
-AzColumn* AzCanvas::column(const std::string& az) {
-    AzColumn*& made = columns_[az];
-    if (!made) {
-        made = new AzColumn(style::azIndex(az), this);
-        made->setTitle(QString::fromStdString(az), {});
+AzCanvas::~AzCanvas() = default;
 
-        const auto place = static_cast<int>(std::distance(columns_.begin(), columns_.find(az)));
-        columnsLayout_->insertWidget(place, made, 1);
-        if (!readOnly_) addButtons(made, az);
-    }
+void AzCanvas::setState(CanvasState state) {
+    const bool continues = state.isPast == state_.isPast && state.timeMs >= state_.timeMs;
+    if (state.topic != state_.topic) input_->forgetPartition();
 
-    return made;
+    state_ = std::move(state);
+    refresh(continues);
 }
 
-void AzCanvas::addButtons(AzColumn* column, const std::string& az) {
-    const QString name = QString::fromStdString(az);
-
-    auto* add = new QToolButton(column);
-    add->setText(tr("+ Broker"));
-    add->setObjectName(u"addBroker."_s + name);
-    add->setAccessibleName(tr("Add a broker to AZ %1").arg(name));
-    connect(add, &QToolButton::clicked, this, [this, az] { emit addBrokerRequested(az); });
-
-    auto* more = new QToolButton(column);
-    more->setText(u"⋯"_s);
-    more->setObjectName(u"azMenu."_s + name);
-    more->setToolTip(tr("Actions for AZ %1").arg(name));
-    more->setAccessibleName(more->toolTip());
-    connect(more, &QToolButton::clicked, this,
-            [this, az, more] { emit azMenu(az, more->mapToGlobal(QPoint(0, more->height()))); });
-
-    column->head()->addWidget(add);
-    column->head()->addWidget(more);
-
-    addButtons_[az] = add;
-    setAddDisabledReason(addDisabledReason_);
-}
-
-// Shortens the add button to "+" in narrow columns, and hides it to make room for the "cut off" label.
-void AzCanvas::fitButtons() {
-    const int roomy = fontMetrics().horizontalAdvance(u'0') * 28;
-    for (const auto& [az, add] : addButtons_) {
-        const AzColumn* column = columns_.at(az);
-        add->setText(column->width() < roomy ? u"+"_s : tr("+ Broker"));
-        add->setVisible(!column->isCut() && !isExternal_);
-    }
+void AzCanvas::setAvailableHeight(int height) {
+    if (std::exchange(availableHeight_, height) != height) refresh();
 }
 
 void AzCanvas::setAddDisabledReason(const QString& reason) {
     addDisabledReason_ = reason;
-    for (const auto& [az, add] : addButtons_) {
-        add->setEnabled(reason.isEmpty());
-        add->setToolTip(reason.isEmpty() ? add->accessibleName() : reason);
-    }
-}
-
-void AzCanvas::connectCard(NodeCard* card, const api::NodeRef& node) {
-    connect(card, &NodeCard::menuRequested, this,
-            [this, node](const QPoint& at) { emit nodeMenu(node, at); });
-    connect(card, &NodeCard::activated, this, [this, node] { emit nodeActivated(node); });
-}
-
-/// An external broker can come back in another rack, and a controller's rack can become known later.
-void AzCanvas::placeCard(NodeCard* card, const std::string& az, int position) {
-    if (AzColumn* target = column(az); card->parentWidget() != target)
-        target->body()->insertWidget(position, card);
-}
-
-void AzCanvas::hideEmptyColumns(const api::RowStore& rows) {
-    std::set<std::string> used;
-    for (const auto& [key, row] : rows.brokers) used.insert(row.az);
-    for (const auto& [key, row] : rows.controllers)
-        if (!row.az.empty()) used.insert(row.az);
-    for (const auto& [name, made] : columns_) made->setVisible(used.contains(name));
-}
-
-void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
-    isExternal_ = rows.cluster.external.has_value();
-    const BrokerMeasurements measured{isBytesInKnown(rows.cluster), isBytesOutKnown(rows.cluster),
-                                      isKnown(rows.cluster, api::DataKind::log_sizes), !isExternal_};
-
-    for (const auto& [name, az] : rows.azs)
-        column(name)->setTitle(QString::fromStdString(name), QString::fromStdString(az.subnet));
-    updateCutOffLabels(rows, nowMs);
-
-    std::map<std::string, int> brokersInAz;
-    for (const auto& [key, row] : shownBrokers(rows)) {
-        BrokerCard*& card = brokers_[key.id];
-        if (!card) {
-            card = new BrokerCard(this);
-            card->setObjectName(u"broker.%1"_s.arg(key.id));
-            connectCard(card, {api::NodeKind::broker, key.id});
-        }
-
-        // Place brokers above controllers, and sort each kind by id.
-        placeCard(card, row.az, brokersInAz[row.az]++);
-
-        // An external broker that is down reports nothing. Its last known disk usage is still shown.
-        const bool isSilent = isExternal_ && row.state != api::NodeState::online;
-        card->setMeasurements(
-            isSilent ? BrokerMeasurements{false, false, measured.diskUsed && row.disk_used > 0, false}
-                     : measured);
-
-        const auto recovery =
-            std::ranges::find(rows.cluster.recoveries, key.id, &api::BrokerRecovery::broker);
-        card->setRecovery(recovery == rows.cluster.recoveries.end() ? std::nullopt
-                                                                    : std::optional(*recovery));
-        card->setRow(row, column(row.az)->isCut());
-    }
-
-    for (const auto& [key, row] : rows.controllers) {
-        ControllerCard*& card = controllers_[key.id];
-        if (!card) {
-            card = new ControllerCard(this);
-            card->setObjectName(u"controller.%1"_s.arg(key.id));
-            connectCard(card, {api::NodeKind::controller, key.id});
-        }
-
-        // Kafka reports no rack for a dedicated controller, which must not take a column from the brokers.
-        if (!row.az.empty())
-            placeCard(card, row.az, -1);
-        else if (racklessControllers_->indexOf(card) < 0)
-            racklessControllers_->addWidget(card, 1);
-        card->setRow(row, !row.az.empty() && column(row.az)->isCut());
-    }
-
-    const auto drop = [](auto& cards, const auto& known) {
-        std::erase_if(cards, [&](const auto& entry) {
-            if (known.contains({entry.first})) return false;
-            entry.second->deleteLater();
-            return true;
-        });
-    };
-    drop(brokers_, rows.brokers);
-    drop(controllers_, rows.controllers);
-
-    racklessNote_->setVisible(racklessControllers_->count() > 1);
-    racklessControllers_->setContentsMargins(0, racklessNote_->isHidden() ? 0 : 10, 0, 0);
-    if (isExternal_) hideEmptyColumns(rows);
-
-    setReplicas(rows);
-    loadGenerators_->setRows(rows, health_);
-    links_->setLinks(rows.links);
-    links_->setVisible(!isExternal_ && rows.azs.size() > 1 && !rows.links.empty());
-}
-
-void AzCanvas::updateCutOffLabels(const api::RowStore& rows, qint64 nowMs) {
-    for (const auto& [name, made] : columns_) {
-        const auto az = rows.azs.find(name);
-        bool cut = az != rows.azs.end() && az->second.cut;
-
-        std::optional<qint64> since;
-        for (const auto& [key, fault] : rows.faults) {
-            if (fault.kind == api::FaultKind::az_cut && fault.az == name) {
-                cut = true;
-                since = fault.since_ms;
-            }
-        }
-
-        if (!cut) {
-            made->setCut({});
-            continue;
-        }
-
-        const qint64 seconds = since ? std::max<qint64>(0, (nowMs - *since) / 1000) : 0;
-        made->setCut(since ? tr("cut off %1:%2")
-                                 .arg(seconds / 60, 2, 10, QChar(u'0'))
-                                 .arg(seconds % 60, 2, 10, QChar(u'0'))
-                           : tr("cut off"));
-    }
-}
-
-void AzCanvas::setReplicas(const api::RowStore& rows) {
-    using Kind = ReplicaChip::Kind;
-    const api::Reach reach(rows);
-
-    std::map<std::int32_t, BrokerReplicas> all;
-    for (const auto& [key, row] : rows.partitions) {
-        if (isTopicHidden(key.topic)) continue;
-        for (const std::int32_t id : row.replicas) {
-            const Kind kind = api::replica_state(row, id, reach);
-            BrokerReplicas& on = all[id];
-            ++on.counts[static_cast<std::size_t>(kind)];
-            if (on.squares.size() < BrokerReplicas::max_squares) on.squares.push_back(kind);
-        }
-    }
-
-    for (const auto& [id, card] : brokers_) card->setReplicas(std::move(all[id]));
-}
-
-// Called only from advance(), so that short-lived metadata clients do not flicker. Client activity is not
-// recorded, so replays do not show it.
-void AzCanvas::setClients(const api::RowStore& rows) {
-    if (isExternal_) return; // Kafka has no API that lists the clients of a broker.
-    for (const auto& [name, made] : columns_) made->clients()->setRows(rows, name, health_);
-}
-
-void AzCanvas::placeLinks() {
-    fitButtons();
-    std::map<std::string, std::pair<int, int>> places;
-    for (const auto& [name, made] : columns_) places[name] = {made->x(), made->x() + made->width()};
-    links_->setColumns(std::move(places));
-}
-
-void AzCanvas::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    placeLinks();
-}
-
-bool AzCanvas::event(QEvent* event) {
-    const bool done = QWidget::event(event);
-    // The layout has positioned the columns.
-    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show) {
-        layout()->activate();
-        placeLinks();
-    }
-    return done;
-}
-
-void AzCanvas::contextMenuEvent(QContextMenuEvent* event) {
-    for (const auto& [name, made] : columns_)
-        if (made->geometry().contains(event->pos())) return emit azMenu(name, event->globalPos());
-    QWidget::contextMenuEvent(event);
+    for (const auto& [name, column] : columns_) column->setAddDisabledReason(reason);
 }
 
 void AzCanvas::advance(const api::RowStore& rows) {
-    for (const auto& [id, card] : brokers_)
-        if (const auto row = rows.brokers.find({id}); row != rows.brokers.end()) card->advance(row->second);
-    loadGenerators_->advance(rows);
-    setClients(rows);
+    for (const auto& [key, row] : rows.brokers)
+        if (BrokerCard* found = card(key.id)) found->advance(row);
+}
+
+BrokerCard* AzCanvas::card(std::int32_t broker) const {
+    const auto found = brokers_.find(broker);
+    return found == brokers_.end() ? nullptr : found->second;
+}
+
+QRect AzCanvas::placeOf(const BrokerCard& card) const {
+    return {card.mapTo(this, QPoint()), card.size()};
+}
+
+void AzCanvas::scrollTo(const QPoint& position) {
+    constexpr int margin = 24;
+    for (QWidget* ancestor = parentWidget(); ancestor; ancestor = ancestor->parentWidget()) {
+        auto* area = qobject_cast<QScrollArea*>(ancestor);
+        if (!area) continue;
+
+        const QPoint onCanvas(0, std::min(position.y(), height() - margin));
+        return area->ensureVisible(0, mapTo(area->widget(), onCanvas).y(), 0, margin);
+    }
+}
+
+void AzCanvas::refresh(bool continues) {
+    const bool mayRearrange = !input_->isDragging();
+    if (mayRearrange) {
+        removeWidgets();
+        addWidgets();
+    }
+
+    for (const auto& [name, az] : state_.azs)
+        if (columns_.contains(name)) columns_.at(name)->setAz(az, state_.isPast);
+    for (const auto& [id, broker] : state_.brokers)
+        if (BrokerCard* found = card(id)) found->setBroker(broker, state_.isPast, continues);
+    for (const auto& [key, row] : state_.controllers) {
+        const bool isCutOff = !row.az.empty() && !state_.azs.at(row.az).cutOff.isEmpty();
+        if (controllers_.contains(key.id)) controllers_.at(key.id)->setRow(row, isCutOff);
+    }
+    links_->setLinks(state_.links);
+
+    if (mayRearrange) placeWidgets();
+    input_->revalidate();
+}
+
+void AzCanvas::removeWidgets() {
+    removeWidgetsWithoutRow(brokers_, state_.brokers);
+    removeWidgetsWithoutRow(controllers_, state_.controllers);
+    removeWidgetsWithoutRow(columns_, state_.azs);
+}
+
+void AzCanvas::addWidgets() {
+    for (const auto& [name, az] : state_.azs) {
+        if (columns_.contains(name)) continue;
+
+        auto* column = new AzColumn(name, !state_.isExternal, this);
+        column->setAddDisabledReason(addDisabledReason_);
+        column->stackUnder(overlay_);
+        connect(column, &AzColumn::menuRequested, this,
+                [this, key = name](const QPoint& at) { emit azMenu(key, at); });
+        connect(column, &AzColumn::addBrokerRequested, this,
+                [this, key = name] { emit addBrokerRequested(key); });
+        columns_[name] = column;
+    }
+
+    for (const auto& [id, broker] : state_.brokers) {
+        if (brokers_.contains(id)) continue;
+
+        auto* added = new BrokerCard(this);
+        added->setObjectName(u"broker.%1"_s.arg(id));
+        added->installEventFilter(input_.get());
+        brokers_[id] = added;
+    }
+
+    for (const auto& [key, row] : state_.controllers) {
+        if (controllers_.contains(key.id)) continue;
+
+        auto* added = new ControllerCard(this);
+        added->setObjectName(u"controller.%1"_s.arg(key.id));
+        added->stackUnder(overlay_);
+        connect(added, &NodeCard::menuRequested, this,
+                [this, id = key.id](const QPoint& at) { emit controllerMenu(id, at); });
+        controllers_[key.id] = added;
+    }
+}
+
+CanvasRequest AzCanvas::layoutRequest() const {
+    CanvasRequest request;
+    for (const auto& [name, az] : state_.azs)
+        request.azs.push_back({static_cast<int>(az.brokers.size()), static_cast<int>(az.controllers.size())});
+
+    request.racklessControllers = static_cast<int>(state_.racklessControllers.size());
+    request.available = {width(), availableHeight_};
+    request.scale = canvasScale();
+    if (!brokers_.empty())
+        request.idDigits = static_cast<int>(QString::number(brokers_.rbegin()->first).size());
+    return request;
+}
+
+void AzCanvas::placeWidgets() {
+    // The links keep their space while the cluster is stopped, so that starting it moves nothing.
+    const int linksHeight = state_.isExternal ? 0 : LinkBand::heightFor(static_cast<int>(state_.azs.size()));
+    CanvasRequest request = layoutRequest();
+    request.available.rheight() -= linksHeight;
+    const CanvasLayout layout = layOutCanvas(request);
+
+    std::map<std::string, std::pair<int, int>> edges;
+    for (const auto& [name, az] : state_.azs) {
+        const CanvasLayout::Az& place = layout.azs[edges.size()];
+        edges[name] = {place.frame.left(), place.frame.right()};
+
+        AzColumn* column = columns_.at(name);
+        column->setGeometry(place.frame);
+        column->show();
+
+        for (std::size_t i = 0; i < az.brokers.size(); ++i) {
+            placeNodeCard(card(az.brokers[i]), column, place.brokers[i]);
+            card(az.brokers[i])->setDensity(layout.density);
+        }
+        for (std::size_t i = 0; i < az.controllers.size(); ++i)
+            placeNodeCard(controllers_.at(az.controllers[i]), column, place.controllers[i]);
+    }
+
+    for (std::size_t i = 0; i < state_.racklessControllers.size(); ++i)
+        placeNodeCard(controllers_.at(state_.racklessControllers[i]), this, layout.racklessControllers[i]);
+
+    // The arcs need the AZs side by side.
+    links_->setVisible(linksHeight > 0 && layout.azs.back().frame.top() == 0);
+    links_->setGeometry(0, layout.height, width(), linksHeight);
+    links_->setColumns(std::move(edges));
+
+    setFixedHeight(layout.height + linksHeight);
+    overlay_->setGeometry(rect());
+}
+
+/// Many arrows would hide the cards, so then only the marked partition has them.
+void AzCanvas::placeArrows() {
+    constexpr std::size_t max_arrows = 6;
+    const auto chipOf = [this](std::int32_t broker, std::int32_t partition) {
+        const BrokerCard* owner = card(broker);
+        if (!owner) return QRect();
+
+        const QRect chip = owner->chipRect(partition);
+        return (chip.isEmpty() ? owner->overflowRect() : chip).translated(placeOf(*owner).topLeft());
+    };
+
+    std::vector<CanvasOverlay::Arrow> arrows;
+    for (const CanvasMove& move : state_.moves) {
+        if (state_.moves.size() > max_arrows && move.partition != input_->markedPartition()) continue;
+
+        const CanvasOverlay::Arrow arrow{chipOf(move.from, move.partition), chipOf(move.to, move.partition),
+                                         move.isPlanned};
+        if (!arrow.from.isEmpty() && !arrow.to.isEmpty()) arrows.push_back(arrow);
+    }
+    overlay_->setArrows(std::move(arrows));
+}
+
+void AzCanvas::resizeEvent(QResizeEvent* event) {
+    if (event->size().width() != event->oldSize().width()) refresh();
+}
+
+void AzCanvas::mousePressEvent(QMouseEvent* event) {
+    if (event->button() == Qt::LeftButton) input_->select({});
 }
 
 } // namespace ui

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int pill_height = 22;
-constexpr int arc_depth_step = 26; ///< The extra depth of an arc for each column that it spans.
+constexpr int arc_depth_step = 20; ///< The extra depth of an arc for each column that it spans.
 
 // The line width grows logarithmically with the rate, so a busy link stands out without hiding the others.
 qreal linkLineWidth(double rate) {
@@ -82,7 +82,6 @@ void LinkPill::setState(const api::LinkRow* there, const api::LinkRow* back) {
 
     if (caption == caption_) return;
     caption_ = caption;
-    updateGeometry();
     update();
 }
 
@@ -115,14 +114,11 @@ void LinkPill::contextMenuEvent(QContextMenuEvent* event) {
 }
 
 LinkBand::LinkBand(QWidget* parent) : QWidget(parent) {
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setAccessibleName(tr("Links between availability zones"));
 }
 
-QSize LinkBand::sizeHint() const {
-    int deepest = 0;
-    for (const LinkPill* pill : pills_) deepest = std::max(deepest, distance(*pill));
-    return {300, pills_.empty() ? 0 : 8 + pill_height + arc_depth_step * (deepest - 1) + 4};
+int LinkBand::heightFor(int azs) {
+    return azs < 2 ? 0 : 4 + pill_height + arc_depth_step * (azs - 2);
 }
 
 int LinkBand::distance(const LinkPill& pill) const {
@@ -138,7 +134,13 @@ void LinkBand::setLinks(const std::map<api::LinkKey, api::LinkRow>& links) {
         return found == links.end() ? nullptr : &found->second;
     };
 
-    bool grown = false;
+    std::erase_if(pills_, [&](LinkPill* pill) {
+        if (find(pill->a(), pill->b())) return false;
+        pill->hide();
+        pill->deleteLater();
+        return true;
+    });
+
     for (const auto& [key, row] : links) {
         if (key.from_az >= key.to_az) continue;
 
@@ -152,11 +154,9 @@ void LinkBand::setLinks(const std::map<api::LinkKey, api::LinkRow>& links) {
                 [this, pill](const QPoint& at) { emit menuRequested(pill->a(), pill->b(), at); });
         pill->show();
         pills_.push_back(pill);
-        grown = true;
     }
 
     for (LinkPill* pill : pills_) pill->setState(find(pill->a(), pill->b()), find(pill->b(), pill->a()));
-    if (grown) updateGeometry();
     place();
     update();
 }
@@ -164,7 +164,6 @@ void LinkBand::setLinks(const std::map<api::LinkKey, api::LinkRow>& links) {
 void LinkBand::setColumns(std::map<std::string, std::pair<int, int>> columns) {
     if (columns == columnEdges_) return;
     columnEdges_ = std::move(columns);
-    updateGeometry();
     place();
     update();
 }

@@ -47,8 +47,8 @@ public:
     void setLinks(const std::map<api::LinkKey, api::LinkRow>& links);
     /// Sets the left and right edge of each AZ's column, by AZ name.
     void setColumns(std::map<std::string, std::pair<int, int>> columns);
-    QSize sizeHint() const override;
-    QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
+    /// The height that the links between this many AZs need.
+    static int heightFor(int azs);
     const std::vector<LinkPill*>& pills() const { return pills_; }
 
 signals:

@@ -1,59 +1,56 @@
 #pragma once
-// The cluster's home page: totals, the AZ canvas, four charts of the last five minutes, and a suggested next
-// step. UI thread.
+// The Overview page. It arranges the totals, the clients, the canvas, the planned changes, the charts and the
+// replay bar, and decides when they are refreshed. UI thread. Source: decision 0158.
 
-#include "api/analysis/disk_forecast.h"
-#include "ui/features/faults/fault_actions.h"
+#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page.h"
 
 #include <QTimer>
-#include <map>
-
-class QMenu;
-class QStackedWidget;
 
 namespace ui {
 
 class AzCanvas;
-class EmptyState;
-class StatStrip;
-class TimeChart;
-class TopTopics;
+class ClientStrip;
+class ClusterTotals;
+class OverviewToolbar;
 
 class HomePage : public Page {
     Q_OBJECT
 public:
     HomePage(ClusterContext& cluster, QWidget* parent = nullptr);
 
+    /// {"topic", NAME} chooses a topic, and {"topic", NAME, PARTITION} also marks a partition. An empty path
+    /// keeps the choice.
+    void open(const QStringList& path) override;
     QStringList crumbs(const QStringList&) const override { return {}; }
+    /// Opens the list of topics.
+    bool find() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
+    /// Watches the height of the scroll area's viewport.
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void build();
-    QWidget* buildTraffic();
-    void showNodeMenu(const api::NodeRef& node, const QPoint& at);
-    void showAzMenu(const std::string& az, const QPoint& at);
-    void showLoadGeneratorMenu(std::int32_t id, const QPoint& at);
-    void showMenu(QMenu* menu, const std::vector<ActionInfo>& faults, const api::Loss& loss,
-                  const QPoint& at);
-    void refreshTotals();
+    void followCluster();
+    void chooseTopic(const QString& topic);
+    void refreshWithin(std::chrono::milliseconds delay);
+    void refresh();
     void refreshCanvas();
-    void refreshNextStep();
+    void refreshClients();
     /// Advances the sparklines once per second, even while another page is shown.
     void tick();
 
     ClusterContext& cluster_;
-    StatStrip* statStrip_ = nullptr;
+    std::string topic_;
+    ClusterTotals* totals_ = nullptr;
+    ClientStrip* clients_ = nullptr;
+    OverviewToolbar* toolbar_ = nullptr;
     AzCanvas* canvas_ = nullptr;
-    QStackedWidget* nextStepStack_ = nullptr;
-    EmptyState* stoppedPlaceholder_ = nullptr;
-    EmptyState* noTopicsPlaceholder_ = nullptr;
-    TopTopics* topTopics_ = nullptr;
-    TimeChart* diskChart_ = nullptr;
-    api::DiskForecaster forecaster_;
     QTimer tickTimer_;
-    QTimer refreshTimer_;
+    QTimer canvasTimer_;
+    QTimer totalsTimer_;
 };
 
 } // namespace ui

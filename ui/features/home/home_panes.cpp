@@ -1,6 +1,7 @@
 #include "ui/features/home/home_panes.h"
 
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/home/connect_dialog.h"
 #include "ui/features/home/default_port.h"
@@ -17,20 +18,33 @@ namespace {
 struct HomePanes {
     Q_DECLARE_TR_FUNCTIONS(ui::HomePanes)
 };
+
+ActionInfo showOnCanvasAction() {
+    const QString title = HomePanes::tr("Show a topic on the canvas");
+    ActionInfo action =
+        resourceAction(ResourceType::topic, u"topic.canvas"_s, title, u"replicas, leaders, placement"_s, {});
+    action.run = [title](ClusterContext* cluster, QWidget* window) {
+        const auto show = [cluster](const QString& topic) { cluster->go(u"home"_s, {u"topic"_s, topic}); };
+        withSelectedResource(*cluster, window, ResourceType::topic, title, show);
+    };
+    return action;
+}
+
 } // namespace
 
 void addHomePanes(PaneRegistry& registry) {
-    registry.add(PaneInfo{.id = u"home"_s,
-                          .title = HomePanes::tr("Overview"),
-                          .help = "clusters.md#read-the-overview-page",
-                          .area = PaneArea::page,
-                          .order = 0,
-                          .icon = u"home"_s,
-                          .shortcut = QKeySequence(u"Ctrl+1"_s),
-                          .create = makePage<HomePage>,
-                          .keywords = u"home, availability zones, AZ, controllers, KRaft quorum"_s,
-                          .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
-                                   api::DataKind::quorum, api::DataKind::prometheus}});
+    registry.add(
+        PaneInfo{.id = u"home"_s,
+                 .title = HomePanes::tr("Overview"),
+                 .help = "canvas.md",
+                 .area = PaneArea::page,
+                 .order = 0,
+                 .icon = u"home"_s,
+                 .shortcut = QKeySequence(u"Ctrl+1"_s),
+                 .create = makePage<HomePage>,
+                 .keywords = u"home, canvas, replay, availability zones, AZ, controllers, KRaft quorum"_s,
+                 .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
+                          api::DataKind::quorum, api::DataKind::prometheus}});
 
     registry.add(ActionInfo{
         .id = u"cluster.connect"_s,
@@ -54,6 +68,7 @@ void addHomePanes(PaneRegistry& registry) {
                     u"connect, address, endpoint, client.properties"_s});
 
     registry.add(defaultPortAction());
+    registry.add(showOnCanvasAction());
 }
 
 } // namespace ui

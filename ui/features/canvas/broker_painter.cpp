@@ -1,0 +1,378 @@
+#include "ui/features/canvas/broker_painter.h"
+
+#include "ui/core/models/count_text.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/tabular.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/painting.h"
+#include "ui/core/widgets/replica_chips.h"
+#include "ui/features/canvas/canvas_painting.h"
+
+#include <QCoreApplication>
+#include <numeric>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct BrokerCardText {
+    Q_DECLARE_TR_FUNCTIONS(ui::BrokerCardText)
+};
+
+constexpr int canvas_chip_gap = 3;
+
+/// The parts of a card. Those that its density lacks are empty.
+struct CardAreas {
+    QRectF title, bytesIn, bytesOut, figures, bar, replicas;
+};
+
+CardAreas cardAreas(const BrokerCardContents& card, QSize size) {
+    const qreal scale = canvasScale();
+    const bool hasChips = !card.broker.topic.isEmpty();
+
+    if (card.density == CardDensity::rich) {
+        const auto row = [&](qreal top, qreal height) {
+            return QRectF(12, top * scale, size.width() - 24, height * scale);
+        };
+        return {row(8, 20), row(31, 17), row(51, 17), row(72, 16), row(89, 16), row(108, 43)};
+    }
+
+    CardAreas areas;
+    if (card.density == CardDensity::compact) {
+        const QRectF inside(9, 2, size.width() - 17, size.height() - 4);
+        const qreal textWidth = hasChips ? std::min(inside.width() * 0.58, 190 * scale) : inside.width();
+        const qreal line = std::min(inside.height() / 2, 19 * scale);
+        areas.title = QRectF(inside.left(), inside.center().y() - line, textWidth, line);
+        areas.bar = areas.title.translated(0, line);
+        areas.replicas = inside.adjusted(textWidth + 4, 0, 0, 0);
+        return areas;
+    }
+
+    const QRectF inside(6, 2, size.width() - 11, size.height() - 4);
+    const auto digits = static_cast<qreal>(std::max<qsizetype>(3, format::id(card.broker.id).size()));
+    const qreal wordWidth = size.width() > 230 * scale ? 52 : 0;
+    areas.title = inside;
+    areas.title.setWidth((14 + wordWidth + 9.2 * digits) * scale);
+    areas.bar = areas.replicas = inside.adjusted(areas.title.width() + 2, 0, 0, 0);
+    return areas;
+}
+
+class BrokerCardPainter {
+public:
+    BrokerCardPainter(QPainter& painter, const BrokerCardContents& card, QSize size)
+        : painter_(painter), card_(card), broker_(card.broker), frame_(QPointF(), size),
+          areas_(cardAreas(card, size)), az_(style::azColors(style::azIndex(broker_.az))),
+          notes_(cardNotes(card)) {
+        // A rich card has a badge for the state.
+        if (!broker_.isOnline && card.density != CardDensity::rich)
+            notes_.insert(notes_.begin(), {{broker_.state}, broker_.stateColors});
+    }
+
+    void paint() {
+        if (card_.marks.drop == CardMarks::Drop::refused && !card_.marks.isUnderDrag)
+            painter_.setOpacity(0.45);
+        paintFrame();
+
+        if (card_.density == CardDensity::rich) paintRich();
+        if (card_.density == CardDensity::compact) paintCompact();
+        if (card_.density == CardDensity::line) paintLine();
+
+        painter_.setOpacity(1);
+        paintChips();
+    }
+
+private:
+    bool hasFailed() const { return broker_.stateColors == &c_.bad; }
+
+    void paintFrame() {
+        const CardMarks& marks = card_.marks;
+        QPen outline(hasFailed() ? c_.bad.shape : c_.line, 1);
+        QColor fill = hasFailed() ? c_.bad.tint : c_.surface;
+
+        if (broker_.membership != CanvasBroker::Membership::stays) fill.setAlphaF(0.45F);
+        if (broker_.membership == CanvasBroker::Membership::joins) outline = QPen(az_.line, 1, Qt::DashLine);
+        if (marks.isSelected) {
+            outline.setColor(c_.accentLine);
+            fill = c_.accentTint;
+        }
+
+        const bool isAllowed = marks.drop == CardMarks::Drop::allowed;
+        if (isAllowed) outline.setColor(c_.ok.shape);
+        if (marks.isUnderDrag) {
+            const style::StateColors& verdict = isAllowed ? c_.ok : c_.bad;
+            outline = QPen(verdict.shape, 2);
+            fill = verdict.tint;
+        }
+
+        const qreal inset = outline.widthF() / 2;
+        painter_.setPen(outline);
+        painter_.setBrush(fill);
+        painter_.drawRoundedRect(frame_.adjusted(inset, inset, -inset, -inset), 6, 6);
+
+        if (broker_.copied)
+            drawMeter(painter_, {6, frame_.bottom() - 3, frame_.width() - 12, 2}, *broker_.copied,
+                      c_.info.shape);
+    }
+
+    /// Returns the space that is left in `rect`.
+    QRectF paintName(const QRectF& rect) {
+        const bool stays = broker_.membership == CanvasBroker::Membership::stays;
+        const QString id = format::id(broker_.id);
+        const QString full = BrokerCardText::tr("Broker %1").arg(id);
+
+        painter_.setFont(style::font(style::Text::strong));
+        const qreal width =
+            drawFitting(painter_, rect, Qt::AlignLeft, {full, id}, stays ? c_.text : c_.textMuted);
+        if (broker_.membership == CanvasBroker::Membership::leaves)
+            painter_.drawLine(QLineF(rect.left(), rect.center().y(), rect.left() + width, rect.center().y()));
+
+        painter_.setFont(style::font(style::Text::caption));
+        return rect.adjusted(width + 6, 0, 0, 0);
+    }
+
+    /// A dot for an online broker, a cross for a failed one, and otherwise a ring.
+    QRectF paintStateAndName() {
+        const QRectF mark(areas_.title.left(), areas_.title.center().y() - 3.5, 7, 7);
+        const QColor& color = broker_.stateColors->shape;
+        painter_.setPen(broker_.isOnline ? QPen(Qt::NoPen) : QPen(color, 1.5));
+        painter_.setBrush(broker_.isOnline ? QBrush(color) : QBrush());
+
+        if (hasFailed()) {
+            painter_.drawLine(mark.topLeft(), mark.bottomRight());
+            painter_.drawLine(mark.topRight(), mark.bottomLeft());
+        } else {
+            painter_.drawEllipse(mark);
+        }
+        return paintName(areas_.title.adjusted(13, 0, 0, 0));
+    }
+
+    /// Draws the notes that fit, and returns whether there was one.
+    bool paintNotes(QRectF rect, Qt::Alignment side) {
+        bool isPainted = false;
+        for (const BrokerNote& note : notes_) {
+            const qreal width = drawFitting(painter_, rect, side, note.text, note.colors->text);
+            if (width <= 0) break;
+
+            isPainted = true;
+            rect = side == Qt::AlignLeft ? rect.adjusted(width + 10, 0, 0, 0)
+                                         : rect.adjusted(0, 0, -width - 10, 0);
+        }
+        return isPainted;
+    }
+
+    void paintMeter(const QRectF& meter) {
+        const BrokerBar& bar = broker_.bar;
+        const QColor color = bar.alert ? bar.alert->shape : broker_.isOnline ? az_.line : c_.textFaint;
+        drawMeter(painter_, meter, bar.now.value_or(0), color);
+        if (!bar.after) return;
+
+        const int x = qRound(meter.left() + (meter.width() - 2) * *bar.after);
+        painter_.fillRect(QRectF(x, meter.top() - 3, 2, meter.height() + 6), c_.text);
+    }
+
+    /// The meter's length does not depend on the text, so that the bars of all cards can be compared.
+    void paintBar(const QRectF& rect) {
+        const qreal textWidth = std::min(rect.width() * 0.56, 160 * canvasScale());
+        paintMeter({rect.left(), qRound(rect.center().y()) - 3.0, rect.width() - textWidth - 6, 6});
+
+        const QRectF text = rect.adjusted(rect.width() - textWidth, 0, 0, 0);
+        const bool prefersNotes = card_.density == CardDensity::line && !broker_.bar.after;
+        if (prefersNotes && paintNotes(text, Qt::AlignRight)) return;
+
+        const bool isBesideChips = card_.density == CardDensity::compact && !broker_.topic.isEmpty();
+        drawFitting(painter_, text, isBesideChips ? Qt::AlignLeft : Qt::AlignRight, broker_.bar.text,
+                    broker_.bar.after ? c_.text : c_.textMuted);
+    }
+
+    void paintLine() {
+        paintStateAndName();
+        if (broker_.topic.isEmpty()) return paintBar(areas_.bar);
+
+        // The chips come first. The bar keeps a third of their area if they leave it free.
+        QRectF free = areas_.bar;
+        if (!card_.places.chips.empty()) free.setRight(card_.places.chips.front().left() - 4);
+        const qreal meterWidth = areas_.bar.width() / 3;
+        if (!paintNotes(free, Qt::AlignLeft) && free.width() >= meterWidth)
+            paintMeter({free.left(), qRound(free.center().y()) - 3.0, meterWidth, 6});
+    }
+
+    void paintCompact() {
+        const QRectF rest = paintStateAndName();
+        paintBar(areas_.bar);
+
+        if (!broker_.topic.isEmpty())
+            paintNotes(rest, Qt::AlignLeft);
+        else if (!paintNotes(rest, Qt::AlignRight) && broker_.isOnline)
+            drawFitting(painter_, rest, Qt::AlignRight, {BrokerCardText::tr("%1 in").arg(broker_.bytesIn)},
+                        c_.textMuted);
+    }
+
+    void paintRich() {
+        const QRectF& title = areas_.title;
+        const qreal badge =
+            drawBadge(painter_, title.right(), title.center().y(), broker_.state, *broker_.stateColors);
+        const QRectF rest = paintName(title.adjusted(0, 0, -badge - 6, 0)).adjusted(2, 0, 0, 0);
+        if (!paintNotes(rest, Qt::AlignLeft))
+            drawFitting(painter_, rest, Qt::AlignLeft, {broker_.address.section(u':', 0, -2)}, c_.textMuted);
+
+        paintBar(areas_.bar);
+        if (broker_.membership == CanvasBroker::Membership::joins) return;
+
+        const Wordings leaders =
+            broker_.counts ? Wordings{leaderCountText(broker_.counts->leaders)} : Wordings();
+        const qreal used = drawFitting(painter_, areas_.figures, Qt::AlignLeft, leaders, c_.text);
+        drawFitting(painter_, areas_.figures.adjusted(used + 8, 0, 0, 0), Qt::AlignRight, broker_.disk,
+                    c_.textMuted);
+        if (broker_.topic.isEmpty()) paintReplicaSummary(areas_.replicas);
+
+        paintTraffic(areas_.bytesIn, BrokerCardText::tr("in"), card_.bytesIn, broker_.bytesIn);
+        paintTraffic(areas_.bytesOut, BrokerCardText::tr("out"), card_.bytesOut, broker_.bytesOut);
+    }
+
+    void paintTraffic(const QRectF& rect, const QString& name, const Sparkline& line, const QString& rate) {
+        painter_.setFont(style::font(style::Text::caption));
+        drawFitting(painter_, rect, Qt::AlignLeft, {name}, c_.textMuted);
+        painter_.setFont(style::font(style::Text::body));
+        drawFitting(painter_, rect, Qt::AlignRight, {rate}, broker_.isOnline ? c_.text : c_.textMuted);
+
+        const qreal rateWidth = style::tabularWidth(painter_.font(), u"888.8 MB/s"_s);
+        const QRectF plot = rect.adjusted(30 * canvasScale(), 1, -rateWidth - 8, -1);
+        painter_.fillRect(QRectF(plot.left(), plot.bottom(), plot.width(), 1), c_.lineSoft);
+
+        const bool isUnmeasured = rate == format::none && line.isAllZero();
+        if (!card_.isPast && !isUnmeasured)
+            line.paint(painter_, plot, broker_.isOnline ? az_.line : c_.textFaint);
+    }
+
+    /// Draws one square per replica if they fit on a line, and otherwise a proportional sample.
+    void paintReplicaSummary(const QRectF& rect) {
+        constexpr int side = 12, step = 16;
+        const std::array<int, 4>& counts = broker_.replicaStates;
+        const int total = std::accumulate(counts.begin(), counts.end(), 0);
+        const int fitting = static_cast<int>(rect.width()) / step;
+        const auto kinds =
+            static_cast<int>(std::ranges::count_if(counts, [](int count) { return count > 0; }));
+        const std::array names{BrokerCardText::tr("■ %1 leading"), BrokerCardText::tr("□ %1 in sync"),
+                               BrokerCardText::tr("▨ %1 catching up"), BrokerCardText::tr("☒ %1 offline")};
+
+        QStringList legend;
+        QRectF square(rect.left(), rect.top() + 5, side, side);
+        for (std::size_t state = 0; state < counts.size(); ++state) {
+            if (counts[state] == 0) continue;
+            legend << names[state].arg(format::number(counts[state]));
+
+            const int shown =
+                total <= fitting ? counts[state] : 1 + counts[state] * (fitting - kinds) / total;
+            for (int i = 0; i < shown; ++i) {
+                drawReplicaCell(painter_, square, static_cast<api::ReplicaState>(state), az_.line);
+                square.translate(step, 0);
+            }
+        }
+
+        if (legend.isEmpty()) return;
+        drawFitting(painter_, rect.adjusted(0, side + 7, 0, 0), Qt::AlignLeft,
+                    {legend.join(u"  "_s), legend.last()}, c_.textMuted);
+    }
+
+    void paintRing(const QRectF& chip, const QColor& color) {
+        painter_.setPen(QPen(color, 2));
+        painter_.setBrush(Qt::NoBrush);
+        painter_.drawRoundedRect(chip.adjusted(-1, -1, 1, 1), 5, 5);
+    }
+
+    void paintChips() {
+        const ChipPlaces& places = card_.places;
+        bool isMarkHidden = card_.marks.partition.has_value();
+        for (std::size_t i = 0; i < places.chips.size(); ++i) {
+            const CanvasReplica& replica = broker_.replicas[places.first + i];
+            drawCanvasReplica(painter_, places.chips[i], replica, az_);
+
+            if (replica.partition == card_.marks.partition) {
+                paintRing(places.chips[i], c_.text);
+                isMarkHidden = false;
+            } else if (card_.elections.partitions.contains(replica.partition)) {
+                paintRing(places.chips[i],
+                          style::darkColors().warning.shape); // The light one is too close to AZ b.
+            }
+        }
+        if (places.overflow.isEmpty()) return;
+
+        painter_.setPen(Qt::NoPen);
+        painter_.setBrush(c_.track);
+        painter_.drawRoundedRect(places.overflow, 4, 4);
+        const QString hidden = u"+%1"_s.arg(broker_.replicas.size() - places.chips.size());
+        drawFitting(painter_, places.overflow, Qt::AlignHCenter, {hidden, u"…"_s}, c_.text);
+        if (isMarkHidden) paintRing(places.overflow, c_.text);
+    }
+
+    QPainter& painter_;
+    const BrokerCardContents& card_;
+    const CanvasBroker& broker_;
+    const QRectF frame_;
+    const CardAreas areas_;
+    const style::Colors& c_ = style::colors();
+    const style::AzColors& az_;
+    std::vector<BrokerNote> notes_;
+};
+
+} // namespace
+
+ChipPlaces placeChips(const BrokerCardContents& card, QSize size, std::optional<std::int32_t> revealed) {
+    const std::vector<CanvasReplica>& replicas = card.broker.replicas;
+    if (replicas.empty()) return {};
+
+    const QRect area = cardAreas(card, size).replicas.toRect();
+    const int side = qRound(20 * canvasScale());
+    const qreal widestText =
+        style::tabularWidth(style::font(style::Text::caption), format::id(replicas.back().partition));
+    const int chipWidth = std::max(side, qRound(widestText) + 6);
+    const int columns = std::max(2, (area.width() + canvas_chip_gap) / (chipWidth + canvas_chip_gap));
+
+    // Chips get lower if that makes room for a second row.
+    const int count = static_cast<int>(replicas.size());
+    const int halfHeight = (area.height() - canvas_chip_gap) / 2;
+    const int rows = count > columns && halfHeight >= side * 7 / 10 ? 2 : 1;
+    const int chipHeight = std::min(side, rows == 2 ? halfHeight : area.height());
+    const int cells = std::min(count, rows * columns);
+
+    const QSize step(chipWidth + canvas_chip_gap, chipHeight + canvas_chip_gap);
+    const int usedWidth = std::min(cells, columns) * step.width() - canvas_chip_gap;
+    const int left = card.density == CardDensity::rich ? area.left() : area.right() + 1 - usedWidth;
+    const int top = area.top() + (area.height() + canvas_chip_gap - rows * step.height()) / 2;
+
+    ChipPlaces places;
+    for (int i = 0; i < cells; ++i)
+        places.chips.emplace_back(left + i % columns * step.width(), top + i / columns * step.height(),
+                                  chipWidth, chipHeight);
+    if (cells == count) return places;
+
+    places.overflow = places.chips.back().adjusted(-1, 0, 4, 0); // Room for the plus sign.
+    places.chips.pop_back();
+
+    const std::size_t shown = places.chips.size();
+    places.first = std::min(card.places.first, replicas.size() - shown);
+    if (const CanvasReplica* replica = revealed ? card.broker.findReplica(*revealed) : nullptr) {
+        const auto index = static_cast<std::size_t>(replica - replicas.data());
+        places.first = std::clamp(places.first, index - std::min(index, shown - 1), index);
+    }
+    return places;
+}
+
+std::vector<BrokerNote> cardNotes(const BrokerCardContents& card) {
+    std::vector<BrokerNote> notes = card.broker.notes;
+    const int gained = card.elections.gained;
+    if (gained == 0) return notes;
+
+    const QString change = (gained > 0 ? u"+"_s : QString()) + format::number(gained);
+    notes.push_back({{BrokerCardText::tr("%1 leader(s)", nullptr, std::abs(gained)).arg(change), change},
+                     &style::colors().warning});
+    return notes;
+}
+
+void paintBrokerCard(QPainter& painter, const BrokerCardContents& card, QSize size) {
+    BrokerCardPainter(painter, card, size).paint();
+}
+
+} // namespace ui
