@@ -4,61 +4,11 @@
 //   packaging/build riparium_flow_bench
 //   xvfb-run -a -s '-screen 0 1440x900x24' build/release/bin/riparium_flow_bench
 
+#include "bench/event_loop_gap.h"
 #include "support/flow_scenes.h"
 #include "ui/features/dataflow/flow_view.h"
 
-#include <QElapsedTimer>
-#include <QEventLoop>
 #include <QScrollBar>
-#include <QTimer>
-#include <algorithm>
-#include <ctime>
-#include <fmt/format.h>
-
-namespace {
-
-constexpr double goal_ms = 33;
-
-/// Unlike the gap, the CPU time between two beats hardly depends on what else the machine runs.
-double thread_cpu_ms() {
-    timespec time{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-    return static_cast<double>(time.tv_sec) * 1e3 + static_cast<double>(time.tv_nsec) / 1e6;
-}
-
-/// Calls `act` 20 times a second for ten seconds. Returns whether the goal was met.
-bool measure(const char* name, const std::function<void(int step)>& act) {
-    constexpr int beat_ms = 5;
-    std::vector<double> gaps, cpu;
-    double cpu_before = thread_cpu_ms();
-    QElapsedTimer clock;
-
-    QTimer beat, input;
-    beat.setTimerType(Qt::PreciseTimer);
-    beat.callOnTimeout(&beat, [&] {
-        gaps.push_back(static_cast<double>(clock.nsecsElapsed()) / 1e6 - beat_ms);
-        cpu_before += cpu.emplace_back(thread_cpu_ms() - cpu_before);
-        clock.start();
-    });
-
-    input.callOnTimeout(&input, [&, step = 0]() mutable { act(step++); });
-
-    QEventLoop loop;
-    QTimer::singleShot(10'000, &loop, &QEventLoop::quit);
-    clock.start();
-    beat.start(beat_ms);
-    input.start(50);
-    loop.exec();
-
-    std::ranges::sort(gaps);
-    std::ranges::sort(cpu);
-    const double p99 = gaps[gaps.size() * 99 / 100];
-    fmt::print("{:<10} gap p99 {:5.1f} ms (goal {}), worst {:5.1f} ms; CPU p99 {:5.1f} ms\n", name, p99,
-               goal_ms, gaps.back(), cpu[cpu.size() * 99 / 100]);
-    return p99 < goal_ms;
-}
-
-} // namespace
 
 int main(int argc, char** argv) {
     QApplication app(argc, argv);
@@ -82,11 +32,13 @@ int main(int argc, char** argv) {
     second.start(1000);
     bool met = problem.isEmpty() && view.graph().nodes.size() >= 200;
     view.fit(false);
-    met &= measure("watching", [](int) {});
-    met &= measure("zooming", [&](int step) { view.zoomBy(step / 12 % 2 == 0 ? 0.5 : -0.5); });
-    met &= measure("panning", [&](int step) { view.verticalScrollBar()->setValue(step % 30 * 40); });
+    met &= bench::measure_gap("watching", [](int) {});
+    met &= bench::measure_gap("zooming", [&](int step) { view.zoomBy(step / 12 % 2 == 0 ? 0.5 : -0.5); });
+    met &=
+        bench::measure_gap("panning", [&](int step) { view.verticalScrollBar()->setValue(step % 30 * 40); });
     view.fit(false);
-    met &= measure("selecting",
-                   [&](int step) { view.select(std::next(view.graph().nodes.begin(), step % 200)->first); });
+    met &= bench::measure_gap("selecting", [&](int step) {
+        view.select(std::next(view.graph().nodes.begin(), step % 200)->first);
+    });
     return met ? 0 : 1;
 }

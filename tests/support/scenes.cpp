@@ -1,5 +1,6 @@
 #include "support/scenes.h"
 
+#include "support/canvas_scenes.h"
 #include "support/flow_scenes.h"
 #include "support/migration_scenes.h"
 #include "support/pipeline_scenes.h"
@@ -655,7 +656,7 @@ const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
         for (const auto& family :
-             {homeScenes(), topicScenes(), pageScenes(), securityScenes(), monitoringScenes(),
+             {homeScenes(), canvasScenes(), topicScenes(), pageScenes(), securityScenes(), monitoringScenes(),
               accountScenes(), externalScenes(), migrationScenes(), pipelineScenes(), flowScenes(),
               schemaScenes(), connectorScenes(), sqlScenes(), storageScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());

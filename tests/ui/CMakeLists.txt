@@ -1,7 +1,7 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Gui Widgets Test)
 
 add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/gallery.cpp"
-            "${CMAKE_SOURCE_DIR}/tests/support/accessibility.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/accessibility.cpp" "${CMAKE_SOURCE_DIR}/tests/support/canvas_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/painted_text.cpp" "${CMAKE_SOURCE_DIR}/tests/support/scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_account.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_admin.cpp"

@@ -8,7 +8,7 @@
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/table_card.h"
-#include "ui/features/canvas/load_generator_chips.h"
+#include "ui/features/canvas/client_strip.h"
 #include "ui/features/load_generators/load_generator_actions.h"
 #include "ui/features/load_generators/start_dialog.h"
 
@@ -91,8 +91,8 @@ private slots:
         const auto& reads = std::get<api::ConsumerPlan>(started[1].plan);
         QCOMPARE_GT(reads.delay_ms * writes.rate, 1000); // The consumer cannot keep up.
 
-        QTRY_COMPARE(f.window().findChildren<ui::LoadGeneratorChip*>().size(), 2);
-        QVERIFY(f.window().findChild<ui::LoadGeneratorChip*>()->isVisible());
+        QTRY_COMPARE(f.window().findChildren<ui::ClientChip*>().size(), 2);
+        QVERIFY(f.window().findChild<ui::ClientChip*>()->isVisible());
 
         const ui::ActionInfo* sample = f.window().registry().action(u"application.sample"_s);
         QCOMPARE(sample->disabledReason(&f.cluster), u"The sample is already running."_s);
@@ -219,7 +219,7 @@ private slots:
         f.cluster.go(u"home"_s);
         f.settle();
 
-        auto* chip = f.window().findChild<ui::LoadGeneratorChip*>();
+        auto* chip = f.window().findChild<ui::ClientChip*>();
         QVERIFY(chip);
         QVERIFY(chip->isVisible());
         VERIFY_CONTAINS(chip->accessibleName(), u"lag"_s);

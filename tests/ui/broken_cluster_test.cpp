@@ -128,7 +128,7 @@ private slots:
         TRY_VERIFY_CONTAINS(f.visibleText(), u"AZ b is cut off"_s);
         VERIFY_CONTAINS(f.visibleText(), u"6 partitions have 2 of 3 replicas in sync"_s);
         VERIFY_CONTAINS(f.visibleText(), u"Losing one more broker would block writes"_s);
-        TRY_VERIFY_CONTAINS(f.visibleText(), u"cut off 0"_s); // The column shows the start time.
+        TRY_VERIFY_CONTAINS(f.find<QWidget>("az.b")->accessibleDescription(), u"cut off 0"_s);
 
         QPushButton* heal = nullptr;
         for (QPushButton* button : f.window().findChildren<QPushButton*>())

@@ -7,8 +7,7 @@
 #include "support/test_program.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
-#include "ui/features/canvas/client_list.h"
-#include "ui/features/canvas/load_generator_chips.h"
+#include "ui/features/canvas/client_strip.h"
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_dock.h"
 #include "ui/features/records/records_tab.h"
@@ -148,12 +147,8 @@ private slots:
         bridge.submit(
             api::AddAcls{{{{api::ResourceKind::topic, "orders"}, "User:*", "*", api::Operation::describe}}});
         QTRY_VERIFY_WITH_TIMEOUT(shows(window, u"Client shop is failing"_s), timeout_ms);
-        QTRY_VERIFY(window.findChild<ui::LoadGeneratorChip*>()->accessibleName().endsWith(u"Denied"));
-
-        const auto listsDenial = [](const ui::ClientList* list) {
-            return list->accessibleDescription().contains(u"shop Denied");
-        };
-        QTRY_VERIFY(std::ranges::any_of(window.findChildren<ui::ClientList*>(), listsDenial));
+        QTRY_VERIFY(window.findChild<ui::ClientChip*>()->accessibleName().endsWith(u"Denied"));
+        QCOMPARE(window.findChildren<ui::ClientChip*>().size(), 1);
     }
     void the_sample_consumer_lags_and_a_killed_producer_shows_on_the_canvas() {
         ui::PaneRegistry registry;
@@ -175,7 +170,7 @@ private slots:
 
         const std::int32_t writer = applications.begin()->first.id;
         cluster->bridge().submit(api::ControlLoadGenerator{writer, api::LoadGeneratorAction::kill});
-        auto* chip = window.findChild<ui::LoadGeneratorChip*>(u"application.%1"_s.arg(writer));
+        auto* chip = window.findChild<ui::ClientChip*>(u"application.%1"_s.arg(writer));
         QVERIFY(chip);
         TRY_VERIFY_CONTAINS_WITH_TIMEOUT(chip->accessibleName(), u"killed"_s, timeout_ms);
     }

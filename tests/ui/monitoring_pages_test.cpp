@@ -316,7 +316,7 @@ private slots:
 
     void a_failing_producer_is_explained_within_two_clicks_of_the_overview_and_recovers() {
         MonitoringFixture f(u"home"_s);
-        auto* banner = f.find<ui::Banner>("failingClient");
+        auto* banner = f.find<ui::Banner>("worstProblem");
         QVERIFY(!banner->isVisible());
 
         f.session().add_topic("restricted", 1, 0);

@@ -1,0 +1,297 @@
+#include "support/canvas_scenes.h"
+#include "support/test_program.h"
+#include "ui/core/bridge/replay.h"
+#include "ui/core/style/format.h"
+#include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/choice.h"
+#include "ui/features/canvas/search_popup.h"
+#include "ui/features/dashboards/stat_strip.h"
+#include "ui/features/planning/plan_panel.h"
+#include "ui/features/planning/planned_changes.h"
+
+#include <QLineEdit>
+#include <QMenu>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct CanvasFixture : support::WindowFixture {
+    using Move = ui::CanvasReplica::Move;
+
+    explicit CanvasFixture(int brokers = 9, int azs = 3, bool isExternal = false)
+        : cluster(isExternal ? support::showLargeExternalCluster(*this, brokers, azs)
+                             : support::showLargeCluster(*this, brokers, azs)) {
+        window().resize(1440, 900);
+        choose(u"orders"_s);
+    }
+
+    void choose(const QString& topic) {
+        support::settle(*this);
+        cluster.go(u"home"_s, {u"topic"_s, topic});
+        support::settle(*this);
+    }
+
+    ui::BrokerCard* card(int broker) const { return canvas.card(broker); }
+
+    std::optional<Move> moveOf(int partition, int broker) const {
+        const ui::CanvasReplica* replica = card(broker)->broker().findReplica(partition);
+        return replica ? std::optional(replica->move) : std::nullopt;
+    }
+
+    void drag(int partition, int from, int to) const {
+        QTest::mousePress(card(from), Qt::LeftButton, {}, card(from)->chipRect(partition).center());
+        support::dragPointer(*card(from), *card(to), card(to)->rect().center());
+    }
+
+    void drop(int from, int to) const {
+        const QPoint global = card(to)->mapToGlobal(card(to)->rect().center());
+        QTest::mouseRelease(card(from), Qt::LeftButton, {}, card(from)->mapFromGlobal(global));
+    }
+
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
+        QTest::keyClick(window().focusWidget(), key, modifiers);
+    }
+
+    void search(const QString& text) {
+        auto* field = window().findChild<ui::SearchPopup*>()->findChild<QLineEdit*>();
+        QTest::keyClicks(field, text);
+        QTest::keyClick(field, Qt::Key_Return);
+    }
+
+    void kill(int broker) {
+        cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, broker}});
+        cluster.bridge().drainNow();
+    }
+
+    /// The cards and their chips, on the screen.
+    std::vector<QRect> places() const {
+        std::vector<QRect> all;
+        for (const auto& [id, it] : canvas.cards()) {
+            all.emplace_back(it->mapToGlobal(QPoint()), it->size());
+            for (const ui::CanvasReplica& replica : it->broker().replicas)
+                all.push_back(it->chipRect(replica.partition));
+        }
+        return all;
+    }
+
+    QStringList clippedCards() const {
+        QStringList names;
+        for (const ui::NodeCard* it : canvas.findChildren<ui::NodeCard*>())
+            if (it->visibleRegion().boundingRect() != it->rect()) names << it->objectName();
+        return names;
+    }
+
+    ui::ClusterContext& cluster;
+    ui::AzCanvas& canvas = *window().findChild<ui::AzCanvas*>();
+    ui::PlannedChanges& changes = ui::PlannedChanges::of(cluster.bridge());
+};
+
+} // namespace
+
+class CanvasTest : public QObject {
+    Q_OBJECT
+    using Move = CanvasFixture::Move;
+    using Membership = ui::CanvasBroker::Membership;
+    using Brokers = std::set<std::int32_t>;
+
+private slots:
+    void thirty_brokers_fit_beside_the_plan_panel() {
+        for (const int azs : {1, 2, 3, 6}) {
+            CanvasFixture f(30, azs);
+            f.changes.add(api::change::MakeLeader{{"orders", 0}, 2});
+            QTRY_VERIFY(f.window().findChild<ui::PlanPanel*>()->isVisible());
+            support::settle(f);
+
+            QCOMPARE(f.window().size(), QSize(1440, 900));
+            QCOMPARE(f.canvas.cards().size(), 30U);
+            VERIFY_EMPTY(f.clippedCards());
+        }
+    }
+
+    void a_hundred_external_brokers_fit_with_and_without_racks() {
+        for (const int racks : {6, 0}) {
+            const CanvasFixture f(100, racks, true);
+            QCOMPARE(f.canvas.cards().size(), 100U);
+            VERIFY_EMPTY(f.clippedCards());
+        }
+    }
+
+    void an_unknown_measure_has_no_bar() {
+        CanvasFixture f(3, 3, true);
+        f.find<ui::Choice>("canvasMeasure")->choose(static_cast<int>(ui::BarMeasure::diskUsage));
+        QVERIFY(!f.card(1)->broker().bar.now);
+        QCOMPARE(f.card(1)->broker().bar.text.first(), QString(ui::format::none));
+    }
+
+    void a_fault_moves_nothing_and_points_out_new_leaders() {
+        CanvasFixture f;
+        const std::vector<QRect> before = f.places();
+
+        f.cluster.bridge().submit(api::CutAz{"b"});
+        TRY_VERIFY_CONTAINS(f.card(3)->accessibleDescription(), u"+13 leaders");
+        f.kill(1);
+        QTRY_VERIFY(f.find<ui::Banner>("worstProblem")->isVisible());
+        support::settle(f);
+        QCOMPARE(f.places(), before);
+    }
+
+    void a_topic_is_found_among_a_thousand() {
+        CanvasFixture f;
+        for (int i = 0; i < 1000; ++i) f.session().add_topic("events-" + std::to_string(i), 1, 0);
+        support::settle(f);
+
+        f.find<ui::Choice>("canvasTopic")->showPopup();
+        f.search(u"ev 731"_s);
+        QCOMPARE(f.canvas.state().topic, "events-731");
+        QCOMPARE(f.card(1)->broker().replicas.size(), 1U);
+
+        f.cluster.bridge().submit(api::DeleteTopic{"events-731"});
+        QTRY_COMPARE(f.canvas.state().summary, u"The topic does not exist."_s);
+    }
+
+    void each_of_hundreds_of_replicas_can_be_reached_with_its_siblings() {
+        CanvasFixture f;
+        f.session().add_topic("wide", 900, 0);
+        f.choose(u"wide"_s);
+        VERIFY_EMPTY(f.card(1)->chipRect(891));
+
+        QTest::mouseClick(f.card(1), Qt::LeftButton, {}, f.card(1)->overflowRect().center());
+        f.search(u"891"_s);
+        VERIFY_CONTAINS(f.card(1)->accessibleName(), u"wide-891, leader");
+        for (const int broker : {1, 2, 3}) {
+            QCOMPARE_GT(f.card(broker)->chipRect(891).width(), 0);
+            QCOMPARE(f.card(broker)->marks().partition, 891);
+        }
+    }
+
+    void a_dragged_replica_becomes_a_planned_move() {
+        CanvasFixture f;
+        f.drag(0, 1, 7);
+        QCOMPARE(f.card(7)->marks().drop, ui::CardMarks::Drop::allowed);
+        QCOMPARE(f.card(2)->marks().drop, ui::CardMarks::Drop::refused);
+
+        f.drop(1, 7);
+        QTRY_COMPARE(f.moveOf(0, 7), Move::arriving);
+        QCOMPARE(f.moveOf(0, 1), Move::leaving);
+        QCOMPARE(f.card(7)->broker().bar.text.first(), u"36 → 37"_s);
+        QCOMPARE(f.canvas.overlay().arrows().size(), 1U);
+        QCOMPARE(f.session().count<api::ExecutePlan>(), 0);
+
+        f.changes.undo();
+        QTRY_COMPARE(f.moveOf(0, 1), Move::none);
+    }
+
+    void a_refused_or_cancelled_drop_plans_nothing() {
+        CanvasFixture f;
+        f.drag(0, 1, 5);
+        VERIFY_CONTAINS(f.canvas.overlay().dragged().value().hint, u"AZ");
+        f.drop(1, 5);
+
+        f.drag(0, 1, 7);
+        f.press(Qt::Key_Escape);
+        QVERIFY(!f.canvas.overlay().dragged());
+        f.drop(1, 7);
+
+        f.drag(0, 1, 7);
+        f.kill(7);
+        QTRY_COMPARE(f.card(7)->marks().drop, ui::CardMarks::Drop::refused);
+        f.drop(1, 7);
+        VERIFY_EMPTY(f.changes);
+    }
+
+    void a_new_broker_waits_for_the_end_of_a_drag() {
+        CanvasFixture f(6);
+        const std::vector<QRect> before = f.places();
+        f.drag(0, 1, 4);
+
+        f.cluster.bridge().submit(api::AddBroker{"a"});
+        QTRY_COMPARE(f.canvas.state().brokers.size(), 7U);
+        QCOMPARE(f.places(), before);
+
+        f.press(Qt::Key_Escape);
+        QTRY_VERIFY(f.card(7));
+    }
+
+    void the_mouse_selects_several_brokers() {
+        const CanvasFixture f;
+        QTest::mouseClick(f.card(4), Qt::LeftButton, {}, {20, 10});
+        QTest::mouseClick(f.card(8), Qt::LeftButton, Qt::ShiftModifier, {20, 10});
+        QCOMPARE(f.canvas.input().selection(), (Brokers{4, 5, 7, 8}));
+
+        QTest::mouseClick(f.card(5), Qt::LeftButton, Qt::ControlModifier, {20, 10});
+        QCOMPARE(f.canvas.input().selection(), (Brokers{4, 7, 8}));
+    }
+
+    void the_keyboard_elects_a_leader_and_removes_and_adds_brokers() {
+        CanvasFixture f;
+        f.card(2)->setFocus();
+        f.press(Qt::Key_Right);
+        f.press(Qt::Key_L);
+        TRY_VERIFY_CONTAINS(f.card(2)->accessibleName(), u"orders-0, in sync, planned to lead");
+
+        f.press(Qt::Key_Down);
+        f.press(Qt::Key_Right, Qt::ShiftModifier);
+        QCOMPARE(f.canvas.input().selection(), (Brokers{5, 6}));
+        f.press(Qt::Key_Delete);
+        QTRY_COMPARE(f.card(5)->broker().membership, Membership::leaves);
+
+        f.press(Qt::Key_Insert);
+        QTRY_VERIFY(f.card(10));
+        QCOMPARE(f.card(10)->broker().az, "c");
+    }
+
+    void a_planned_az_appears_until_it_is_undone() {
+        CanvasFixture f;
+        f.changes.add(api::change::AddBrokers{{"d"}});
+        QTRY_VERIFY(f.find<QWidget>("az.d"));
+        QCOMPARE(f.card(10)->accessibleName(), u"Broker 10, planned"_s);
+
+        f.card(10)->setFocus();
+        f.changes.undo();
+        QTRY_VERIFY(!f.find<QWidget>("az.d"));
+        QVERIFY(!f.card(10));
+    }
+
+    void a_move_of_another_tool_shows_with_and_without_a_topic() {
+        CanvasFixture f;
+        support::reportMove(f, {"orders", 0}, 1, 7);
+        QTRY_COMPARE(f.moveOf(0, 7), Move::copying);
+
+        f.choose({});
+        VERIFY_CONTAINS(f.card(7)->accessibleDescription(), u"copying 1 replica · 50");
+        VERIFY_ENDS_WITH(f.canvas.state().summary, u"1 moving");
+    }
+
+    void the_past_is_marked_and_cannot_be_edited() {
+        CanvasFixture f;
+        ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
+        const auto* totals = f.window().findChild<ui::StatStrip*>();
+        f.kill(8);
+        TRY_VERIFY_CONTAINS(totals->accessibleName(), u"Brokers 8 of 9");
+        const ui::Moment between = replay.moment();
+        QTRY_COMPARE_GT(replay.moment(), between);
+        f.kill(9);
+        TRY_VERIFY_CONTAINS(totals->accessibleName(), u"Brokers 7 of 9");
+
+        replay.seek(between);
+        TRY_VERIFY_CONTAINS(totals->accessibleName(), u"Brokers 8 of 9");
+        QVERIFY(f.find<ui::Banner>("pastBanner")->isVisible());
+        QVERIFY(f.card(9)->broker().isOnline);
+        QVERIFY(!f.find<QWidget>("canvasBalance")->isEnabled());
+
+        f.drag(0, 1, 7);
+        f.drop(1, 7);
+        f.press(Qt::Key_Insert);
+        VERIFY_EMPTY(f.changes);
+
+        f.press(Qt::Key_Space);
+        const QList<QAction*> offered = f.find<QMenu>("canvasMenu")->actions();
+        QCOMPARE(offered.size(), 1);
+        offered.first()->trigger();
+        QTRY_VERIFY(!f.card(9)->broker().isOnline);
+    }
+};
+
+RIPARIUM_TEST(CanvasTest)
+#include "canvas_test.moc"
