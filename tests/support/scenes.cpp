@@ -601,6 +601,17 @@ std::vector<Scene> dialogScenes() {
              f.window().newCluster();
              f.find<QAbstractButton>("preset.ha6")->click();
          }},
+        {"dialog-new-cluster-30",
+         [](Fixture& f) {
+             f.window().newCluster();
+             f.find<QWidget>("brokerCount")->setProperty("value", 30);
+         }},
+        {"dialog-edit-layout",
+         [](Fixture& f) {
+             f.open("ha6").run(u"cluster.editLayout"_s);
+             settle(f);
+             f.find<QAbstractButton>("azs4")->click();
+         }},
         {"dialog-palette",
          [](Fixture& f) {
              busyCluster(f);

@@ -6,6 +6,7 @@
 #include "api/commands/topic_commands.h"
 #include "api/rows/schema_registry_row.h"
 #include "serde/filter.h"
+#include "api/commands/layout_commands.h"
 
 #include <algorithm>
 #include <cmath>
@@ -163,6 +164,9 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
         add_topic(create->name, create->partitions, 0);
     } else if (const auto* gone = command.get_if<api::DeleteTopic>()) {
         delete_topic(gone->name);
+    } else if (command.is<api::DescribeLayout>()) {
+        feed_.respond(request_id, api::LayoutResponse{layout_.azs, {{1, 62}, {2, 62}, {3, 62}}, 3});
+        return request_id;
     } else if (const auto* joins = command.get_if<api::AddBroker>()) {
         add_broker(*joins);
     } else if (const auto* leaves = command.get_if<api::RemoveBroker>()) {

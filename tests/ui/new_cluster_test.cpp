@@ -96,6 +96,9 @@ private slots:
         VERIFY_EMPTY(w.layout().azs[0].brokers);
         QVERIFY(!w.button(u"createAndStart"_s)->isEnabled());
         VERIFY_CONTAINS(w.text("problem"), u"AZ a has no broker"_s);
+
+        for (const QLabel* line : w.dialog->findChild<ui::FaultToleranceCard*>()->findChildren<QLabel*>())
+            VERIFY_NOT_CONTAINS(line->text(), u"writes continue"_s);
     }
     void a_broker_that_is_dropped_on_an_az_moves_there() {
         NewClusterWizardFixture w;
@@ -167,6 +170,81 @@ private slots:
         QCOMPARE(w.layout().broker_count(), std::size_t{3});
         w.click(u"azs3"_s);
         QCOMPARE(w.layout().azs[2].brokers.size(), std::size_t{1});
+    }
+    void fewer_azs_share_the_brokers_evenly() {
+        NewClusterWizardFixture w;
+        w.click(u"preset.ha6"_s);
+        w.click(u"azs2"_s);
+        for (const api::AzLayout& az : w.layout().azs) QCOMPARE(az.brokers.size(), 3U);
+    }
+    void every_edit_is_undone_and_redone_from_a_text_field() {
+        NewClusterWizardFixture w;
+        std::vector<api::ClusterLayout> states{w.layout()};
+        const auto remember = [&] { states.push_back(w.layout()); };
+
+        QTest::keyClicks(w.field("name"), u"shop"_s);
+        remember();
+        for (QSpinBox* number : w.dialog->findChildren<QSpinBox*>()) {
+            number->setValue(12);
+            remember();
+        }
+        for (QCheckBox* option : w.dialog->findChildren<QCheckBox*>()) {
+            option->click();
+            remember();
+        }
+
+        for (auto state = states.rbegin() + 1; state != states.rend(); ++state) {
+            QTest::keyClick(w.field("name"), Qt::Key_Z, Qt::ControlModifier);
+            QTRY_COMPARE(w.layout(), *state);
+        }
+        QCOMPARE(w.field("name")->text(), u"my-cluster"_s);
+        for (const QCheckBox* option : w.dialog->findChildren<QCheckBox*>()) QVERIFY(!option->isChecked());
+
+        for (auto state = states.begin() + 1; state != states.end(); ++state) {
+            QTest::keyClick(w.field("name"), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+            QTRY_COMPARE(w.layout(), *state);
+        }
+    }
+    void thirty_brokers_fit_without_scrolling() {
+        NewClusterWizardFixture w;
+        QVERIFY(QTest::qWaitForWindowExposed(w.dialog));
+        w.dialog->findChild<QSpinBox*>(u"brokerCount"_s)->setValue(30);
+
+        for (const QString& azs : {u"azs1"_s, u"azs2"_s, u"azs3"_s}) {
+            w.click(azs);
+            const auto cards = w.dialog->findChildren<ui::DraftCard*>();
+            QCOMPARE(cards.size(), 30);
+            for (const ui::DraftCard* card : cards) QTRY_COMPARE(card->visibleRegion().boundingRect(), card->rect());
+        }
+    }
+    void cancel_is_not_between_the_create_buttons() {
+        NewClusterWizardFixture w;
+        QVERIFY(QTest::qWaitForWindowExposed(w.dialog));
+
+        const int cancel = w.button(u"dismiss"_s)->x();
+        QCOMPARE(w.button(u"create"_s)->x() < cancel, w.button(u"createAndStart"_s)->x() < cancel);
+    }
+    void a_stopped_layout_gains_an_az_but_keeps_the_brokers_with_replicas() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = f.open();
+        cluster.bridge().drainNow();
+        cluster.run(u"cluster.editLayout"_s);
+        QTRY_VERIFY(f.find<ui::DialogFrame>("editLayoutDialog"));
+
+        auto* dialog = f.find<ui::DialogFrame>("editLayoutDialog");
+        const auto click = [dialog](const QString& name) { dialog->findChild<QPushButton*>(name)->click(); };
+        click(u"azs4"_s);
+        VERIFY_CONTAINS(f.find<QLabel>("layoutNote")->text(), u"Amazon MSK cannot"_s);
+
+        click(u"remove2"_s);
+        TRY_VERIFY_CONTAINS(f.find<QLabel>("layoutNote")->text(), u"Broker 2 holds replicas"_s);
+        QVERIFY(!dialog->submitButton()->isEnabled());
+
+        click(u"undo"_s);
+        click(u"submit"_s);
+        const auto& sent = f.session().commands().back().get<api::EditLayout>();
+        QCOMPARE(sent.before, cluster.layout().azs);
+        QCOMPARE(sent.after.back(), (api::AzLayout{"d", {{.id = 4}}}));
     }
     void the_summary_describes_the_new_cluster() {
         NewClusterWizardFixture w;

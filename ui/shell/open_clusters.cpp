@@ -88,10 +88,15 @@ void OpenClusters::attachToExternallyRunCluster() {
 }
 
 void OpenClusters::start(ClusterContext& cluster) {
-    if (!cluster.isServed()) return cluster.start();
+    withOwnSession(cluster, [](ClusterContext& own) { own.start(); });
+}
+
+void OpenClusters::withOwnSession(ClusterContext& cluster, const std::function<void(ClusterContext&)>& then) {
+    if (!cluster.isServed()) return then(cluster);
+
     // Deferred, because the button that triggered this is deleted with the context.
-    QTimer::singleShot(0, this, [this, key = cluster.key()] {
-        if (ClusterContext* still = find(key); still && !still->isActive()) reopen(*still)->start();
+    QTimer::singleShot(0, this, [this, then, key = cluster.key()] {
+        if (ClusterContext* still = find(key); still && !still->isActive()) then(*reopen(*still));
     });
 }
 

@@ -33,6 +33,8 @@ public:
     /// Starts the cluster. If another process ran it before, it is reopened locally with a new
     /// ClusterContext.
     void start(ClusterContext& cluster);
+    /// Calls `then` with the stopped cluster, after reopening it in the same way if necessary.
+    void withOwnSession(ClusterContext& cluster, const std::function<void(ClusterContext&)>& then);
     /// Ends the session. Stop the cluster first, or it is torn down here.
     void close(ClusterContext& cluster);
 

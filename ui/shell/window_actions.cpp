@@ -27,6 +27,7 @@
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_tabs.h"
 #include "ui/shell/sidebar/sidebar.h"
+#include "ui/shell/new_cluster/edit_layout_dialog.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -203,6 +204,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                    .run = [&window](ClusterContext* cluster, QWidget*) { window.stopCluster(*cluster); },
                    .offeredFor = OfferedFor::local});
 
+    addEditLayoutAction(registry, window.openClusters());
     registry.add(ActionInfo{.id = u"cluster.reveal"_s,
                             .title = WindowActions::tr("Show data folder"),
                             .menu = u"cluster"_s,

@@ -67,6 +67,9 @@ private slots:
         field<QComboBox>(dialog, u"Remote store"_s)->setCurrentIndex(2);
         field<QLineEdit>(dialog, u"Bucket"_s)->setText(u"archive/kafka"_s);
         dialog.draft().undo();
+        QCOMPARE(dialog.clusterLayout().tiered_storage, api::RemoteStoreConfig());
+
+        dialog.draft().redo();
         press(dialog, u"Single broker"_s);
         QCOMPARE(dialog.clusterLayout().tiered_storage, api::RemoteStoreConfig{"s3://archive/kafka"});
         QVERIFY(dialog.clusterLayout().enforce_volume_size);

@@ -13,29 +13,36 @@ RemoteStoreFields::RemoteStoreFields(const api::RemoteStoreConfig& initial, QWid
     auto* form = new FormLayout(this);
     kind_ =
         form->addChoice(tr("Remote store"),
-                        Choice::numbered({tr("In the data folder"), tr("Another folder"), tr("S3 bucket")}),
-                        int{initial.is_s3()            ? s3
-                            : initial.location.empty() ? defaultFolder
-                                                       : otherFolder});
+                        Choice::numbered({tr("In the data folder"), tr("Another folder"), tr("S3 bucket")}));
 
-    folder_ = form->addPath(tr("Folder"), FormLayout::Path::folder,
-                            initial.is_s3() ? QString() : qt(initial.location));
+    folder_ = form->addPath(tr("Folder"), FormLayout::Path::folder);
     folder_->setPlaceholderText(u"/mnt/archive"_s);
 
-    bucket_ = form->addLine(tr("Bucket"), initial.is_s3() ? qt(initial.location) : QString(),
+    bucket_ = form->addLine(tr("Bucket"), {},
                             u"s3://bucket/prefix"_s);
-    endpoint_ = form->addLine(tr("Endpoint"), qt(initial.s3_endpoint), u"Amazon S3"_s);
+    endpoint_ = form->addLine(tr("Endpoint"), {}, u"Amazon S3"_s);
     endpoint_->setToolTip(tr("The URL of another S3 server, such as http://localhost:9000"));
-    region_ = form->addLine(tr("Region"), qt(initial.s3_region), tr("from the profile"));
-    profile_ = form->addLine(tr("AWS profile"), qt(initial.aws_profile), tr("default credentials"));
+    region_ = form->addLine(tr("Region"), {}, tr("from the profile"));
+    profile_ = form->addLine(tr("AWS profile"), {}, tr("default credentials"));
     profile_->setToolTip(tr("A profile in ~/.aws. The cluster stores only its name."));
 
+    setConfig(initial);
     form->onChange([this, form] {
         form->setFieldVisible(folder_, kind_->number() == otherFolder);
         for (QLineEdit* line : {bucket_, endpoint_, region_, profile_})
             form->setFieldVisible(line, kind_->number() == s3);
     });
     connect(form, &FormLayout::changed, this, &RemoteStoreFields::changed);
+}
+
+void RemoteStoreFields::setConfig(const api::RemoteStoreConfig& store) {
+    const Kind folderKind = store.location.empty() ? defaultFolder : otherFolder;
+    kind_->choose(int{store.is_s3() ? s3 : folderKind});
+
+    (store.is_s3() ? bucket_ : folder_)->setText(qt(store.location));
+    endpoint_->setText(qt(store.s3_endpoint));
+    region_->setText(qt(store.s3_region));
+    profile_->setText(qt(store.aws_profile));
 }
 
 api::RemoteStoreConfig RemoteStoreFields::config() const {

@@ -20,6 +20,7 @@ public:
 
     /// Leaves out the fields of the other kinds of store.
     api::RemoteStoreConfig config() const;
+    void setConfig(const api::RemoteStoreConfig& store);
     /// Why the input is incomplete, or an empty string. The engine checks that the store is writable.
     QString problem() const;
 

@@ -3,6 +3,8 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/painting.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>
@@ -24,64 +26,25 @@ int brokerOf(const QMimeData* data) {
     return data->data(QLatin1StringView(DraftColumn::mime)).toInt();
 }
 
-// The controller ids in an AZ. There are three, spread across the AZs, or one in a single AZ.
-QStringList controllersOf(std::size_t az, std::size_t azs) {
-    QStringList ids;
-    const std::size_t all = azs > 1 ? 3 : 1;
-    for (std::size_t i = az; i < all; i += azs) ids << QString::number(101 + i);
-    return ids;
-}
-
-class ControllerNote : public QWidget {
-public:
-    explicit ControllerNote(QWidget* parent) : QWidget(parent) {
-        setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    }
-    QSize sizeHint() const override { return {150, 2 * fontMetrics().height() + 22}; }
-    void set(const QStringList& ids, bool alone) {
-        ids_ = ids;
-        isOnlyController_ = alone;
-        setVisible(!ids_.isEmpty());
-        update();
-    }
-
-protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        drawCard(painter, rect(), style::colors().controller);
-
-        const QRectF inside = QRectF(rect()).adjusted(18, 9, -12, -9);
-        painter.setFont(style::font(style::Text::strong));
-        painter.setPen(style::colors().text);
-        painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop,
-                         ids_.size() == 1 ? DraftCanvas::tr("Controller %1").arg(ids_.front())
-                                          : DraftCanvas::tr("Controllers %1").arg(ids_.join(u", "_s)));
-
-        painter.setFont(style::font(style::Text::caption));
-        painter.setPen(style::colors().textMuted);
-        painter.drawText(inside, Qt::AlignLeft | Qt::AlignBottom,
-                         isOnlyController_ ? DraftCanvas::tr("the only controller")
-                                           : DraftCanvas::tr("three-voter quorum"));
-    }
-
-private:
-    QStringList ids_;
-    bool isOnlyController_ = true;
-};
-
 } // namespace
 
-DraftCard::DraftCard(LayoutDraft& draft, int id, int az, const QString& address, QWidget* parent)
-    : QWidget(parent), draft_(draft), id_(id), az_(az), address_(address) {
+DraftCard::DraftCard(LayoutDraft& draft, int az, int place, bool isCompact, QWidget* parent)
+    : QWidget(parent), draft_(draft), az_(az), isCompact_(isCompact) {
+    const api::AzLayout& zone = draft.layout().azs[static_cast<std::size_t>(az)];
+    const api::BrokerLayout& broker = zone.brokers[static_cast<std::size_t>(place)];
+    const int id = id_ = broker.id;
+
+    const QString replicas = tr("%n replica(s)", nullptr, static_cast<int>(draft.replicasOn(id)));
+    details_ = u"%1 · %2 GiB"_s.arg(draft.isNew() ? draft.address(az, place) : replicas).arg(broker.storage_bytes >> 30);
+
     setObjectName(u"broker%1"_s.arg(id));
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::OpenHandCursor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
 
-    setAccessibleName(tr("Broker %1 at %2").arg(id).arg(address));
+    setAccessibleName(tr("Broker %1").arg(id) + u", "_s + details_);
     setAccessibleDescription(tr("Ctrl+Left and Ctrl+Right move it to another AZ, Delete removes it."));
-    setToolTip(tr("Drag it to another AZ, or Ctrl+Left and Ctrl+Right. Delete removes it."));
+    setToolTip(accessibleName() + u'\n' + tr("Drag it to another AZ, or Ctrl+Left and Ctrl+Right. Delete removes it."));
 
     auto* remove = new QPushButton(u"\u2212"_s, this);
     remove->setObjectName(u"remove%1"_s.arg(id));
@@ -95,13 +58,13 @@ DraftCard::DraftCard(LayoutDraft& draft, int id, int az, const QString& address,
         Qt::QueuedConnection);
 
     auto* box = new QHBoxLayout(this);
-    box->setContentsMargins(0, 0, 8, 8);
+    box->setContentsMargins(0, 0, 3, 0);
     box->addStretch(1);
-    box->addWidget(remove, 0, Qt::AlignBottom);
+    box->addWidget(remove, 0, Qt::AlignVCenter);
 }
 
 QSize DraftCard::sizeHint() const {
-    return {200, 3 * fontMetrics().height() + 30};
+    return {100, isCompact_ ? fontMetrics().height() + 16 : 2 * fontMetrics().height() + 20};
 }
 
 void DraftCard::paintEvent(QPaintEvent*) {
@@ -110,31 +73,19 @@ void DraftCard::paintEvent(QPaintEvent*) {
     painter.setRenderHint(QPainter::Antialiasing);
     drawCard(painter, rect(), style::azColors(az_).line, hasFocus() ? c.accentLine : QColor());
 
-    const QRectF inside = QRectF(rect()).adjusted(18, 10, -12, -10);
-    const qreal line = fontMetrics().height() + 4;
+    const QRect inside = rect().adjusted(isCompact_ ? 12 : 16, 8, -22, -8);
     painter.setFont(style::font(style::Text::strong));
     painter.setPen(c.text);
-    painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop, tr("Broker %1").arg(id_));
+
+    // The widest ID decides, so that all cards look alike.
+    const bool fits = painter.fontMetrics().horizontalAdvance(tr("Broker %1").arg(28)) <= inside.width();
+    painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop, fits ? tr("Broker %1").arg(id_) : QString::number(id_));
+    if (isCompact_) return;
 
     painter.setFont(style::font(style::Text::caption));
     painter.setPen(c.textMuted);
-    painter.drawText(inside, Qt::AlignRight | Qt::AlignTop, address_);
-    painter.drawText(inside.adjusted(0, line, 0, 0), Qt::AlignLeft | Qt::AlignTop,
-                     tr("storage %1 GiB").arg(draft_.storageGib()));
-    painter.drawText(inside.adjusted(0, 2 * line - 1, 0, 0), Qt::AlignLeft | Qt::AlignTop,
-                     draft_.layout().listeners.plaintext
-                         ? tr("plaintext %1").arg(draft_.layout().plaintext_port)
-                         : QStringLiteral("TLS 9094, 9096"));
-
-    // The drag handle.
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(c.textFaint);
-    for (int row = 0; row < 3; ++row) {
-        for (int column = 0; column < 2; ++column) {
-            painter.drawEllipse(QPointF(inside.right() - 38 + column * 5, inside.bottom() - 14 + row * 5),
-                                1.3, 1.3);
-        }
-    }
+    painter.drawText(inside, Qt::AlignLeft | Qt::AlignBottom,
+                     painter.fontMetrics().elidedText(details_, Qt::ElideRight, inside.width()));
 }
 
 void DraftCard::mousePressEvent(QMouseEvent* event) {
@@ -205,41 +156,92 @@ void DraftCard::contextMenuEvent(QContextMenuEvent* event) {
 }
 
 DraftColumn::DraftColumn(LayoutDraft& draft, int az, QWidget* parent)
-    : AzColumn(az, parent), draft_(draft), az_(az) {
+    : QWidget(parent), draft_(draft), az_(az) {
     setAcceptDrops(true);
-    const QString name = QString::fromStdString(draft.layout().azs[static_cast<std::size_t>(az)].name);
-    setTitle(name, draft.subnet(az));
+
+    style::styleLabel(title_ = new ElidedLabel(Qt::ElideMiddle, this), style::Text::title);
+    style::styleLabel(subnet_ = new FitOrHideLabel(this), style::Text::caption, style::Tone::muted);
+    auto* head = new QHBoxLayout;
+    head->addWidget(title_);
+    head->addWidget(subnet_, 1);
 
     addButton_ = new QPushButton(tr("+  Broker"), this);
     addButton_->setObjectName(u"addBroker%1"_s.arg(az));
-    addButton_->setAccessibleName(tr("Add a broker to AZ %1").arg(name));
     style::setKind(addButton_, "dashed"_L1);
 
     errorLabel_ = makeNote({}, this, style::Text::caption, style::Tone::bad);
     errorLabel_->hide();
 
-    hint_ = makeLabel({}, this, style::Text::caption, style::Tone::accent);
+    hint_ = makeNote({}, this, style::Text::caption, style::Tone::accent);
     hint_->setAlignment(Qt::AlignCenter);
     hint_->hide();
 
-    body()->addWidget(addButton_);
-    body()->addWidget(hint_);
-    body()->addWidget(errorLabel_);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(10, 10, 10, 10);
+    column->setSpacing(6);
+    column->addLayout(head);
+    column->addLayout(cards_ = new QGridLayout);
+    for (QWidget* part : QWidgetList{addButton_, hint_, errorLabel_}) column->addWidget(part);
+    column->addStretch(1);
+    column->addWidget(controllers_ = makeNote({}, this, style::Text::body));
 
     connect(addButton_, &QPushButton::clicked, this, [this] { draft_.addBroker(az_); });
 }
 
-void DraftColumn::setProblem(const QString& message) {
-    setOptionalText(errorLabel_, message);
+void DraftColumn::rebuild() {
+    const QString name = qt(draft_.layout().azs[static_cast<std::size_t>(az_)].name);
+    title_->setText(tr("AZ %1").arg(name));
+    subnet_->setText(draft_.subnet(az_));
+    setAccessibleName(tr("Availability zone %1").arg(name));
+    rebuildCards();
+
+    const bool isFull = draft_.layout().broker_count() >= api::max_local_brokers;
+    addButton_->setAccessibleName(tr("Add a broker to AZ %1").arg(name));
+    enableUnless(addButton_, isFull ? tr("The cluster has the maximum number of brokers.") : QString());
+
+    QStringList ids;
+    for (const int id : draft_.controllersIn(az_)) ids << QString::number(id);
+    const QString controllers = ids.size() == 1 ? tr("Controller %1") : tr("Controllers %1");
+    setOptionalText(controllers_, ids.isEmpty() ? QString() : controllers.arg(ids.join(u", "_s)));
+
+    const std::string path = "azs[" + std::to_string(az_) + "]";
+    const std::vector<api::LayoutProblem> problems = draft_.problems();
+    const auto own = std::ranges::find_if(problems, [&](const auto& it) { return it.path.starts_with(path); });
+    setOptionalText(errorLabel_, own == problems.end() ? QString() : qt(own->message));
+}
+
+/// The whole canvas has room for five rows of six compact cards.
+void DraftColumn::rebuildCards() {
+    constexpr int max_rows = 5, max_across = 6, max_full_size = 3;
+    const auto& azs = draft_.layout().azs;
+
+    int largest = 1;
+    for (const api::AzLayout& az : azs) largest = std::max(largest, static_cast<int>(az.brokers.size()));
+    const int across = std::min((largest + max_rows - 1) / max_rows, max_across / static_cast<int>(azs.size()));
+
+    qDeleteAll(findChildren<DraftCard*>());
+    const int count = static_cast<int>(azs[static_cast<std::size_t>(az_)].brokers.size());
+    for (int place = 0; place < count; ++place)
+        cards_->addWidget(new DraftCard(draft_, az_, place, largest > max_full_size, this), place / across, place % across);
+}
+
+void DraftColumn::paintEvent(QPaintEvent*) {
+    const style::AzColors& colors = style::azColors(az_);
+
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(hint_->isHidden() ? QPen(colors.line, 1) : QPen(colors.line, 2, Qt::DashLine));
+    painter.setBrush(colors.tint);
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
 }
 
 void DraftColumn::dragEnterEvent(QDragEnterEvent* event) {
     if (!event->mimeData()->hasFormat(QLatin1StringView(mime))) return;
     const int id = brokerOf(event->mimeData());
-    if (draft_.azOf(id) == az_) return;
+    if (draft_.azOf(id) < 0 || draft_.azOf(id) == az_) return;
 
     event->acceptProposedAction();
-    setTarget(true);
+    update();
 
     QString text = tr("drop to move broker %1 here").arg(id);
     const auto& from = draft_.layout().azs[static_cast<std::size_t>(draft_.azOf(id))];
@@ -250,12 +252,12 @@ void DraftColumn::dragEnterEvent(QDragEnterEvent* event) {
 }
 
 void DraftColumn::dragLeaveEvent(QDragLeaveEvent*) {
-    setTarget(false);
+    update();
     hint_->hide();
 }
 
 void DraftColumn::dropEvent(QDropEvent* event) {
-    setTarget(false);
+    update();
     hint_->hide();
     const int id = brokerOf(event->mimeData());
     event->acceptProposedAction();
@@ -274,6 +276,8 @@ DraftCanvas::DraftCanvas(LayoutDraft& draft, QWidget* parent) : QWidget(parent),
 
 void DraftCanvas::rebuild() {
     const auto& azs = draft_.layout().azs;
+    if (std::exchange(shown_, azs) == azs) return;
+
     QString focused;
     if (const QWidget* focus = QApplication::focusWidget(); focus && isAncestorOf(focus))
         focused = focus->objectName();
@@ -287,42 +291,15 @@ void DraftCanvas::rebuild() {
         auto* made = new DraftColumn(draft_, static_cast<int>(columns_.size()), this);
         layout()->addWidget(made);
         static_cast<QHBoxLayout*>(layout())->setStretchFactor(made, 1);
-
-        made->controller_ = new ControllerNote(made);
-        made->addFoot(made->controller_);
         columns_.push_back(made);
     }
-
-    for (std::size_t a = 0; a < azs.size(); ++a) {
-        DraftColumn* column = columns_[a];
-        static_cast<ControllerNote*>(column->controller_)->set(controllersOf(a, azs.size()), azs.size() == 1);
-
-        for (DraftCard* old : column->findChildren<DraftCard*>()) delete old;
-        int place = 0;
-        for (const api::BrokerLayout& broker : azs[a].brokers) {
-            const int az = static_cast<int>(a);
-            auto* card = new DraftCard(draft_, broker.id, az, draft_.address(az, place), column);
-            column->body()->insertWidget(place++, card);
-        }
-    }
+    for (DraftColumn* column : columns_) column->rebuild();
 
     if (focused.isEmpty()) return;
     // Restore the focus to the rebuilt widget. If its broker was removed, focus the first "+" button.
     auto* again = findChild<QWidget*>(focused);
-    if (!again) again = columns_.front()->addButton_;
+    if (!again) again = findChild<QWidget*>(u"addBroker0"_s);
     again->setFocus();
-}
-
-void DraftCanvas::setProblems(const std::vector<api::LayoutProblem>& problems) {
-    for (std::size_t a = 0; a < columns_.size(); ++a) {
-        QString message;
-        const std::string path = "azs[" + std::to_string(a) + "]";
-        for (const api::LayoutProblem& problem : problems) {
-            if (problem.path.starts_with(path) && message.isEmpty())
-                message = QString::fromStdString(problem.message);
-        }
-        columns_[a]->setProblem(message);
-    }
 }
 
 } // namespace ui

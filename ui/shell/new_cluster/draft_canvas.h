@@ -1,13 +1,13 @@
 #pragma once
-// The editor for a new cluster's layout: AZ columns with a card per broker. Brokers are added and removed
+// The editor for the layout of a new or stopped cluster: AZ columns with a card per broker. Brokers are added and removed
 // with buttons and moved by drag and drop, or by keyboard and context menu. UI thread.
 
-#include "ui/features/canvas/az_canvas.h"
 #include "ui/shell/new_cluster/layout_draft.h"
 
 #include <QWidget>
 #include <vector>
 
+class QGridLayout;
 class QLabel;
 class QPushButton;
 
@@ -17,10 +17,11 @@ namespace ui {
 class DraftCard : public QWidget {
     Q_OBJECT
 public:
-    DraftCard(LayoutDraft& draft, int id, int az, const QString& address, QWidget* parent = nullptr);
+    /// `place` is the broker's index in the AZ. A compact card has one line, and its details in the tooltip.
+    DraftCard(LayoutDraft& draft, int az, int place, bool isCompact, QWidget* parent);
     int id() const { return id_; }
     QSize sizeHint() const override;
-    QSize minimumSizeHint() const override { return {150, sizeHint().height()}; }
+    QSize minimumSizeHint() const override { return {72, sizeHint().height()}; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -31,46 +32,52 @@ protected:
 
 private:
     LayoutDraft& draft_;
-    int id_;
+    int id_ = 0;
     int az_;
-    QString address_;
+    bool isCompact_;
+    QString details_;
     QPoint pressPosition_;
 };
 
-class DraftColumn : public AzColumn {
+class DraftColumn : public QWidget {
     Q_OBJECT
 public:
     DraftColumn(LayoutDraft& draft, int az, QWidget* parent = nullptr);
-    /// Shows this AZ's validation error; empty for none.
-    void setProblem(const QString& message);
+    /// Shows the AZ as the draft has it now.
+    void rebuild();
 
     static constexpr auto mime = "application/x-riparium-broker";
 
 protected:
+    void paintEvent(QPaintEvent* event) override;
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dragLeaveEvent(QDragLeaveEvent* event) override;
     void dropEvent(QDropEvent* event) override;
 
 private:
+    void rebuildCards();
+
     LayoutDraft& draft_;
     int az_;
-    QLabel* errorLabel_ = nullptr;
-    QLabel* hint_ = nullptr;
-    friend class DraftCanvas;
+    QLabel* title_ = nullptr;
+    QLabel* subnet_ = nullptr;
+    QGridLayout* cards_ = nullptr;
     QPushButton* addButton_ = nullptr;
-    QWidget* controller_ = nullptr;
+    QLabel* hint_ = nullptr; ///< Shown while a broker is dragged over the column.
+    QLabel* errorLabel_ = nullptr;
+    QLabel* controllers_ = nullptr;
 };
 
 class DraftCanvas : public QWidget {
     Q_OBJECT
 public:
     explicit DraftCanvas(LayoutDraft& draft, QWidget* parent = nullptr);
-    void setProblems(const std::vector<api::LayoutProblem>& problems);
 
 private:
     void rebuild();
 
     LayoutDraft& draft_;
+    std::vector<api::AzLayout> shown_;
     std::vector<DraftColumn*> columns_;
 };
 

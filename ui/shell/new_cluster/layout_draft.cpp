@@ -1,5 +1,9 @@
 #include "ui/shell/new_cluster/layout_draft.h"
 
+#include "api/analysis/layout_edit.h"
+#include "ui/core/style/format.h"
+
+#include <QScopedValueRollback>
 #include <algorithm>
 #include <set>
 
@@ -10,60 +14,132 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::int64_t gib = 1LL << 30;
-constexpr std::size_t max_undo_steps = 50;
-constexpr std::size_t max_brokers = 30;
-constexpr int first_address_range = 10;
+constexpr std::size_t max_undo_steps = 200;
 
-std::string azName(std::size_t index) {
-    return std::string(1, static_cast<char>('a' + index));
+api::AzLayout& smallestDraftAz(api::ClusterLayout& layout) {
+    return *std::ranges::min_element(layout.azs, {}, [](const api::AzLayout& az) { return az.brokers.size(); });
+}
+
+void eraseDraftBroker(api::ClusterLayout& layout, int id) {
+    for (api::AzLayout& az : layout.azs)
+        std::erase_if(az.brokers, [id](const api::BrokerLayout& broker) { return broker.id == id; });
+}
+
+void setDraftStorage(api::ClusterLayout& layout, int sizeGib) {
+    for (api::AzLayout& az : layout.azs)
+        for (api::BrokerLayout& broker : az.brokers) broker.storage_bytes = sizeGib * gib;
 }
 
 } // namespace
 
-LayoutDraft::LayoutDraft(QObject* parent) : QObject(parent) {
-    if (auto made = api::preset("ha")) layout_ = std::move(*made);
-    layout_.name = "my-cluster";
-    layout_.address_range = first_address_range;
+LayoutDraft::LayoutDraft(int addressRange) {
+    state_.layout = api::preset("ha").value();
+    state_.layout.name = "my-cluster";
+    state_.layout.address_range = addressRange;
 }
 
-void LayoutDraft::usePreset(const QString& name) {
-    auto made = api::preset(name.toStdString());
-    if (!made || preset() == name) return;
-    pushUndoStep(tr("preset changed"));
-    const std::int64_t storage = storageGib() * gib;
-    layout_.azs = std::move(made->azs);
-    for (api::AzLayout& az : layout_.azs)
-        for (api::BrokerLayout& broker : az.brokers) broker.storage_bytes = storage;
-    emit changed();
+LayoutDraft::LayoutDraft(api::ClusterLayout layout, api::LayoutResponse stored) : stored_(std::move(stored)) {
+    state_.layout = std::move(layout);
+    state_.layout.azs = stored_.azs;
+}
+
+// ---- Reading
+
+std::int64_t LayoutDraft::replicasOn(int broker) const {
+    const auto found = stored_.replicas.find(broker);
+    return found == stored_.replicas.end() ? 0 : found->second;
+}
+
+std::vector<int> LayoutDraft::controllersIn(int az) const {
+    constexpr int first_id = 101;
+    const int azs = static_cast<int>(layout().azs.size());
+    const int atFirstStart = azs > 1 ? 3 : 1;
+    const int count = stored_.controllers > 0 ? stored_.controllers : atFirstStart;
+
+    std::vector<int> ids;
+    for (int index = az; index < count; index += azs) ids.push_back(first_id + index);
+    return ids;
+}
+
+std::vector<api::LayoutProblem> LayoutDraft::problems() const {
+    std::vector<api::LayoutProblem> found = api::problems_of(layout());
+    for (std::size_t index = 0; isNew() && index < layout().azs.size(); ++index) {
+        const api::AzLayout& az = layout().azs[index];
+        if (!az.brokers.empty()) continue;
+
+        const QString message = tr("AZ %1 has no broker: add one or remove the AZ.").arg(qt(az.name));
+        found.push_back({"azs[" + std::to_string(index) + "].brokers", message.toStdString()});
+    }
+    return found;
 }
 
 QString LayoutDraft::preset() const {
-    for (const std::string_view name : api::preset_names()) {
-        const auto shape = api::preset(name);
-        if (!shape || shape->azs.size() != layout_.azs.size()) continue;
-
-        bool same = true;
-        for (std::size_t i = 0; i < layout_.azs.size(); ++i)
-            same = same && shape->azs[i].brokers.size() == layout_.azs[i].brokers.size();
-        if (same) return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
-    }
-
+    const auto sizeOf = [](const api::AzLayout& az) { return az.brokers.size(); };
+    for (const std::string_view name : api::preset_names())
+        if (std::ranges::equal(api::preset(name)->azs, layout().azs, {}, sizeOf, sizeOf)) return qt(name);
     return {};
 }
 
-void LayoutDraft::setName(const QString& name) {
-    layout_.name = name.toStdString();
-    emit changed();
+QString LayoutDraft::folder() const {
+    return state_.folder.value_or(u"~/Riparium/%1"_s.arg(qt(layout().name)));
 }
 
-void LayoutDraft::setAddressRange(int range) {
-    layout_.address_range = range;
-    emit changed();
+int LayoutDraft::storageGib() const {
+    std::int64_t largest = 0;
+    for (const api::AzLayout& az : layout().azs)
+        for (const api::BrokerLayout& broker : az.brokers) largest = std::max(largest, broker.storage_bytes);
+    return static_cast<int>((largest > 0 ? largest : api::BrokerLayout().storage_bytes) / gib);
+}
+
+int LayoutDraft::azOf(int id) const {
+    for (std::size_t az = 0; az < layout().azs.size(); ++az)
+        if (std::ranges::count(layout().azs[az].brokers, id, &api::BrokerLayout::id) > 0) return static_cast<int>(az);
+    return -1;
+}
+
+QString LayoutDraft::address(int az, int place) const {
+    return u"127.%1.%2.%3"_s.arg(layout().address_range).arg(az + 1).arg(place + 1);
+}
+
+QString LayoutDraft::subnet(int az) const {
+    if (layout().address_range == 0) return {};
+    return u"127.%1.%2.0/24"_s.arg(layout().address_range).arg(az + 1);
+}
+
+QString LayoutDraft::bootstrap() const {
+    QStringList servers;
+    const int port = layout().listeners.plaintext ? layout().plaintext_port : 9094; // MSK's TLS port.
+    for (std::size_t a = 0; a < layout().azs.size(); ++a) {
+        for (std::size_t b = 0; b < layout().azs[a].brokers.size(); ++b)
+            servers << u"%1:%2"_s.arg(address(static_cast<int>(a), static_cast<int>(b))).arg(port);
+    }
+    return servers.join(u',');
+}
+
+// ---- Settings
+
+void LayoutDraft::setName(const QString& name) {
+    State next = state_;
+    next.layout.name = name.toStdString();
+    commit(std::move(next), tr("name changed"), Input::typed);
+}
+
+void LayoutDraft::setFolder(const QString& folder) {
+    commit({layout(), folder}, tr("folder changed"), Input::typed);
+}
+
+void LayoutDraft::setStorageGib(int size) {
+    State next = state_;
+    setDraftStorage(next.layout, size);
+    commit(std::move(next), tr("storage changed"), Input::typed);
 }
 
 void LayoutDraft::setTieredStorage(std::optional<api::RemoteStoreConfig> store) {
-    layout_.tiered_storage = std::move(store);
-    emit changed();
+    const bool isSwitched = store.has_value() != layout().tiered_storage.has_value();
+
+    State next = state_;
+    next.layout.tiered_storage = std::move(store);
+    commit(std::move(next), tr("option changed"), isSwitched ? Input::single : Input::typed);
 }
 
 void LayoutDraft::setSecure(bool secure) {
@@ -75,126 +151,146 @@ void LayoutDraft::setSecure(bool secure) {
         plan = api::nearest_msk_plan(plan);
     }
 
-    layout_.listeners = plan;
-    emit changed();
+    State next = state_;
+    next.layout.listeners = plan;
+    commit(std::move(next), tr("option changed"));
+}
+
+void LayoutDraft::setService(const api::FeatureSetting& setting, bool enabled) {
+    State next = state_;
+    next.layout.features.set_enabled(setting, enabled);
+    commit(std::move(next), tr("option changed"));
+}
+
+void LayoutDraft::setEnforceVolumeSize(bool enabled) {
+    State next = state_;
+    next.layout.enforce_volume_size = enabled;
+    commit(std::move(next), tr("option changed"));
+}
+
+// ---- AZs and brokers
+
+void LayoutDraft::usePreset(const QString& name) {
+    auto made = api::preset(name.toStdString());
+    if (!made || preset() == name) return;
+
+    State next = state_;
+    next.layout.azs = std::move(made->azs);
+    setDraftStorage(next.layout, storageGib());
+    commit(std::move(next), tr("preset changed"));
 }
 
 void LayoutDraft::setAzCount(int count) {
-    const auto wanted = static_cast<std::size_t>(std::clamp(count, 1, 3));
-    if (wanted == layout_.azs.size()) return;
+    const std::size_t before = layout().azs.size();
+    const auto wanted = std::clamp<std::size_t>(static_cast<std::size_t>(count), 1, api::max_local_azs);
+    if (wanted == before) return;
 
-    pushUndoStep(wanted == 1 ? tr("one AZ") : tr("%1 AZs").arg(wanted));
+    State next = state_;
+    std::vector<api::AzLayout>& azs = next.layout.azs;
+    std::vector<api::BrokerLayout> moving;
+    for (std::size_t index = isNew() ? 0 : wanted; index < before; ++index)
+        std::ranges::copy(std::exchange(azs[index].brokers, {}), std::back_inserter(moving));
 
-    while (layout_.azs.size() > wanted) {
-        std::vector<api::BrokerLayout> homeless = std::move(layout_.azs.back().brokers);
-        layout_.azs.pop_back();
-        auto& last = layout_.azs.back().brokers;
-        last.insert(last.end(), homeless.begin(), homeless.end());
+    azs.resize(std::min(before, wanted));
+    while (azs.size() < wanted) azs.push_back({api::next_az_name(next.layout), {}});
+
+    std::ranges::sort(moving, {}, &api::BrokerLayout::id);
+    for (const api::BrokerLayout& broker : moving) smallestDraftAz(next.layout).brokers.push_back(broker);
+
+    for (std::size_t index = before; index < wanted; ++index) {
+        if (azs[index].brokers.empty() && next.layout.broker_count() < api::max_local_brokers)
+            azs[index].brokers.push_back(newBroker(next.layout));
     }
+    commit(std::move(next), tr("%n AZ(s)", nullptr, static_cast<int>(wanted)));
+}
 
-    const std::int64_t storage = storageGib() * gib;
-    while (layout_.azs.size() < wanted) {
-        layout_.azs.push_back({azName(layout_.azs.size()), {}});
-        if (layout_.broker_count() < max_brokers) layout_.azs.back().brokers.push_back({freeId(), storage});
+void LayoutDraft::setBrokerCount(int count) {
+    const auto wanted = std::min(static_cast<std::size_t>(count), api::max_local_brokers);
+
+    State next = state_;
+    while (next.layout.broker_count() < wanted) smallestDraftAz(next.layout).brokers.push_back(newBroker(next.layout));
+    while (next.layout.broker_count() > wanted) removeSurplusBroker(next.layout);
+    commit(std::move(next), tr("number of brokers changed"), Input::typed);
+}
+
+void LayoutDraft::removeSurplusBroker(api::ClusterLayout& layout) const {
+    std::tuple<bool, std::size_t, int> best;
+    for (const api::AzLayout& az : layout.azs) {
+        for (const api::BrokerLayout& broker : az.brokers)
+            best = std::max(best, std::tuple(replicasOn(broker.id) == 0, az.brokers.size(), broker.id));
     }
-
-    emit changed();
+    eraseDraftBroker(layout, std::get<int>(best));
 }
 
-void LayoutDraft::setStorageGib(int size) {
-    if (size == storageGib()) return;
-    for (api::AzLayout& az : layout_.azs)
-        for (api::BrokerLayout& broker : az.brokers) broker.storage_bytes = size * gib;
-    emit changed();
+/// It has the lowest free ID, so a stored broker that was removed by mistake comes back.
+api::BrokerLayout LayoutDraft::newBroker(const api::ClusterLayout& layout) const {
+    std::set<int> used;
+    for (const api::AzLayout& az : layout.azs)
+        for (const api::BrokerLayout& broker : az.brokers) used.insert(broker.id);
+
+    int id = 1;
+    while (used.contains(id)) ++id;
+    return {id, storageGib() * gib};
 }
 
-int LayoutDraft::storageGib() const {
-    for (const api::AzLayout& az : layout_.azs)
-        if (!az.brokers.empty()) return static_cast<int>(az.brokers.front().storage_bytes / gib);
-    return 10;
-}
+void LayoutDraft::addBroker(int az) {
+    if (layout().broker_count() >= api::max_local_brokers) return;
+    const api::BrokerLayout broker = newBroker(layout());
 
-int LayoutDraft::addBroker(int az) {
-    if (layout_.broker_count() >= max_brokers) return 0;
-    const int id = freeId();
-    pushUndoStep(tr("Broker %1 added").arg(id));
-    layout_.azs[static_cast<std::size_t>(az)].brokers.push_back({id, storageGib() * gib});
-    emit changed();
-    return id;
+    State next = state_;
+    next.layout.azs[static_cast<std::size_t>(az)].brokers.push_back(broker);
+    commit(std::move(next), tr("Broker %1 added").arg(broker.id));
 }
 
 void LayoutDraft::removeBroker(int id) {
-    const int az = azOf(id);
-    if (az < 0) return;
-    pushUndoStep(tr("Broker %1 removed").arg(id));
-    std::erase_if(layout_.azs[static_cast<std::size_t>(az)].brokers,
-                  [id](const api::BrokerLayout& b) { return b.id == id; });
-    emit changed();
+    State next = state_;
+    eraseDraftBroker(next.layout, id);
+    commit(std::move(next), tr("Broker %1 removed").arg(id));
 }
 
 void LayoutDraft::moveBroker(int id, int az) {
     const int from = azOf(id);
-    if (from < 0 || from == az || az < 0 || az >= static_cast<int>(layout_.azs.size())) return;
+    if (from < 0 || from == az || az < 0 || az >= static_cast<int>(layout().azs.size())) return;
 
-    pushUndoStep(tr("Broker %1 moved to AZ %2")
-                     .arg(id)
-                     .arg(QString::fromStdString(layout_.azs[static_cast<std::size_t>(az)].name)));
+    const auto& source = layout().azs[static_cast<std::size_t>(from)].brokers;
+    State next = state_;
+    eraseDraftBroker(next.layout, id);
+    api::AzLayout& target = next.layout.azs[static_cast<std::size_t>(az)];
+    target.brokers.push_back(*std::ranges::find(source, id, &api::BrokerLayout::id));
 
-    auto& source = layout_.azs[static_cast<std::size_t>(from)].brokers;
-    const auto found = std::ranges::find(source, id, &api::BrokerLayout::id);
-    const api::BrokerLayout moved = *found;
-    source.erase(found);
-    layout_.azs[static_cast<std::size_t>(az)].brokers.push_back(moved);
+    const QString text = tr("Broker %1 moved to AZ %2").arg(id).arg(qt(target.name));
+    commit(std::move(next), text);
+}
 
+// ---- Undo and redo
+
+void LayoutDraft::commit(State next, const QString& text, Input input) {
+    if (isNotifying_ || next == state_) return;
+
+    const bool continuesTyping = isTyping_ && input == Input::typed && text == undoText();
+    if (!continuesTyping) undoSteps_.push_back({state_, text});
+    if (undoSteps_.size() > max_undo_steps) undoSteps_.erase(undoSteps_.begin());
+    redoSteps_.clear();
+
+    isTyping_ = input == Input::typed;
+    state_ = std::move(next);
+    notify();
+}
+
+void LayoutDraft::restore(std::vector<Step>& from, std::vector<Step>& to) {
+    if (from.empty()) return;
+
+    std::swap(state_, from.back().state);
+    to.push_back(std::move(from.back()));
+    from.pop_back();
+
+    isTyping_ = false;
+    notify();
+}
+
+void LayoutDraft::notify() {
+    const QScopedValueRollback scope(isNotifying_, true);
     emit changed();
-}
-
-int LayoutDraft::azOf(int id) const {
-    for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
-        if (std::ranges::find(layout_.azs[a].brokers, id, &api::BrokerLayout::id) !=
-            layout_.azs[a].brokers.end())
-            return static_cast<int>(a);
-    }
-    return -1;
-}
-
-void LayoutDraft::undo() {
-    if (undoHistory_.empty()) return;
-    layout_.azs = std::move(undoHistory_.back().azs);
-    undoHistory_.pop_back();
-    emit changed();
-}
-
-QString LayoutDraft::address(int az, int place) const {
-    return u"127.%1.%2.%3"_s.arg(layout_.address_range).arg(az + 1).arg(place + 1);
-}
-
-QString LayoutDraft::subnet(int az) const {
-    return u"127.%1.%2.0/24"_s.arg(layout_.address_range).arg(az + 1);
-}
-
-QString LayoutDraft::bootstrap() const {
-    QStringList servers;
-    const int port = layout_.listeners.plaintext ? layout_.plaintext_port : 9094; // MSK's TLS port.
-    for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
-        for (std::size_t b = 0; b < layout_.azs[a].brokers.size(); ++b)
-            servers << u"%1:%2"_s.arg(address(static_cast<int>(a), static_cast<int>(b))).arg(port);
-    }
-    return servers.join(u',');
-}
-
-void LayoutDraft::pushUndoStep(const QString& step) {
-    undoHistory_.push_back({layout_.azs, step});
-    if (undoHistory_.size() > max_undo_steps) undoHistory_.erase(undoHistory_.begin());
-}
-
-int LayoutDraft::freeId() const {
-    std::set<int> used;
-    for (const api::AzLayout& az : layout_.azs)
-        for (const api::BrokerLayout& broker : az.brokers) used.insert(broker.id);
-    int id = 1;
-    while (used.contains(id)) ++id;
-    return id;
 }
 
 } // namespace ui

@@ -1,7 +1,8 @@
 #pragma once
-// A cluster layout that is being edited, with an undo history of its AZs and brokers. UI thread.
+// The layout of a new or a stopped cluster while it is being edited. Every edit can be undone and redone. UI
+// thread.
 
-#include "api/rows/layout.h"
+#include "api/commands/layout_commands.h"
 
 #include <QObject>
 #include <QString>
@@ -12,60 +13,91 @@ namespace ui {
 class LayoutDraft : public QObject {
     Q_OBJECT
 public:
-    explicit LayoutDraft(QObject* parent = nullptr);
+    /// A new cluster. `addressRange` is N in its 127.N.0.0/16.
+    explicit LayoutDraft(int addressRange);
+    /// A stopped cluster. The draft accepts edits that `stored` forbids; see api::layout_edit_refusal().
+    LayoutDraft(api::ClusterLayout layout, api::LayoutResponse stored);
 
-    const api::ClusterLayout& layout() const { return layout_; }
+    const api::ClusterLayout& layout() const { return state_.layout; }
+    const api::LayoutResponse& stored() const { return stored_; }
+    bool isNew() const { return stored_.azs.empty(); }
+    std::int64_t replicasOn(int broker) const;
+    /// The IDs of the controllers in the AZ with this index.
+    std::vector<int> controllersIn(int az) const;
+    /// Why the cluster could not start with this layout. A new cluster also needs a broker in each AZ.
+    std::vector<api::LayoutProblem> problems() const;
 
     /// Applies a preset such as "ha", keeping the cluster's name.
     void usePreset(const QString& preset);
     /// The preset that matches this layout, or an empty string.
     QString preset() const;
     void setName(const QString& name);
-    /// Sets N in the cluster's 127.N.0.0/16.
-    void setAddressRange(int range);
-    /// Sets 1 to 3 AZs. Brokers of a removed AZ move to the last remaining one, and a new AZ gets one broker.
+    /// The folder follows the name until it is set.
+    QString folder() const;
+    void setFolder(const QString& folder);
+    /// Spreads a new cluster's brokers evenly. In a stopped one, only those of removed AZs move.
     void setAzCount(int count);
+    /// Adds brokers to the smallest AZs, or removes them from the largest, those without replicas first.
+    void setBrokerCount(int count);
     void setStorageGib(int gib);
+    /// That of the largest broker.
     int storageGib() const;
     /// Selects TLS with SCRAM or client certificates instead of plaintext.
     void setSecure(bool secure);
-    void setService(const api::FeatureSetting& setting, bool enabled) {
-        layout_.features.set_enabled(setting, enabled);
-    }
+    void setService(const api::FeatureSetting& setting, bool enabled);
     void setTieredStorage(std::optional<api::RemoteStoreConfig> store);
-    void setEnforceVolumeSize(bool enabled) { layout_.enforce_volume_size = enabled; }
+    void setEnforceVolumeSize(bool enabled);
 
-    /// Adds a broker with the lowest free id and returns the id, or 0 if there are already 30 brokers.
-    int addBroker(int az);
+    /// Does nothing if the cluster has the maximum number of brokers.
+    void addBroker(int az);
     void removeBroker(int id);
     /// Moves a broker to the end of AZ `az`. Does nothing if it is already in that AZ.
     void moveBroker(int id, int az);
+    /// -1 if there is no such broker.
     int azOf(int id) const;
 
-    bool canUndo() const { return !undoHistory_.empty(); }
-    /// Describes the change that `undo` reverts: "Broker 3 removed".
-    QString lastStep() const { return undoHistory_.empty() ? QString() : undoHistory_.back().step; }
-    void undo();
+    /// The edit that undo() reverts, such as "Broker 3 removed". Empty if there is none.
+    QString undoText() const { return lastText(undoSteps_); }
+    QString redoText() const { return lastText(redoSteps_); }
+    void undo() { restore(undoSteps_, redoSteps_); }
+    void redo() { restore(redoSteps_, undoSteps_); }
 
-    /// The address of the broker at index `place` in AZ `az`, both zero-based: "127.10.1.1".
+    /// The address of a new cluster's broker at index `place` in AZ `az`, both zero-based: "127.10.1.1".
     QString address(int az, int place) const;
-    /// "127.10.1.0/24"
+    /// "127.10.1.0/24", or empty if the range is not chosen yet.
     QString subnet(int az) const;
     QString bootstrap() const;
 
 signals:
+    /// Edits are ignored while it is emitted, so that fields can be updated without echoing.
     void changed();
 
 private:
-    struct Step {
-        std::vector<api::AzLayout> azs;
-        QString step;
+    struct State {
+        api::ClusterLayout layout;
+        std::optional<QString> folder;
+        bool operator==(const State&) const = default;
     };
-    void pushUndoStep(const QString& step);
-    int freeId() const;
+    struct Step {
+        State state;
+        QString text;
+    };
+    /// Consecutive `typed` edits with the same text are one step.
+    enum class Input { single, typed };
 
-    api::ClusterLayout layout_;
-    std::vector<Step> undoHistory_;
+    static QString lastText(const std::vector<Step>& steps) { return steps.empty() ? QString() : steps.back().text; }
+    void commit(State next, const QString& text, Input input = Input::single);
+    void restore(std::vector<Step>& from, std::vector<Step>& to);
+    void notify();
+    api::BrokerLayout newBroker(const api::ClusterLayout& layout) const;
+    void removeSurplusBroker(api::ClusterLayout& layout) const;
+
+    State state_;
+    api::LayoutResponse stored_;
+    std::vector<Step> undoSteps_;
+    std::vector<Step> redoSteps_;
+    bool isTyping_ = false;
+    bool isNotifying_ = false;
 };
 
 } // namespace ui

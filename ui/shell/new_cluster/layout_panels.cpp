@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum class ToleranceLevel { full, half, none };
+enum class ToleranceLevel { full, half, none, unknown };
 
 // A full, half or empty circle, so that the meaning does not depend on color.
 class ToleranceIcon : public QWidget {
@@ -30,7 +30,7 @@ protected:
         const style::Colors& c = style::colors();
         const QColor color = level_ == ToleranceLevel::full   ? c.ok.shape
                              : level_ == ToleranceLevel::half ? c.warning.shape
-                                                              : c.bad.shape;
+                                                              : level_ == ToleranceLevel::none ? c.bad.shape : c.neutral.shape;
 
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
@@ -100,16 +100,21 @@ FaultToleranceCard::FaultToleranceCard(QWidget* parent) : Card(tr("Fault toleran
     topicDefaultsLabel_ = makeNote({}, this, style::Text::caption);
     body()->addWidget(makeSeparatorLine(this));
     body()->addWidget(topicDefaultsLabel_);
+}
+
+void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout, bool isValid) {
+    if (!isValid) {
+        const QString unknown = tr("not known until the layout is valid");
+        processKillRow_->set(ToleranceLevel::unknown, tr("Riparium is killed"), unknown);
+        brokerFailureRow_->set(ToleranceLevel::unknown, tr("One broker fails"), unknown);
+        azFailureRow_->set(ToleranceLevel::unknown, tr("One AZ fails"), unknown);
+        return topicDefaultsLabel_->setText(tr("This layout cannot be created."));
+    }
 
     processKillRow_->set(ToleranceLevel::full, tr("Riparium is killed"),
                          tr("all acknowledged records survive the restart"));
-}
 
-void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout) {
-    // Matches the engine's default: one replica per AZ, or per broker in a single AZ, up to three.
-    const std::size_t spread = layout.azs.size() > 1 ? layout.azs.size() : layout.broker_count();
-    const std::size_t replicas = std::min<std::size_t>(spread, 3);
-
+    const int replicas = layout.default_replication_factor();
     if (replicas > 1) {
         brokerFailureRow_->set(ToleranceLevel::full, tr("One broker fails"),
                                tr("a new leader is elected within a second; writes continue"));

@@ -16,7 +16,8 @@ class FaultToleranceCard : public Card {
     Q_OBJECT
 public:
     explicit FaultToleranceCard(QWidget* parent = nullptr);
-    void setClusterLayout(const api::ClusterLayout& layout);
+    /// An invalid layout gets no verdict.
+    void setClusterLayout(const api::ClusterLayout& layout, bool isValid);
 
 private:
     class Line;

@@ -6,6 +6,7 @@
 #include "ui/shell/new_cluster/layout_panels.h"
 #include "ui/shell/open_clusters.h"
 #include "ui/shell/standard_panes.h"
+#include "ui/shell/new_cluster/draft_controls.h"
 
 #include <QButtonGroup>
 #include <QFileInfo>
@@ -25,16 +26,6 @@ QString nearestExistingFolder(QString path) {
         path = up;
     }
     return path;
-}
-
-QWidget* makeSegmentButton(const QString& text, const QString& name, QButtonGroup& group, int id) {
-    auto* button = new QPushButton(text);
-    button->setObjectName(name);
-    button->setAccessibleName(text);
-    button->setCheckable(true);
-    style::setKind(button, "segment"_L1);
-    group.addButton(button, id);
-    return button;
 }
 
 /// Adds the check box of an optional feature, with one line of explanation below it.
@@ -58,8 +49,7 @@ QCheckBox* addOption(Card& card, const QString& title, const char* name, const Q
 } // namespace
 
 NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent)
-    : DialogFrame(tr("New cluster"), {}, parent) {
-    draft_.setAddressRange(addressRange);
+    : DialogFrame(tr("New cluster"), {}, parent), draft_(addressRange) {
     setObjectName(u"newCluster"_s);
 
     auto* forms = new QHBoxLayout;
@@ -73,7 +63,7 @@ NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent)
 
     addRule([this] { return draft_.layout().tiered_storage ? remoteStore_->problem() : QString(); });
     addRule([this] {
-        const std::vector<api::LayoutProblem> problems = api::problems_of(draft_.layout());
+        const std::vector<api::LayoutProblem> problems = draft_.problems();
         return problems.empty() ? QString() : qt(problems.front().message);
     });
 
@@ -103,10 +93,7 @@ QWidget* NewClusterDialog::buildIdentity() {
     });
 
     connect(name_, &QLineEdit::textChanged, &draft_, &LayoutDraft::setName);
-    connect(folder_, &QLineEdit::textEdited, this, [this] {
-        folderEditedByUser_ = true;
-        refresh();
-    });
+    connect(folder_, &QLineEdit::textEdited, &draft_, &LayoutDraft::setFolder);
     return page;
 }
 
@@ -117,7 +104,7 @@ QWidget* NewClusterDialog::buildSize() {
     presets_ = new QButtonGroup(this);
     const QStringList titles = {tr("Single broker"), tr("Three brokers, one AZ"), tr("High availability"),
                                 tr("High availability × 2")};
-    QWidgetList presets, zones;
+    QWidgetList presets;
     for (const std::string_view name : api::preset_names()) {
         presets << makeSegmentButton(titles.value(presets.size()), u"preset."_s + qt(name), *presets_,
                                      int(presets.size()));
@@ -127,24 +114,8 @@ QWidget* NewClusterDialog::buildSize() {
         draft_.usePreset(qt(api::preset_names()[static_cast<std::size_t>(preset)]));
     });
 
-    azCountButtons_ = new QButtonGroup(this);
-    for (int n = 1; n <= 3; ++n) {
-        zones << makeSegmentButton(QString::number(n), u"azs%1"_s.arg(n), *azCountButtons_, n);
-        zones.back()->setAccessibleName(tr("%n availability zone(s)", nullptr, n));
-    }
-    connect(azCountButtons_, &QButtonGroup::idClicked, &draft_, &LayoutDraft::setAzCount);
-
-    storage_ = withName(new QSpinBox, "storage");
-    storage_->setAccessibleName(tr("Storage per broker"));
-    storage_->setRange(1, 16384);
-    storage_->setSuffix(tr(" GiB"));
-    storage_->setValue(draft_.storageGib());
-    storage_->setToolTip(tr("The size of each broker's volume. No disk space is reserved."));
-    connect(storage_, &QSpinBox::valueChanged, &draft_, &LayoutDraft::setStorageGib);
-
-    auto* storageLabel = new QLabel(storage_->accessibleName());
-    storageLabel->setIndent(16);
-    fields->add(tr("Zones"), zones.front(), zones.mid(1) << storageLabel << storage_);
+    constexpr int max_msk_azs = 3;
+    addDraftSizeFields(*fields, draft_, max_msk_azs);
     return page;
 }
 
@@ -152,9 +123,11 @@ QLayout* NewClusterDialog::buildOptions() {
     auto *services = new Card(tr("Services"), this), *brokers = new Card(tr("Security and storage"), this);
     for (const ServiceSettings& service : standardServices()) {
         const auto& option = service.layoutSwitch;
-        connect(addOption(*services, service.title, option.objectName, option.summary, option.toolTip),
-                &QCheckBox::toggled, this,
-                [this, setting = option.setting](bool on) { draft_.setService(setting, on); });
+        QCheckBox* box = addOption(*services, service.title, option.objectName, option.summary, option.toolTip);
+        connect(box, &QCheckBox::toggled, this, [this, setting = option.setting](bool on) { draft_.setService(setting, on); });
+        connect(&draft_, &LayoutDraft::changed, box, [this, box, setting = option.setting] {
+            box->setChecked(draft_.layout().features.is_enabled(setting));
+        });
     }
 
     requireTlsCheckBox_ =
@@ -165,9 +138,9 @@ QLayout* NewClusterDialog::buildOptions() {
     tieredCheckBox_ = addOption(
         *brokers, tr("Tiered storage"), "tieredStorage", tr("Moves old segments to a folder or to S3."),
         tr("Sets remote.log.storage.system.enable. You can also enable it later on the Storage page."));
-    connect(addOption(*brokers, tr("Refuse writes on a full volume"), "enforceVolumeSize",
-                      tr("Enforces the storage size, as MSK does."), u"enforce_volume_size"_s),
-            &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
+    volumeLimitCheckBox_ = addOption(*brokers, tr("Refuse writes on a full volume"), "enforceVolumeSize",
+                      tr("Enforces the storage size, as MSK does."), u"enforce_volume_size"_s);
+    connect(volumeLimitCheckBox_,            &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
 
     auto* row = new QHBoxLayout;
     for (Card* card : {services, brokers}) {
@@ -186,7 +159,7 @@ QWidget* NewClusterDialog::buildRemoteStore() {
         const bool isOn = tieredCheckBox_->isChecked();
         card->setVisible(isOn);
         draft_.setTieredStorage(isOn ? std::optional(remoteStore_->config()) : std::nullopt);
-        refresh();
+        refreshButtons();
     };
 
     connect(tieredCheckBox_, &QCheckBox::toggled, this, apply);
@@ -196,13 +169,12 @@ QWidget* NewClusterDialog::buildRemoteStore() {
 
 QWidget* NewClusterDialog::buildBody() {
     auto* content = new QWidget;
-    canvas_ = new DraftCanvas(draft_, content);
     faultTolerance_ = new FaultToleranceCard(content);
     clients_ = new ClientsCard(content);
 
     auto *main = new QVBoxLayout, *side = new QVBoxLayout;
     for (QVBoxLayout* column : {main, side}) column->setSpacing(12);
-    main->addWidget(canvas_, 1);
+    main->addWidget(new DraftCanvas(draft_, content), 1);
     main->addLayout(buildOptions());
 
     side->addWidget(buildRemoteStore());
@@ -227,12 +199,10 @@ void NewClusterDialog::addButtons() {
     addButton(tr("MSK-style…"), "asOnMsk", switchToMsk, QDialogButtonBox::ResetRole)
         ->setToolTip(tr("Choose the instance type, version, storage and access control, and see the price"));
 
-    undoButton_ = addButton({}, "undo", [this] { draft_.undo(); }, QDialogButtonBox::ResetRole);
-    undoButton_->setShortcut(QKeySequence::Undo);
-    style::setKind(undoButton_, "link"_L1);
+    addDraftUndo(*this, draft_);
 
-    createButton_ = addButton(tr("Create"), "create", [this] { emit createRequested(false); });
     withName(setSubmit(tr("Create and start"), [this] { emit createRequested(true); }), "createAndStart");
+    createButton_ = addSecondSubmit(tr("Create"), "create", [this] { emit createRequested(false); });
 }
 
 QString NewClusterDialog::folder() const {
@@ -255,20 +225,37 @@ QString NewClusterDialog::nameProblem() const {
     return {};
 }
 
-void NewClusterDialog::refresh() {
+/// A field that is being typed in already has its value, and must keep its cursor.
+void NewClusterDialog::refreshFields() {
     const api::ClusterLayout& layout = draft_.layout();
-    if (!folderEditedByUser_) folder_->setText(u"~/Riparium/"_s + qt(layout.name));
-    const QStorageInfo disk(nearestExistingFolder(folder()));
-    identity_->setHint(folder_, tr("%1 free").arg(format::bytes(disk.bytesAvailable())));
+    if (name_->text() != qt(layout.name)) name_->setText(qt(layout.name));
+    if (folder_->text() != draft_.folder()) folder_->setText(draft_.folder());
+
     presets_->setExclusive(false);
     const QString preset = u"preset."_s + draft_.preset();
     for (QAbstractButton* button : presets_->buttons()) button->setChecked(button->objectName() == preset);
     presets_->setExclusive(true);
-    azCountButtons_->button(static_cast<int>(layout.azs.size()))->setChecked(true);
-    storage_->setValue(draft_.storageGib());
+
     requireTlsCheckBox_->setChecked(!layout.listeners.plaintext);
-    canvas_->setProblems(api::problems_of(layout));
-    faultTolerance_->setClusterLayout(layout);
+    volumeLimitCheckBox_->setChecked(layout.enforce_volume_size);
+    tieredCheckBox_->setChecked(layout.tiered_storage.has_value());
+    if (layout.tiered_storage && *layout.tiered_storage != remoteStore_->config())
+        remoteStore_->setConfig(*layout.tiered_storage);
+}
+
+void NewClusterDialog::refreshButtons() {
+    validate();
+    enableUnless(createButton_, submitButton()->toolTip());
+}
+
+void NewClusterDialog::refresh() {
+    refreshFields();
+    const QStorageInfo disk(nearestExistingFolder(folder()));
+    identity_->setHint(folder_, tr("%1 free").arg(format::bytes(disk.bytesAvailable())));
+
+    const api::ClusterLayout& layout = draft_.layout();
+    const auto isAboutAzs = [](const api::LayoutProblem& problem) { return problem.path.starts_with("azs"); };
+    faultTolerance_->setClusterLayout(layout, std::ranges::none_of(draft_.problems(), isAboutAzs));
     clients_->setSecure(!layout.listeners.plaintext);
     clients_->setBootstrap(draft_.bootstrap());
 
@@ -278,10 +265,7 @@ void NewClusterDialog::refresh() {
                                           tr("%n broker(s)", nullptr, brokers))
                                      .arg(brokers)
                                      .arg(draft_.storageGib()));
-    validate();
-    enableUnless(createButton_, submitButton()->toolTip());
-    undoButton_->setVisible(draft_.canUndo());
-    undoButton_->setText(tr("Undo: %1").arg(draft_.lastStep()));
+    refreshButtons();
 }
 
 } // namespace ui

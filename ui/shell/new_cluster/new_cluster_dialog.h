@@ -10,7 +10,6 @@ class QButtonGroup;
 namespace ui {
 
 class ClientsCard;
-class DraftCanvas;
 class FaultToleranceCard;
 class RemoteStoreFields;
 
@@ -38,26 +37,24 @@ private:
     QWidget* buildRemoteStore();
     QWidget* buildBody();
     void addButtons();
+    void refreshFields();
+    void refreshButtons();
     void refresh();
     QString folder() const;
     QString nameProblem() const;
 
     LayoutDraft draft_;
     QButtonGroup* presets_ = nullptr;
-    QButtonGroup* azCountButtons_ = nullptr;
     QLineEdit* name_ = nullptr;
     QLineEdit* folder_ = nullptr;
     FormLayout* identity_ = nullptr;
-    QSpinBox* storage_ = nullptr;
     QCheckBox* requireTlsCheckBox_ = nullptr;
+    QCheckBox* volumeLimitCheckBox_ = nullptr;
     QCheckBox* tieredCheckBox_ = nullptr;
     RemoteStoreFields* remoteStore_ = nullptr;
-    DraftCanvas* canvas_ = nullptr;
     FaultToleranceCard* faultTolerance_ = nullptr;
     ClientsCard* clients_ = nullptr;
-    QPushButton* undoButton_ = nullptr;
     QPushButton* createButton_ = nullptr;
-    bool folderEditedByUser_ = false;
 };
 
 } // namespace ui

@@ -1,0 +1,13 @@
+#pragma once
+// The Edit layout dialog, which changes the AZs and brokers of a stopped local cluster. UI thread.
+// Source: decision 0160.
+
+namespace ui {
+
+class OpenClusters;
+class PaneRegistry;
+
+/// Adds the action "cluster.editLayout".
+void addEditLayoutAction(PaneRegistry& registry, OpenClusters& clusters);
+
+} // namespace ui
