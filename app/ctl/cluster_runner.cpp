@@ -26,16 +26,18 @@ void ClusterRunner::stop() {
     session_.submit(api::StopCluster{});
 }
 
-base::Result<> ClusterRunner::execute(api::Command command) {
+api::ResponseBody ClusterRunner::request(api::Command command) {
     const api::RequestId request_id = session_.submit(std::move(command));
     for (;; platform::wait_readable(update_fd(), platform::no_timeout)) {
-        for (const api::Response& response : drain_updates()) {
-            if (response.request_id != request_id) continue;
-            const auto* failure = response.body.get_if<api::Failed>();
-            if (failure) return base::Error(*failure);
-            return {};
-        }
+        for (const api::Response& response : drain_updates())
+            if (response.request_id == request_id) return response.body;
     }
+}
+
+base::Result<> ClusterRunner::execute(api::Command command) {
+    const api::ResponseBody response = request(std::move(command));
+    if (const auto* failure = response.get_if<api::Failed>()) return base::Error(*failure);
+    return {};
 }
 
 std::vector<api::Response> ClusterRunner::drain_updates() {

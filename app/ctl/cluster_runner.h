@@ -22,6 +22,8 @@ public:
 
     void start(bool new_addresses);
     void stop();
+    /// Sends a command that has one response, and waits for it.
+    api::ResponseBody request(api::Command command);
     /// Sends a command whose response is Done, and waits for it.
     base::Result<> execute(api::Command command);
     /// A file descriptor that becomes readable when drain_updates() has work.

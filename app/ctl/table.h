@@ -55,6 +55,7 @@ Commands certificate_commands();
 Commands client_config_commands();
 Commands clone_commands();
 Commands cluster_commands();
+Commands cluster_edit_commands();
 Commands default_port_commands();
 Commands completion_commands();
 Commands components_commands();

@@ -11,7 +11,6 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/upstream/network_cache.h"
-#include "aws/msk/catalogue.h"
 #include "aws/msk/description.h"
 #include "base/assert.h"
 #include "base/log.h"
@@ -108,6 +107,8 @@ void ClusterReconciler::merge_manual_changes(msk::ClusterInfo& info) const {
     api::ClusterLayout layout = *rows_.cluster.layout;
     layout.listeners.reach = rows_.cluster.security.plan.reach; // The layout's reach may be blocked.
     msk::update_from_layout(provisioned, layout);
+    if (entry().adopted) msk::use_placeholder_subnets(provisioned, layout.azs.size(), iam::region_of(arn_));
+
     if (const bool open = rows_.cluster.watch.open_monitoring; open != provisioned.has_open_monitoring())
         provisioned.jmx_exporter = provisioned.node_exporter = open;
 }

@@ -280,6 +280,15 @@ void update_from_layout(Provisioned& provisioned, const api::ClusterLayout& layo
         update_from_listener_plan(provisioned, layout.listeners);
 }
 
+void use_placeholder_subnets(Provisioned& provisioned, std::size_t azs, std::string_view region) {
+    provisioned.subnets.clear();
+    provisioned.zone_ids.clear();
+    for (std::size_t az = 0; az < azs; ++az) {
+        provisioned.subnets.push_back(fmt::format("subnet-{:017}", az + 1));
+        provisioned.zone_ids.push_back(zone_id(region, az));
+    }
+}
+
 bool has_fixed_replication_factor(const ClusterInfo& info) {
     return info.serverless || info.provisioned.value().is_express();
 }

@@ -44,6 +44,8 @@ Properties default_settings(const ClusterInfo& info);
 api::ClusterLayout layout_of(const ClusterInfo& info);
 /// Updates the description with changes made outside the API: brokers, storage and listeners.
 void update_from_layout(Provisioned& provisioned, const api::ClusterLayout& layout);
+/// Gives each AZ of a cluster that was not created through the MSK API a made-up subnet.
+void use_placeholder_subnets(Provisioned& provisioned, std::size_t azs, std::string_view region);
 
 /// Whether the replication factor is always 3, regardless of what a topic requests.
 bool has_fixed_replication_factor(const ClusterInfo& info);

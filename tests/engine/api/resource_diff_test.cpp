@@ -62,7 +62,7 @@ private slots:
     }
     void a_large_foreign_cluster_is_fitted_into_a_valid_layout() {
         api::ResourcesResponse dump;
-        for (int rack = 0; rack < 5; ++rack) {
+        for (int rack = 0; rack < 8; ++rack) {
             dump.azs.push_back({"rack " + std::to_string(rack), {}});
             for (int i = 0; i < 8; ++i) dump.azs.back().brokers.push_back({.id = rack * 100 + i});
         }
