@@ -15,7 +15,7 @@ const std::vector<Command>& commands() {
                                   run_commands,
                                   attach_commands,
                                   cluster_commands,
- cluster_edit_commands,
+                                  cluster_edit_commands,
                                   default_port_commands,
                                   aws_serve_commands,
                                   aws_account_commands,

@@ -227,7 +227,7 @@ void deleteTopic(Fixture& f) {
     QTest::keyClick(f.window().focusWidget(), Qt::Key_Delete);
 }
 
-void timelineSnapshotScene(Fixture& f) {
+void timelineDetailsScene(Fixture& f) {
     clusterWithIsolatedAz(f);
     settle(f);
     ui::showPanelTab(&f.window(), u"timeline"_s, {u"0"_s});
@@ -453,7 +453,13 @@ std::vector<Scene> pageScenes() {
              clusterWithIsolatedAz(f);
              ui::showPanelTab(&f.window(), u"timeline"_s);
          }},
-        {"timeline-past", timelineSnapshotScene},
+        {"timeline-details", timelineDetailsScene},
+        {"home-replay",
+         [](Fixture& f) {
+             clusterWithIsolatedAz(f);
+             settle(f);
+             f.find<QAbstractButton>("replayBack")->click();
+         }},
         {"fidelity",
          [](Fixture& f) {
              busyCluster(f);

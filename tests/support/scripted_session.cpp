@@ -1,12 +1,12 @@
 #include "support/scripted_session.h"
 
 #include "api/analysis/topic_analyzer.h"
+#include "api/commands/layout_commands.h"
 #include "api/commands/monitoring_commands.h"
 #include "api/commands/schema_conversions.h"
 #include "api/commands/topic_commands.h"
 #include "api/rows/schema_registry_row.h"
 #include "serde/filter.h"
-#include "api/commands/layout_commands.h"
 
 #include <algorithm>
 #include <cmath>
@@ -165,8 +165,7 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
     } else if (const auto* gone = command.get_if<api::DeleteTopic>()) {
         delete_topic(gone->name);
     } else if (command.is<api::DescribeLayout>()) {
-        feed_.respond(request_id, api::LayoutResponse{layout_.azs, {{1, 62}, {2, 62}, {3, 62}}, 3});
-        return request_id;
+        return feed_.respond(request_id, api::LayoutResponse{layout_.azs, {{1, 62}, {2, 62}, {3, 62}}, 3});
     } else if (const auto* joins = command.get_if<api::AddBroker>()) {
         add_broker(*joins);
     } else if (const auto* leaves = command.get_if<api::RemoveBroker>()) {

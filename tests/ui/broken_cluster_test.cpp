@@ -229,49 +229,49 @@ private slots:
         f.settle();
         QTRY_VERIFY(!band->pills().front()->isCut());
     }
-    void a_past_snapshot_shows_the_earlier_az_state() {
+    void the_replay_shows_an_earlier_cut_and_allows_no_faults() {
         FaultInjectionFixture f;
-        auto& history = ui::History::of(f.cluster.bridge());
         f.submit(api::CutAz{"b"});
-
-        quint64 cut = 0;
-        for (std::size_t i = 0; i < history.events().size(); ++i) {
-            if (std::holds_alternative<api::FaultStarted>(history.events()[i].body))
-                cut = history.firstNumber() + i;
-        }
-        const qint64 moment = history.receivedMs(cut);
-
-        // The next snapshot needs a later timestamp.
-        QTRY_COMPARE_GT(QDateTime::currentMSecsSinceEpoch(), moment);
         f.submit(api::HealAz{"b"});
         f.session().catch_up();
         f.settle();
-        QVERIFY(!f.cluster.bridge().azs().at("b").cut);
 
-        const api::RowStore then = history.at(moment);
-        QVERIFY(then.azs.at("b").cut);
-        QCOMPARE(then.faults.size(), 1U);
-        QCOMPARE(then.brokers.at({2}).state, api::NodeState::fenced);
-        QCOMPARE(then.partitions.at({"orders", 1}).leader, 3);
+        const ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
+        auto* axis = f.named<QWidget>(u"replayAxis"_s);
+        while (replay.canStepBack() && !f.named<QLabel>(u"replaySentence"_s)->text().contains(u"new leader"))
+            QTest::keyClick(axis, Qt::Key_Left);
+
+        VERIFY_CONTAINS(f.named<QLabel>(u"replaySentence"_s)->text(), u"AZ b is cut off, so"_s);
+        QVERIFY(replay.rows().azs.at("b").cut);
+        QCOMPARE(replay.rows().brokers.at({2}).state, api::NodeState::fenced);
+        QCOMPARE(replay.rows().partitions.at({"orders", 1}).leader, 3);
+        VERIFY_CONTAINS(f.fault(u"fault.kill.broker.1"_s)->toolTip(), u"shows the past"_s);
+
+        f.named<QPushButton>(u"replayLive"_s)->click();
+        QVERIFY(f.fault(u"fault.kill.broker.1"_s)->isEnabled());
     }
-    void selecting_a_timeline_event_shows_its_snapshot() {
+    void a_timeline_event_is_shown_on_the_canvas_until_the_page_is_left() {
         FaultInjectionFixture f;
         f.submit(api::CutAz{"b"});
+        f.cluster.go(u"topics"_s);
         ui::showPanelTab(&f.window(), u"timeline"_s);
         f.settle();
 
         f.named<QPushButton>(u"timelineDetails"_s)->click();
-        auto* axis = f.named<QWidget>(u"timelineAxis"_s);
-        QVERIFY(axis);
+        QTest::keyClick(f.named<QWidget>(u"timelineAxis"_s), Qt::Key_Left);
+        f.named<QPushButton>(u"showOnCanvas"_s)->click();
+        f.settle();
 
-        QTest::keyClick(axis, Qt::Key_Left);
-        TRY_VERIFY_CONTAINS(f.visibleText(), u"The cluster at"_s);
+        const ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
+        QCOMPARE(f.window().navigator().current().page, u"home"_s);
+        QVERIFY(!replay.isLive());
 
-        f.named<QPushButton>(u"backToNow"_s)->click();
-        VERIFY_NOT_CONTAINS(f.visibleText(), u"The cluster at"_s);
+        f.cluster.go(u"topics"_s);
+        QTRY_VERIFY(replay.isLive());
     }
 };
 
 RIPARIUM_TEST(BrokenClusterTest)
 #include "broken_cluster_test.moc"
+#include "ui/core/bridge/replay.h"
 #include "ui/features/faults/problems_dock.h"

@@ -516,7 +516,11 @@ private slots:
         MonitoringFixture f(u"logs"_s);
         f.select("logs", 3);
         f.press("showInTimeline");
-        QTRY_COMPARE_GT(f.window().findChild<ui::TimelinePanel*>()->pastMs(), 0);
+        QTRY_VERIFY(f.window()
+                        .findChild<ui::TimelinePanel*>()
+                        ->findChild<ui::DataTable*>()
+                        ->currentIndex()
+                        .isValid());
     }
 
     void log_segments_shows_compaction_results_and_reads_the_chosen_segment() {

@@ -214,7 +214,8 @@ private slots:
             w.click(azs);
             const auto cards = w.dialog->findChildren<ui::DraftCard*>();
             QCOMPARE(cards.size(), 30);
-            for (const ui::DraftCard* card : cards) QTRY_COMPARE(card->visibleRegion().boundingRect(), card->rect());
+            for (const ui::DraftCard* card : cards)
+                QTRY_COMPARE(card->visibleRegion().boundingRect(), card->rect());
         }
     }
     void cancel_is_not_between_the_create_buttons() {

@@ -24,10 +24,10 @@
 #include "ui/shell/labs/labs_page.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/migration_support.h"
+#include "ui/shell/new_cluster/edit_layout_dialog.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_tabs.h"
 #include "ui/shell/sidebar/sidebar.h"
-#include "ui/shell/new_cluster/edit_layout_dialog.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -6,11 +6,11 @@
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "platform/posix_disk.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/layout_merge.h"
 #include "session/local/topology/node_list.h"
-#include "platform/posix_disk.h"
 
 #include <fmt/format.h>
 
@@ -73,7 +73,8 @@ private:
             az.brokers.erase(found);
             return broker;
         }
-        return invalid(fmt::format("There is no broker \"{}\". Without options, this command lists them.", id));
+        return invalid(
+            fmt::format("There is no broker \"{}\". Without options, this command lists them.", id));
     }
 
     base::Result<> move(const std::string& text) {
@@ -88,9 +89,11 @@ private:
     base::Result<> remove_az(const std::string& name) {
         const auto az = std::ranges::find(layout_.azs, name, &api::AzLayout::name);
         if (az == layout_.azs.end())
-            return invalid(fmt::format("There is no AZ \"{}\". Without options, this command lists them.", name));
+            return invalid(
+                fmt::format("There is no AZ \"{}\". Without options, this command lists them.", name));
         if (!az->brokers.empty())
-            return invalid(fmt::format("AZ {} still has broker {}. Move or remove it too.", name, az->brokers[0].id));
+            return invalid(
+                fmt::format("AZ {} still has broker {}. Move or remove it too.", name, az->brokers[0].id));
 
         layout_.azs.erase(az);
         return {};
@@ -119,11 +122,13 @@ base::Result<local::EmbeddedOptions> files_of_edited_cluster(const std::string& 
     if (!list) return list.error();
 
     const std::filesystem::path file = list->document_file;
-    if (disk.exists(file) && equivalent(local::default_data_dir(file), options.data_dir, error)) options.document = file;
+    if (disk.exists(file) && equivalent(local::default_data_dir(file), options.data_dir, error))
+        options.document = file;
     return options;
 }
 
-std::string layout_table(const std::vector<api::AzLayout>& azs, std::map<std::int32_t, std::int64_t> replicas) {
+std::string layout_table(const std::vector<api::AzLayout>& azs,
+                         std::map<std::int32_t, std::int64_t> replicas) {
     Table table{"AZ", "BROKER", "STORAGE", "REPLICAS"};
     for (const api::AzLayout& az : azs) {
         if (az.brokers.empty()) table.row({az.name, "-", "-", "-"});
@@ -146,7 +151,8 @@ int cluster_edit(const Invocation& call) {
 
     if (const auto socket = local::connect_control_socket(options->data_dir)) {
         platform::close_descriptor(*socket);
-        return report_failure("The cluster is running. Stop it first, or use 'ripariumctl broker add' and 'broker remove'.");
+        return report_failure(
+            "The cluster is running. Stop it first, or use 'ripariumctl broker add' and 'broker remove'.");
     }
 
     const auto layout = options->document.empty() ? local::load_stored_layout(options->data_dir)

@@ -128,3 +128,7 @@ class Layout(unittest.TestCase):
 
         shutil.rmtree(pathlib.Path(self.data, 'controller-101', '__cluster_metadata-0'))
         self.assertIn('holds 1 replica', self.edit('--remove-broker 1', code=1))
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')

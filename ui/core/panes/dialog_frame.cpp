@@ -99,7 +99,8 @@ QPushButton* DialogFrame::setSubmit(const QString& text, std::function<void()> a
     return submit_;
 }
 
-QPushButton* DialogFrame::addSecondSubmit(const QString& text, const char* name, std::function<void()> pressed) {
+QPushButton* DialogFrame::addSecondSubmit(const QString& text, const char* name,
+                                          std::function<void()> pressed) {
     // GNOME's layout puts Cancel between two buttons with AcceptRole.
     buttons_->addButton(submit_, QDialogButtonBox::YesRole);
     return addButton(text, name, std::move(pressed), QDialogButtonBox::AcceptRole);

@@ -39,7 +39,8 @@ public:
     /// Adds another button. `name` is the object name. HelpRole and ResetRole put it on the left.
     QPushButton* addButton(const QString& text, const char* name, std::function<void()> pressed,
                            QDialogButtonBox::ButtonRole role = QDialogButtonBox::ActionRole);
-    /// Adds another way to submit, which every platform shows beside the first. REQUIRES: setSubmit() was called.
+    /// Adds another way to submit, which every platform shows beside the first. REQUIRES: setSubmit() was
+    /// called.
     QPushButton* addSecondSubmit(const QString& text, const char* name, std::function<void()> pressed);
     QPushButton* submitButton() const { return submit_; }
     /// Close or Cancel. Its object name is "dismiss".

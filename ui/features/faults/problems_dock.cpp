@@ -4,8 +4,10 @@
 #include "api/commands/security_commands.h"
 #include "api/rows/layout.h"
 #include "api/rows/schema_registry_row.h"
+#include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/card.h"
@@ -177,6 +179,13 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
 
     auto* content = new QWidget;
     content->setProperty("ground", u"none"_s);
+
+    // These are the problems of the present, and their links change the cluster.
+    const Replay& replay = Replay::of(cluster_.bridge());
+    const auto followReplay = [content, &replay] { enableUnless(content, replay.disabledReason()); };
+    connect(&replay, &Replay::liveChanged, content, followReplay);
+    followReplay();
+
     list_ = new ProblemList(content);
     unchecked_ = makeNote({}, content, style::Text::caption);
 

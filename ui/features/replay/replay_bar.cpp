@@ -179,8 +179,6 @@ void addReplayActions(PaneRegistry& registry) {
                                 .title = title,
                                 .menu = u"view"_s,
                                 .group = 2,
-                                .submenu = ReplayBar::tr("Replay"),
-                                .shortTitle = title,
                                 .shortcut = QKeySequence(QString(keys)),
                                 .run = run,
                                 .keywords = u"replay, rewind, slow motion"_s});

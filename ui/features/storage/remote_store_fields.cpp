@@ -18,8 +18,7 @@ RemoteStoreFields::RemoteStoreFields(const api::RemoteStoreConfig& initial, QWid
     folder_ = form->addPath(tr("Folder"), FormLayout::Path::folder);
     folder_->setPlaceholderText(u"/mnt/archive"_s);
 
-    bucket_ = form->addLine(tr("Bucket"), {},
-                            u"s3://bucket/prefix"_s);
+    bucket_ = form->addLine(tr("Bucket"), {}, u"s3://bucket/prefix"_s);
     endpoint_ = form->addLine(tr("Endpoint"), {}, u"Amazon S3"_s);
     endpoint_->setToolTip(tr("The URL of another S3 server, such as http://localhost:9000"));
     region_ = form->addLine(tr("Region"), {}, tr("from the profile"));

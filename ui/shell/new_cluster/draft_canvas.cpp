@@ -1,10 +1,10 @@
 #include "ui/shell/new_cluster/draft_canvas.h"
 
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/widgets/layouts.h"
-#include "ui/core/widgets/painting.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/core/widgets/layouts.h"
+#include "ui/core/widgets/painting.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>
@@ -35,7 +35,8 @@ DraftCard::DraftCard(LayoutDraft& draft, int az, int place, bool isCompact, QWid
     const int id = id_ = broker.id;
 
     const QString replicas = tr("%n replica(s)", nullptr, static_cast<int>(draft.replicasOn(id)));
-    details_ = u"%1 · %2 GiB"_s.arg(draft.isNew() ? draft.address(az, place) : replicas).arg(broker.storage_bytes >> 30);
+    details_ = u"%1 · %2 GiB"_s.arg(draft.isNew() ? draft.address(az, place) : replicas)
+                   .arg(broker.storage_bytes >> 30);
 
     setObjectName(u"broker%1"_s.arg(id));
     setFocusPolicy(Qt::StrongFocus);
@@ -44,7 +45,8 @@ DraftCard::DraftCard(LayoutDraft& draft, int az, int place, bool isCompact, QWid
 
     setAccessibleName(tr("Broker %1").arg(id) + u", "_s + details_);
     setAccessibleDescription(tr("Ctrl+Left and Ctrl+Right move it to another AZ, Delete removes it."));
-    setToolTip(accessibleName() + u'\n' + tr("Drag it to another AZ, or Ctrl+Left and Ctrl+Right. Delete removes it."));
+    setToolTip(accessibleName() + u'\n' +
+               tr("Drag it to another AZ, or Ctrl+Left and Ctrl+Right. Delete removes it."));
 
     auto* remove = new QPushButton(u"\u2212"_s, this);
     remove->setObjectName(u"remove%1"_s.arg(id));
@@ -79,7 +81,8 @@ void DraftCard::paintEvent(QPaintEvent*) {
 
     // The widest ID decides, so that all cards look alike.
     const bool fits = painter.fontMetrics().horizontalAdvance(tr("Broker %1").arg(28)) <= inside.width();
-    painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop, fits ? tr("Broker %1").arg(id_) : QString::number(id_));
+    painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop,
+                     fits ? tr("Broker %1").arg(id_) : QString::number(id_));
     if (isCompact_) return;
 
     painter.setFont(style::font(style::Text::caption));
@@ -206,7 +209,8 @@ void DraftColumn::rebuild() {
 
     const std::string path = "azs[" + std::to_string(az_) + "]";
     const std::vector<api::LayoutProblem> problems = draft_.problems();
-    const auto own = std::ranges::find_if(problems, [&](const auto& it) { return it.path.starts_with(path); });
+    const auto own =
+        std::ranges::find_if(problems, [&](const auto& it) { return it.path.starts_with(path); });
     setOptionalText(errorLabel_, own == problems.end() ? QString() : qt(own->message));
 }
 
@@ -217,12 +221,14 @@ void DraftColumn::rebuildCards() {
 
     int largest = 1;
     for (const api::AzLayout& az : azs) largest = std::max(largest, static_cast<int>(az.brokers.size()));
-    const int across = std::min((largest + max_rows - 1) / max_rows, max_across / static_cast<int>(azs.size()));
+    const int across =
+        std::min((largest + max_rows - 1) / max_rows, max_across / static_cast<int>(azs.size()));
 
     qDeleteAll(findChildren<DraftCard*>());
     const int count = static_cast<int>(azs[static_cast<std::size_t>(az_)].brokers.size());
     for (int place = 0; place < count; ++place)
-        cards_->addWidget(new DraftCard(draft_, az_, place, largest > max_full_size, this), place / across, place % across);
+        cards_->addWidget(new DraftCard(draft_, az_, place, largest > max_full_size, this), place / across,
+                          place % across);
 }
 
 void DraftColumn::paintEvent(QPaintEvent*) {

@@ -1,6 +1,6 @@
 #pragma once
-// The editor for the layout of a new or stopped cluster: AZ columns with a card per broker. Brokers are added and removed
-// with buttons and moved by drag and drop, or by keyboard and context menu. UI thread.
+// The editor for the layout of a new or stopped cluster: AZ columns with a card per broker. Brokers are added
+// and removed with buttons and moved by drag and drop, or by keyboard and context menu. UI thread.
 
 #include "ui/shell/new_cluster/layout_draft.h"
 

@@ -35,7 +35,8 @@ protected:
         // A number that is still being typed is the last edit.
         if (auto* number = qobject_cast<QAbstractSpinBox*>(watched)) number->interpretText();
         // Queued, because the change deletes a card that has received the key.
-        QMetaObject::invokeMethod(&draft_, undoes ? &LayoutDraft::undo : &LayoutDraft::redo, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(&draft_, undoes ? &LayoutDraft::undo : &LayoutDraft::redo,
+                                  Qt::QueuedConnection);
         return true;
     }
 
@@ -75,7 +76,8 @@ void addDraftSizeFields(FormLayout& form, LayoutDraft& draft, int maxAzs) {
         row.back()->setAccessibleName(DraftControls::tr("%n availability zone(s)", nullptr, count));
     }
 
-    QSpinBox* brokers = addDraftNumber(row, DraftControls::tr("Brokers"), "brokerCount", int{api::max_local_brokers});
+    QSpinBox* brokers =
+        addDraftNumber(row, DraftControls::tr("Brokers"), "brokerCount", int{api::max_local_brokers});
     brokers->setKeyboardTracking(false); // Typing 12 must not remove all brokers but one first.
 
     QSpinBox* storage = addDraftNumber(row, DraftControls::tr("Storage per broker"), "storage", 16384);
@@ -101,14 +103,18 @@ void addDraftSizeFields(FormLayout& form, LayoutDraft& draft, int maxAzs) {
 
 void addDraftUndo(DialogFrame& dialog, LayoutDraft& draft) {
     constexpr auto on_the_left = QDialogButtonBox::ResetRole;
-    QPushButton* undo = dialog.addButton(DraftControls::tr("Undo"), "undo", [&draft] { draft.undo(); }, on_the_left);
-    QPushButton* redo = dialog.addButton(DraftControls::tr("Redo"), "redo", [&draft] { draft.redo(); }, on_the_left);
+    QPushButton* undo =
+        dialog.addButton(DraftControls::tr("Undo"), "undo", [&draft] { draft.undo(); }, on_the_left);
+    QPushButton* redo =
+        dialog.addButton(DraftControls::tr("Redo"), "redo", [&draft] { draft.redo(); }, on_the_left);
     for (QPushButton* button : {undo, redo}) style::setKind(button, "link"_L1);
 
     const auto show = [&draft, undo, redo] {
-        enableUnless(undo, draft.undoText().isEmpty() ? DraftControls::tr("There is nothing to undo.") : QString(),
+        enableUnless(undo,
+                     draft.undoText().isEmpty() ? DraftControls::tr("There is nothing to undo.") : QString(),
                      DraftControls::tr("Undo: %1 (Ctrl+Z)").arg(draft.undoText()));
-        enableUnless(redo, draft.redoText().isEmpty() ? DraftControls::tr("There is nothing to redo.") : QString(),
+        enableUnless(redo,
+                     draft.redoText().isEmpty() ? DraftControls::tr("There is nothing to redo.") : QString(),
                      DraftControls::tr("Redo: %1 (Ctrl+Shift+Z)").arg(draft.redoText()));
     };
     show();

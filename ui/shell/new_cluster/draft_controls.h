@@ -12,7 +12,8 @@ namespace ui {
 QWidget* makeSegmentButton(const QString& text, const QString& name, QButtonGroup& group, int id);
 /// Adds a row with the number of AZs, up to `maxAzs`, the number of brokers and their storage.
 void addDraftSizeFields(FormLayout& form, LayoutDraft& draft, int maxAzs);
-/// Adds Undo and Redo. Their keys also replace those of the dialog's text fields, so call it after they exist.
+/// Adds Undo and Redo. Their keys also replace those of the dialog's text fields, so call it after they
+/// exist.
 void addDraftUndo(DialogFrame& dialog, LayoutDraft& draft);
 
 } // namespace ui

@@ -20,9 +20,10 @@ class EditLayoutDialog : public DialogFrame {
 
 public:
     EditLayoutDialog(ClusterContext& cluster, const api::LayoutResponse& stored, QWidget* parent)
-        : DialogFrame(tr("Edit the layout of %1").arg(cluster.name()),
-                      tr("The changes apply at the next start. New brokers are empty until you balance the cluster."),
-                      parent),
+        : DialogFrame(
+              tr("Edit the layout of %1").arg(cluster.name()),
+              tr("The changes apply at the next start. New brokers are empty until you balance the cluster."),
+              parent),
           draft_(cluster.layout(), stored) {
         setObjectName(u"editLayoutDialog"_s);
         addDraftSizeFields(form(), draft_, int{api::max_local_azs});
@@ -74,7 +75,8 @@ private:
 
         QString note = tr("Amazon MSK cannot add an AZ to a cluster.");
         if (draft_.stored().controllers == 1)
-            note += u' ' + tr("This cluster keeps its only controller, and does not survive an outage of that AZ.");
+            note += u' ' +
+                    tr("This cluster keeps its only controller, and does not survive an outage of that AZ.");
         return note;
     }
 
@@ -90,9 +92,11 @@ private:
 };
 
 QString editLayoutDisabledReason(const ClusterContext* cluster) {
-    if (cluster->isActive()) return EditLayoutDialog::tr("The cluster is running. Change it on the canvas, or stop it first.");
+    if (cluster->isActive())
+        return EditLayoutDialog::tr("The cluster is running. Change it on the canvas, or stop it first.");
     if (cluster->bridge().cluster().created_by_msk)
-        return EditLayoutDialog::tr("The MSK API manages the layout of this cluster. Start it, and use the MSK page.");
+        return EditLayoutDialog::tr(
+            "The MSK API manages the layout of this cluster. Start it, and use the MSK page.");
     return Replay::disabledReasonOf(cluster->bridge());
 }
 
@@ -105,7 +109,8 @@ void promptEditLayout(ClusterContext& cluster, const QPointer<QWidget>& window) 
         if (const auto* failed = response.get_if<api::Failed>()) return report(failureMessage(*failed));
 
         auto* dialog = new EditLayoutDialog(cluster, response.get<api::LayoutResponse>(), window);
-        dialog->openWithCommand(cluster, EditLayoutDialog::tr("Save layout"), [dialog] { return dialog->command(); });
+        dialog->openWithCommand(cluster, EditLayoutDialog::tr("Save layout"),
+                                [dialog] { return dialog->command(); });
     };
 
     cluster.bridge().drainNow(); // A newly opened cluster has not yet reported whether it is locked.
@@ -119,7 +124,8 @@ void promptEditLayout(ClusterContext& cluster, const QPointer<QWidget>& window) 
 
 void addEditLayoutAction(PaneRegistry& registry, OpenClusters& clusters) {
     const auto run = [&clusters](ClusterContext* cluster, QWidget* window) {
-        clusters.withOwnSession(*cluster, [parent = QPointer(window)](ClusterContext& own) { promptEditLayout(own, parent); });
+        clusters.withOwnSession(
+            *cluster, [parent = QPointer(window)](ClusterContext& own) { promptEditLayout(own, parent); });
     };
 
     registry.add(ActionInfo{.id = u"cluster.editLayout"_s,

@@ -17,7 +17,8 @@ constexpr std::int64_t gib = 1LL << 30;
 constexpr std::size_t max_undo_steps = 200;
 
 api::AzLayout& smallestDraftAz(api::ClusterLayout& layout) {
-    return *std::ranges::min_element(layout.azs, {}, [](const api::AzLayout& az) { return az.brokers.size(); });
+    return *std::ranges::min_element(layout.azs, {},
+                                     [](const api::AzLayout& az) { return az.brokers.size(); });
 }
 
 void eraseDraftBroker(api::ClusterLayout& layout, int id) {
@@ -93,7 +94,8 @@ int LayoutDraft::storageGib() const {
 
 int LayoutDraft::azOf(int id) const {
     for (std::size_t az = 0; az < layout().azs.size(); ++az)
-        if (std::ranges::count(layout().azs[az].brokers, id, &api::BrokerLayout::id) > 0) return static_cast<int>(az);
+        if (std::ranges::count(layout().azs[az].brokers, id, &api::BrokerLayout::id) > 0)
+            return static_cast<int>(az);
     return -1;
 }
 
@@ -208,7 +210,8 @@ void LayoutDraft::setBrokerCount(int count) {
     const auto wanted = std::min(static_cast<std::size_t>(count), api::max_local_brokers);
 
     State next = state_;
-    while (next.layout.broker_count() < wanted) smallestDraftAz(next.layout).brokers.push_back(newBroker(next.layout));
+    while (next.layout.broker_count() < wanted)
+        smallestDraftAz(next.layout).brokers.push_back(newBroker(next.layout));
     while (next.layout.broker_count() > wanted) removeSurplusBroker(next.layout);
     commit(std::move(next), tr("number of brokers changed"), Input::typed);
 }

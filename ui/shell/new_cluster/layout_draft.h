@@ -85,7 +85,9 @@ private:
     /// Consecutive `typed` edits with the same text are one step.
     enum class Input { single, typed };
 
-    static QString lastText(const std::vector<Step>& steps) { return steps.empty() ? QString() : steps.back().text; }
+    static QString lastText(const std::vector<Step>& steps) {
+        return steps.empty() ? QString() : steps.back().text;
+    }
     void commit(State next, const QString& text, Input input = Input::single);
     void restore(std::vector<Step>& from, std::vector<Step>& to);
     void notify();

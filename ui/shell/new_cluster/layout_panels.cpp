@@ -30,7 +30,8 @@ protected:
         const style::Colors& c = style::colors();
         const QColor color = level_ == ToleranceLevel::full   ? c.ok.shape
                              : level_ == ToleranceLevel::half ? c.warning.shape
-                                                              : level_ == ToleranceLevel::none ? c.bad.shape : c.neutral.shape;
+                             : level_ == ToleranceLevel::none ? c.bad.shape
+                                                              : c.neutral.shape;
 
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);

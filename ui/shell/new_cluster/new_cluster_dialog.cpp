@@ -3,10 +3,10 @@
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/storage/remote_store_fields.h"
 #include "ui/shell/new_cluster/draft_canvas.h"
+#include "ui/shell/new_cluster/draft_controls.h"
 #include "ui/shell/new_cluster/layout_panels.h"
 #include "ui/shell/open_clusters.h"
 #include "ui/shell/standard_panes.h"
-#include "ui/shell/new_cluster/draft_controls.h"
 
 #include <QButtonGroup>
 #include <QFileInfo>
@@ -123,8 +123,10 @@ QLayout* NewClusterDialog::buildOptions() {
     auto *services = new Card(tr("Services"), this), *brokers = new Card(tr("Security and storage"), this);
     for (const ServiceSettings& service : standardServices()) {
         const auto& option = service.layoutSwitch;
-        QCheckBox* box = addOption(*services, service.title, option.objectName, option.summary, option.toolTip);
-        connect(box, &QCheckBox::toggled, this, [this, setting = option.setting](bool on) { draft_.setService(setting, on); });
+        QCheckBox* box =
+            addOption(*services, service.title, option.objectName, option.summary, option.toolTip);
+        connect(box, &QCheckBox::toggled, this,
+                [this, setting = option.setting](bool on) { draft_.setService(setting, on); });
         connect(&draft_, &LayoutDraft::changed, box, [this, box, setting = option.setting] {
             box->setChecked(draft_.layout().features.is_enabled(setting));
         });
@@ -139,8 +141,8 @@ QLayout* NewClusterDialog::buildOptions() {
         *brokers, tr("Tiered storage"), "tieredStorage", tr("Moves old segments to a folder or to S3."),
         tr("Sets remote.log.storage.system.enable. You can also enable it later on the Storage page."));
     volumeLimitCheckBox_ = addOption(*brokers, tr("Refuse writes on a full volume"), "enforceVolumeSize",
-                      tr("Enforces the storage size, as MSK does."), u"enforce_volume_size"_s);
-    connect(volumeLimitCheckBox_,            &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
+                                     tr("Enforces the storage size, as MSK does."), u"enforce_volume_size"_s);
+    connect(volumeLimitCheckBox_, &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
 
     auto* row = new QHBoxLayout;
     for (Card* card : {services, brokers}) {

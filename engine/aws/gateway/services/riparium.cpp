@@ -168,9 +168,8 @@ aws::riparium::AdoptCluster::Response adopt_cluster(Call& call, const aws::ripar
     aws::kafka::ProvisionedRequest request{.kafka_version = msk::newest_standard_version};
     auto& brokers = request.broker_node_group_info.edit();
     brokers.instance_type = "kafka.m5.large";
-    for (std::size_t az = 0; az < layout->azs.size(); ++az)
-        brokers.client_subnets.edit().push_back(fmt::format("subnet-{:017}", az + 1));
     msk::Provisioned provisioned = msk::provisioned_from_request(to_json(request), call.region).value();
+    msk::use_placeholder_subnets(provisioned, layout->azs.size(), call.region);
     msk::update_from_layout(provisioned, *layout);
 
     Cluster& cluster = add_adopted_entry(call, unused_cluster_name(call.store().msk, stem), folder);
