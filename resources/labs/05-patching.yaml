@@ -215,12 +215,12 @@ steps:
       vi: Tăng `legacy` lên ba replica.
     hint:
       en: >-
-        Choose **Cluster → Reassign partitions…**, and the goal **Change the replication factor**.
+        Choose **Cluster → Reassign partitions…**, and the goal **Change the replication factor**. Click **Apply now**.
 
 
         In a terminal: `ripariumctl reassign legacy 0 1,2,3`
       vi: >-
-        Chọn **Cluster → Gán lại partition…** với mục tiêu **Đổi hệ số sao chép**.
+        Chọn **Cluster → Gán lại partition…** với mục tiêu **Đổi hệ số sao chép**. Bấm **Áp dụng ngay**.
 
 
         Trong terminal: `ripariumctl reassign legacy 0 1,2,3`
@@ -270,12 +270,12 @@ steps:
       vi: Thêm một broker vào mỗi AZ a, b và c.
     hint:
       en: >-
-        On **Brokers**, click **Add a broker** once for each AZ.
+        On **Brokers**, click **Add brokers…** and **Add to planned changes**. Then click **Apply…**, without a balance.
 
 
         In a terminal: `ripariumctl broker add a`
       vi: >-
-        Ở trang **Broker**, bấm **Thêm broker** một lần cho mỗi AZ.
+        Ở trang **Broker**, bấm **Thêm broker…** và **Thêm vào thay đổi dự kiến**. Sau đó bấm **Áp dụng…**, chưa cần cân bằng.
 
 
         Trong terminal: `ripariumctl broker add a`
@@ -322,12 +322,12 @@ steps:
       vi: Gán lại `orders` sao cho các broker 4, 5 và 6 đều có replica của nó.
     hint:
       en: >-
-        Choose **Cluster → Reassign partitions…**, and the goal **Balance across all brokers**.
+        Choose **Cluster → Reassign partitions…**, and the goal **Balance across all brokers**. Click **Apply now**.
 
 
         In a terminal: `ripariumctl reassign orders 3 4,5,6`
       vi: >-
-        Chọn **Cluster → Gán lại partition…** với mục tiêu **Cân bằng trên mọi broker**.
+        Chọn **Cluster → Gán lại partition…** với mục tiêu **Cân bằng trên mọi broker**. Bấm **Áp dụng ngay**.
 
 
         Trong terminal: `ripariumctl reassign orders 3 4,5,6`

@@ -9,6 +9,7 @@
 #include "ui/core/style/language.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/configuration/config_editor.h"
+#include "ui/features/planning/planning_actions.h"
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/records/scan_bar.h"
@@ -190,6 +191,26 @@ void run(Fixture& f, ui::ClusterContext& cluster, const QString& id) {
 template <ui::ClusterContext& (*before)(Fixture&)>
 void home(Fixture& f) {
     before(f);
+}
+
+ui::ClusterContext& plannedGrowth(Fixture& f) {
+    ui::ClusterContext& cluster = busyCluster(f);
+    ui::planChange(cluster, api::change::AddBrokers{{"a", "b", "c"}}, &f.window());
+    ui::planChange(cluster, api::change::Balance{{"orders"}}, &f.window());
+
+    settle(f);
+    return cluster;
+}
+
+void runningPlanScene(Fixture& f) {
+    api::ClusterRow row = busyCluster(f).bridge().cluster();
+    row.plan = {.phase = api::PlanPhase::moving_replicas,
+                .moves = 24,
+                .moves_done = 9,
+                .bytes = 3LL << 30,
+                .bytes_copied = 1LL << 30,
+                .remaining_ms = 170'000};
+    f.session().feed().put(row);
 }
 
 void failedStartScene(Fixture& f) {
@@ -639,8 +660,14 @@ std::vector<Scene> dialogScenes() {
              quotas(f);
              f.find<QAbstractButton>("addQuota")->click();
          }},
-        {"dialog-move-replicas", [](Fixture& f) { run(f, busyCluster(f), u"cluster.reassign"_s); }},
-        {"dialog-drain", [](Fixture& f) { run(f, busyCluster(f), u"broker.drain.2"_s); }},
+        {"dialog-reassign", [](Fixture& f) { run(f, plannedGrowth(f), u"cluster.reassign"_s); }},
+        {"dialog-drain", [](Fixture& f) { run(f, plannedGrowth(f), u"plan.drain"_s); }},
+        {"dialog-add-brokers", [](Fixture& f) { run(f, plannedGrowth(f), u"broker.addSeveral"_s); }},
+        {"dialog-replace-broker", [](Fixture& f) { run(f, plannedGrowth(f), u"broker.replace"_s); }},
+        {"dialog-move-replica", [](Fixture& f) { run(f, plannedGrowth(f), u"plan.moveReplica"_s); }},
+        {"dialog-apply-plan", [](Fixture& f) { run(f, plannedGrowth(f), u"plan.apply"_s); }},
+        {"home-planned-changes", home<plannedGrowth>},
+        {"home-running-plan", runningPlanScene},
         {"dialog-reset-group",
          [](Fixture& f) {
              busyCluster(f).go(u"group"_s, {u"nightly-report"_s});

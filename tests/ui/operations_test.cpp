@@ -1,8 +1,8 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/core/bridge/health.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/pane_registry.h"
-#include "ui/features/partitions/reassign_dialog.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -43,34 +43,6 @@ struct OperationsFixture : support::WindowFixture {
 class OperationsTest : public QObject {
     Q_OBJECT
 private slots:
-    void draining_previews_the_reassignment_before_starting_it() {
-        OperationsFixture f;
-        ui::ReassignDialog::drain(f.cluster, 1, &f.window());
-        auto* dialog = f.find<ui::ReassignDialog>("reassign");
-        QVERIFY(dialog);
-
-        const auto& plan = dialog->plan();
-        QVERIFY(!plan.moves.empty());
-        QCOMPARE(plan.after.at(1), 0);
-        for (const api::PlannedMove& it : plan.moves)
-            QCOMPARE(std::find(it.to.begin(), it.to.end(), 1), it.to.end());
-
-        const auto moves = plan.moves.size();
-        dialog->findChild<QPushButton*>(u"move"_s)->click();
-        f.settle();
-        QCOMPARE(f.session().count<api::ReassignPartitions>(), 1);
-        const auto& command = f.session().commands().back().get<api::ReassignPartitions>();
-        QCOMPARE(command.moves.size(), moves);
-        VERIFY_CONTAINS(f.visibleText(dialog), u"0 of %1 partitions reassigned"_s.arg(moves));
-    }
-    void an_impossible_drain_is_rejected_with_a_reason() {
-        OperationsFixture f("ha");
-        ui::ReassignDialog::drain(f.cluster, 1, &f.window());
-        auto* dialog = f.find<ui::ReassignDialog>("reassign");
-        auto* move = dialog->findChild<QPushButton*>(u"move"_s);
-        QVERIFY(!move->isEnabled());
-        VERIFY_CONTAINS(move->toolTip(), u"Add a broker first"_s);
-    }
     void the_latency_matrix_sets_a_link_both_ways() {
         OperationsFixture f("ha");
         f.cluster.run(u"links.latency"_s);
@@ -125,29 +97,6 @@ private slots:
 
         f.cluster.run(u"maintenance.stop"_s);
         QCOMPARE(f.session().count<api::StopMaintenance>(), 1);
-    }
-    void a_broker_is_added_on_the_canvas_and_removed_in_its_menu() {
-        OperationsFixture f("ha");
-        auto* add = f.find<QToolButton>("addBroker.b");
-        QVERIFY(add);
-        QVERIFY(add->isVisible());
-        QVERIFY(add->isEnabled());
-
-        QTest::mouseClick(add, Qt::LeftButton);
-        QCOMPARE(f.session().commands().back().get<api::AddBroker>().az, std::string("b"));
-        f.settle();
-        QTRY_VERIFY(f.find<QWidget>("broker.4"));
-
-        QTest::keyClick(f.find<QWidget>("broker.4"), Qt::Key_Space);
-        auto* remove = f.find<QMenu>("canvasMenu")->findChild<QAction*>(u"broker.remove.4"_s);
-        QVERIFY(remove);
-        QVERIFY(remove->isEnabled());
-
-        remove->trigger();
-        auto* dialog = f.find<ui::ReassignDialog>("reassign");
-        QVERIFY(dialog);
-        dialog->findChild<QPushButton*>(u"move"_s)->click();
-        QCOMPARE(f.session().commands().back().get<api::RemoveBroker>().broker, 4);
     }
     void storage_growth_starts_from_the_current_size() {
         OperationsFixture f("ha");

@@ -1,5 +1,6 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/features/planning/planned_changes.h"
 #include "ui/shell/palette/match.h"
 
 #include <QDialog>
@@ -65,13 +66,15 @@ private slots:
         QCOMPARE(paletteRankOf(u"Kill broker 1"_s, u"kill zebra"_s), 1'000);
         QCOMPARE_LT(paletteRankOf(u"Kill broker 1"_s, u"kill action"_s), 1'000);
     }
-    void enter_adds_the_broker_to_the_az_that_was_typed() {
+    void enter_plans_the_broker_in_the_az_that_was_typed() {
         for (const QString& typed : {u"Add a broker to AZ b"_s, u"broker az b"_s}) {
             PaletteQueryFixture f;
             f.type(typed);
             QCOMPARE(f.list()->item(0)->text(), u"Add a broker to AZ b"_s);
             f.enter();
-            QCOMPARE(f.session().commands().back().get<api::AddBroker>().az, std::string("b"));
+
+            const auto& changes = ui::PlannedChanges::of(f.cluster.bridge()).draft().changes;
+            QCOMPARE(std::get<api::change::AddBrokers>(changes.at(0)).azs, std::vector<std::string>{"b"});
         }
     }
     void a_disabled_action_is_not_replaced_by_a_worse_match() {

@@ -5,6 +5,7 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/style/icons.h"
+#include "ui/features/planning/plan_apply.h"
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/background.h"
 #include "ui/shell/bottom_panel.h"
@@ -242,12 +243,18 @@ void MainWindow::stopCluster(ClusterContext& cluster) {
 }
 
 void MainWindow::closeCluster(ClusterContext& cluster) {
-    closing_->setQuitting(false);
-    closing_->confirmAndStop({&cluster}, tr("%1 is running. Stop it and close it?").arg(cluster.name()),
-                             tr("Stop and close"), [this, key = cluster.key()] {
-                                 if (ClusterContext* open = openClusters_->find(key))
-                                     openClusters_->close(*open);
-                             });
+    const QPointer<ClusterContext> open(&cluster);
+    const auto close = [this, open] {
+        if (open) openClusters_->close(*open);
+    };
+
+    confirmLeavingPlans({&cluster}, this, [this, open, close] {
+        if (!open) return;
+
+        closing_->setQuitting(false);
+        closing_->confirmAndStop({open}, tr("%1 is running. Stop it and close it?").arg(open->name()),
+                                 tr("Stop and close"), close);
+    });
 }
 
 ClusterContext* MainWindow::currentCluster() const {
@@ -355,8 +362,11 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
+    const bool needsPrompt =
+        openClusters_->hasActiveCluster() || !unfinishedPlansText(allClusters()).isEmpty();
+
     // Do not prompt during a desktop logout. The clusters stop with the window.
-    if (closeConfirmed_ || !openClusters_->hasActiveCluster() || qApp->isSavingSession()) {
+    if (closeConfirmed_ || !needsPrompt || qApp->isSavingSession()) {
         saveWindowState();
         session_->saveAndStopRecording();
         event->accept();
@@ -364,7 +374,12 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     }
 
     event->ignore();
-    closeWithRunningClusters();
+    if (openClusters_->hasActiveCluster() && whenClosed() == WhenClosed::keep_running)
+        return background_->hideWindow();
+
+    confirmLeavingPlans(allClusters(), this, [this] {
+        openClusters_->hasActiveCluster() ? closeWithRunningClusters() : forceClose();
+    });
 }
 
 std::vector<ClusterContext*> MainWindow::allClusters() const {
@@ -381,7 +396,6 @@ void MainWindow::forceClose() {
 void MainWindow::closeWithRunningClusters() {
     closing_->setQuitting(true);
     const auto close = [this] { forceClose(); };
-    if (whenClosed() == WhenClosed::keep_running) return background_->hideWindow();
     if (whenClosed() == WhenClosed::stop) return closing_->stopNow(allClusters(), close);
     closing_->confirmAndStop(allClusters(), tr("%1 is running.").arg(openClusters_->activeClusterNames()),
                              tr("Stop and close"), close,
@@ -390,10 +404,12 @@ void MainWindow::closeWithRunningClusters() {
 }
 
 void MainWindow::quit() {
-    closing_->setQuitting(true);
-    closing_->confirmAndStop(allClusters(),
-                             tr("Still running: %1. Stop and quit?").arg(openClusters_->activeClusterNames()),
-                             tr("Stop and quit"), [this] { forceClose(); });
+    confirmLeavingPlans(allClusters(), this, [this] {
+        const QString prompt =
+            tr("Still running: %1. Stop and quit?").arg(openClusters_->activeClusterNames());
+        closing_->setQuitting(true);
+        closing_->confirmAndStop(allClusters(), prompt, tr("Stop and quit"), [this] { forceClose(); });
+    });
 }
 
 void MainWindow::saveWindowState() {

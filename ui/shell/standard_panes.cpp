@@ -11,6 +11,7 @@
 #include "ui/features/msk/msk_panes.h"
 #include "ui/features/partitions/partition_panes.h"
 #include "ui/features/pipelines/pipelines_page.h"
+#include "ui/features/planning/planning_actions.h"
 #include "ui/features/quotas/quota_panes.h"
 #include "ui/features/records/record_panes.h"
 #include "ui/features/replay/replay_bar.h"
@@ -33,6 +34,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addReplayActions(registry);
     addBrokerPanes(registry);
     addFaultPanes(registry);
+    addPlanningActions(registry);
     addTopicPanes(registry);
     addPartitionPanes(registry);
     addStoragePanes(registry);

@@ -12,6 +12,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/faults/problems_dock.h"
+#include "ui/features/planning/ongoing_moves.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -82,6 +83,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     });
     connect(&style::Theme::instance(), &style::Theme::changed, this, &StatusLine::updateHealth);
     bar.addWidget(health_);
+    bar.addWidget(plan_ = new PlanStatusButton(&bar));
 
     summary_ = new QLabel(&bar);
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -114,6 +116,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
 }
 
 void StatusLine::setCluster(ClusterContext* cluster) {
+    plan_->setCluster(cluster);
     if (cluster_ == cluster) return;
     if (cluster_) {
         cluster_->bridge().disconnect(this);

@@ -14,6 +14,8 @@ class QStatusBar;
 
 namespace ui {
 
+class PlanStatusButton;
+
 class StatusLine : public QObject {
     Q_OBJECT
 public:
@@ -37,6 +39,7 @@ private:
     void updateClockAndUsage();
 
     QToolButton* health_ = nullptr;
+    PlanStatusButton* plan_ = nullptr;
     QLabel* summary_ = nullptr;
     QLabel* clock_ = nullptr;
     QPointer<ClusterContext> cluster_;

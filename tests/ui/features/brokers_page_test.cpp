@@ -3,8 +3,9 @@
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "tables.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/brokers/brokers_page.h"
-#include "ui/features/partitions/reassign_dialog.h"
+#include "ui/features/planning/planned_changes.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>
@@ -56,15 +57,16 @@ private slots:
         QCOMPARE(f.session().faults().begin()->second.node->id, 2);
         QCOMPARE(rig::columnText(*f.table, 3).split(u'|').at(1), u"frozen"_s);
     }
-    void buttons_copy_the_address_add_a_broker_and_open_its_configuration() {
+    void buttons_copy_the_address_plan_brokers_and_open_the_configuration() {
         BrokersFixture f;
         f.find<QPushButton>("copyAddress")->click();
         QCOMPARE(QGuiApplication::clipboard()->text(), u"127.10.2.1:9092"_s);
 
         f.find<QPushButton>("addBroker")->click();
-        QVERIFY(f.choose(u"Add a broker to AZ c"_s));
-        QCOMPARE(rig::columnText(*f.table, 2), u"a|b|c|c|a|b|c"_s);
+        f.find<ui::DialogFrame>("addBrokersDialog")->submit();
+        QCOMPARE(ui::PlannedChanges::of(f.cluster.bridge()).draft().size(), 1U);
 
+        f.window().navigator().back();
         f.find<QPushButton>("nodeActions")->click();
         QVERIFY(f.choose(u"Configuration"_s));
         QCOMPARE(f.window().navigator().current().page, u"configuration"_s);
@@ -75,19 +77,19 @@ private slots:
         f.cluster.go(u"brokers"_s, {u"102"_s});
         support::settle(f);
         f.find<QPushButton>("nodeActions")->click();
-        QVERIFY(!f.choose(u"Remove…"_s));
+        QVERIFY(!f.choose(u"Drain and remove"_s));
         f.find<QPushButton>("nodeActions")->click();
         QVERIFY(f.choose(u"Kill"_s));
         QCOMPARE(f.session().faults().begin()->second.node->id, 102);
     }
-    void the_delete_key_asks_before_removing_a_broker() {
+    void the_delete_key_only_plans_the_removal_of_a_broker() {
         BrokersFixture f;
         QApplication::setActiveWindow(&f.window());
         f.table->setFocus();
         QTRY_VERIFY(f.table->hasFocus());
         QTest::keyClick(f.table, Qt::Key_Delete);
-        QVERIFY(f.window().findChild<ui::ReassignDialog*>());
-        QCOMPARE(f.session().count<api::RemoveBroker>(), 0);
+        QCOMPARE(ui::PlannedChanges::of(f.cluster.bridge()).draft().size(), 1U);
+        QCOMPARE(f.session().count<api::ExecutePlan>(), 0);
     }
 };
 

@@ -59,7 +59,7 @@ int WrapLayout::arrange(const QRect& rect, bool place) const {
             height = std::max(height, hint.height());
         }
 
-        int x = rect.left() + std::max(0, rect.width() - width);
+        int x = rect.left() + (alignsLeft_ ? 0 : std::max(0, rect.width() - width));
         for (; first < last; ++first) {
             if (items_[first]->isEmpty()) continue;
             const QSize hint = items_[first]->sizeHint();

@@ -1,5 +1,5 @@
 #pragma once
-// A flow layout: widgets wrap onto further rows, and each row is right-aligned. UI thread.
+// A flow layout: widgets wrap onto further rows. UI thread.
 
 #include <QLayout>
 #include <vector>
@@ -11,6 +11,9 @@ class WrapLayout : public QLayout {
 public:
     explicit WrapLayout(QWidget* parent = nullptr);
     ~WrapLayout() override;
+
+    /// Rows are right-aligned by default.
+    void alignRowsLeft() { alignsLeft_ = true; }
 
     void addItem(QLayoutItem* item) override { items_.push_back(item); }
     int count() const override { return static_cast<int>(items_.size()); }
@@ -30,6 +33,7 @@ private:
     int arrange(const QRect& rect, bool place) const;
 
     std::vector<QLayoutItem*> items_;
+    bool alignsLeft_ = false;
 };
 
 } // namespace ui

@@ -3,7 +3,8 @@
 #include "ui/features/brokers/node_rows.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
-#include "ui/features/partitions/reassign_dialog.h"
+#include "ui/features/planning/ongoing_moves.h"
+#include "ui/features/planning/planning_actions.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -15,7 +16,7 @@ using namespace Qt::StringLiterals;
 BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     summaryLabel_ = makeSummary(this);
     addButton_ =
-        new MenuButton(tr("Add a broker"), "addBroker", this, [this](QMenu& menu) { fillAddMenu(menu); });
+        makeButton(tr("Add brokers…"), "addBroker", this, [this] { promptAddBrokers(cluster_, window()); });
     filter_ = new FilterEdit(tr("Filter nodes"), this);
     copyButton_ = makeButton(tr("Copy address"), "copyAddress", this, [this] { copyAddress(); });
     actionsButton_ =
@@ -23,7 +24,8 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     list_ = new TableCard(u"brokers"_s, tr("Brokers"), nodeColumns(), this);
     list_->setFilter(filter_);
     list_->empty().offer(u"cluster"_s, tr("No nodes to show"));
-    QVBoxLayout* column = beginPage(this, tr("Brokers"), {summaryLabel_}, {addButton_});
+    QVBoxLayout* column =
+        beginPage(this, tr("Brokers"), {summaryLabel_}, {new OngoingMovesLink(cluster_, this), addButton_});
     column->addLayout(filterBar(filter_, {}, {copyButton_, actionsButton_}));
     column->addWidget(list_, 1);
     setFocusProxy(&list_->table());
@@ -76,7 +78,7 @@ void BrokersPage::refresh() {
 
 void BrokersPage::refreshButtons() {
     const QString noNode = selectedNode() ? QString() : tr("Select a broker or a controller first.");
-    enableUnless(addButton_, faultsDisabledReason(cluster_), tr("Add a broker to an AZ"));
+    enableUnless(addButton_, notRunningReason(cluster_));
     const QString noAddress = cluster_.isExternal() ? tr("The cluster does not report this node's address.")
                                                     : tr("Start the cluster first.");
     enableUnless(copyButton_, noNode.isEmpty() && selectedAddress().isEmpty() ? noAddress : noNode);
@@ -117,19 +119,11 @@ void BrokersPage::fillNodeMenu(QMenu& menu) {
     fillMenu(menu, cluster_, nodeFaults(cluster_, *node), window());
 }
 
-void BrokersPage::fillAddMenu(QMenu& menu) {
-    std::vector<ActionInfo> choices;
-    for (const auto& [name, az] : cluster_.bridge().azs())
-        choices.emplace_back(addBrokerAction(cluster_, name)).shortTitle.clear(); // The title names the AZ.
-    menu.setObjectName(u"addBrokerMenu"_s);
-    fillMenu(menu, cluster_, choices, window());
-}
-
 void BrokersPage::removeBroker() {
     if (cluster_.isExternal()) return;
     const auto node = selectedNode();
-    if (node && node->kind == api::NodeKind::broker && reassignDisabledReason(cluster_).isEmpty())
-        ReassignDialog::drain(cluster_, node->id, window(), true);
+    if (node && node->kind == api::NodeKind::broker)
+        planChange(cluster_, api::change::Drain{.brokers = {node->id}, .then_remove = true}, window());
 }
 
 } // namespace ui

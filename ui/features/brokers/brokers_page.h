@@ -27,7 +27,6 @@ private:
     QString selectedAddress() const;
     void copyAddress();
     void fillNodeMenu(QMenu& menu);
-    void fillAddMenu(QMenu& menu);
     void removeBroker();
 
     ClusterContext& cluster_;

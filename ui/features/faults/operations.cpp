@@ -1,5 +1,6 @@
 #include "ui/features/faults/operations.h"
 
+#include "api/commands/fault_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/rows/layout.h"
 #include "ui/core/models/event_text.h"
@@ -8,7 +9,7 @@
 #include "ui/core/style/format.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/link_dialogs.h"
-#include "ui/features/partitions/reassign_dialog.h"
+#include "ui/features/planning/planning_actions.h"
 
 #include <QCoreApplication>
 #include <QDesktopServices>
@@ -128,6 +129,16 @@ void promptMaintenance(ClusterContext* cluster, QWidget* window) {
     withName(dialog->submitButton(), "act");
 }
 
+ActionInfo growStorageAction(std::int32_t broker) {
+    return {
+        .id = u"broker.storage.%1"_s.arg(broker),
+        .title = Operations::tr("Grow the storage of broker %1…").arg(broker),
+        .shortTitle = Operations::tr("Grow storage…"),
+        .disabledReason = [](const ClusterContext* cluster) { return faultsDisabledReason(*cluster); },
+        .run = [broker](ClusterContext* cluster, QWidget* window) { growStorage(*cluster, broker, window); },
+        .offeredFor = OfferedFor::local};
+}
+
 void addReplicaActions(PaneRegistry& registry) {
     registry.add(ActionInfo{.id = u"cluster.elect_preferred"_s,
                             .title = Operations::tr("Elect preferred leaders"),
@@ -137,20 +148,9 @@ void addReplicaActions(PaneRegistry& registry) {
                             .run = runCommand<api::ElectLeaders>,
                             .keywords = u"leader election, rebalance leaders"_s});
 
-    registry.add(ActionInfo{
-        .id = u"cluster.reassign"_s,
-        .title = Operations::tr("Reassign partitions…"),
-        .menu = u"cluster"_s,
-        .group = 3,
-        .disabledReason = [](const ClusterContext* cluster) { return reassignDisabledReason(*cluster); },
-        .run = [](ClusterContext* cluster, QWidget* window) { ReassignDialog::show(*cluster, window); },
-        .keywords = u"reassignment, move replicas, rebalance partitions, replication factor, throttle"_s});
-
     registry.add(ActionSource{[](const ClusterContext& cluster) {
         std::vector<ActionInfo> all;
-        for (const auto& [key, row] : cluster.bridge().brokers())
-            for (ActionInfo& action : brokerActions(cluster, key.id)) all.push_back(std::move(action));
-        for (const auto& [name, az] : cluster.bridge().azs()) all.push_back(addBrokerAction(cluster, name));
+        for (const auto& [key, row] : cluster.bridge().brokers()) all.push_back(growStorageAction(key.id));
         return all;
     }});
 }
@@ -176,33 +176,6 @@ void growStorage(ClusterContext& cluster, std::int32_t broker, QWidget* window) 
     });
 }
 
-std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_t broker) {
-    const QString reason = reassignDisabledReason(cluster);
-
-    const auto made = [&](const QString& id, const QString& title, const QString& brief, bool remove) {
-        return ActionInfo{
-            .id = id.arg(broker),
-            .title = title.arg(broker),
-            .shortTitle = brief,
-            .disabledReason = [reason](const ClusterContext*) { return reason; },
-            .run = [broker, remove](ClusterContext* of,
-                                    QWidget* window) { ReassignDialog::drain(*of, broker, window, remove); },
-            .offeredFor = remove ? OfferedFor::local : OfferedFor::all};
-    };
-
-    const ActionInfo grow{
-        .id = u"broker.storage.%1"_s.arg(broker),
-        .title = Operations::tr("Grow the storage of broker %1…").arg(broker),
-        .shortTitle = Operations::tr("Grow storage…"),
-        .disabledReason = [why = faultsDisabledReason(cluster)](const ClusterContext*) { return why; },
-        .run = [broker](ClusterContext* of, QWidget* window) { growStorage(*of, broker, window); },
-        .offeredFor = OfferedFor::local};
-
-    return {
-        grow, made(u"broker.drain.%1"_s, Operations::tr("Drain broker %1…"), Operations::tr("Drain…"), false),
-        made(u"broker.remove.%1"_s, Operations::tr("Remove broker %1…"), Operations::tr("Remove…"), true)};
-}
-
 void fillBrokerMenu(QMenu& menu, ClusterContext& cluster, std::int32_t broker, QWidget* window) {
     QMenu* show = menu.addMenu(Operations::tr("Show"));
     const auto link = [&](const QString& text, const QString& page, const QStringList& path) {
@@ -214,18 +187,8 @@ void fillBrokerMenu(QMenu& menu, ClusterContext& cluster, std::int32_t broker, Q
     link(Operations::tr("Dashboard"), u"dashboards"_s, {u"broker"_s, id});
     link(Operations::tr("Configuration"), u"configuration"_s, {id});
 
-    fillMenu(menu, cluster, brokerActions(cluster, broker), window);
-}
-
-ActionInfo addBrokerAction(const ClusterContext& cluster, const std::string& az) {
-    const QString name = QString::fromStdString(az);
-    return ActionInfo{
-        .id = u"broker.add."_s + name,
-        .title = Operations::tr("Add a broker to AZ %1").arg(name),
-        .shortTitle = Operations::tr("Add a broker"),
-        .disabledReason = [reason = faultsDisabledReason(cluster)](const ClusterContext*) { return reason; },
-        .run = [az](ClusterContext* of, QWidget* window) { submitOrReport(*of, api::AddBroker{az}, window); },
-        .offeredFor = OfferedFor::local};
+    fillMenu(menu, cluster, {growStorageAction(broker)}, window);
+    fillBrokersPlanMenu(menu, cluster, {broker}, window);
 }
 
 void addOperations(PaneRegistry& registry) {

@@ -9,6 +9,7 @@
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 #include "ui/features/partitions/partition_matrix.h"
+#include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/planning/planning_actions.h"
 
 #include <QButtonGroup>
@@ -129,7 +130,7 @@ QLayout* PartitionsPage::buildBar() {
         refresh();
     });
 
-    QBoxLayout* bar = filterBar(filterEdit_, {}, {matrixToggle_});
+    QBoxLayout* bar = filterBar(filterEdit_, {}, {new OngoingMovesLink(cluster_, this), matrixToggle_});
     bar->insertLayout(1, row);
     return bar;
 }
@@ -143,6 +144,11 @@ QWidget* PartitionsPage::buildTable() {
     empty_ = &card->empty();
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
+
+    setContextMenu(table_, [this](QMenu& menu) {
+        const QModelIndex current = filter_.mapToSource(table_->currentIndex());
+        if (current.isValid()) fillPartitionPlanMenu(menu, cluster_, model_.row(current.row()).key, window());
+    });
 
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &PartitionsPage::onCurrentChanged);

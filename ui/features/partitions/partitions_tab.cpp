@@ -7,6 +7,7 @@
 
 #include "ui/core/models/column_id.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/features/planning/planning_actions.h"
 #include <algorithm>
 
 namespace ui {
@@ -28,6 +29,11 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
     table_->setOptionalColumns({PartitionsModel::logStart, PartitionsModel::logEnd, PartitionsModel::epoch,
                                 PartitionsModel::highWatermark, PartitionsModel::size});
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
+
+    setContextMenu(table_, [this](QMenu& menu) {
+        const QModelIndex current = filter_.mapToSource(table_->currentIndex());
+        if (current.isValid()) fillPartitionPlanMenu(menu, cluster_, model_.row(current.row()).key, window());
+    });
 
     detail_ = new PartitionDetail(cluster_, this);
 

@@ -1,18 +1,51 @@
 #pragma once
 // The panel beside the canvas: the planned changes, the running plan and the moves of other tools. It has a
 // fixed width, scrolls its own contents, and hides itself while it has nothing to show. Ctrl+Z and
-// Ctrl+Shift+Z work while `parent` is visible. UI thread.
+// Ctrl+Shift+Z work while its parent is visible. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
+#include "ui/core/widgets/card.h"
 
-#include <QWidget>
+class QPushButton;
 
 namespace ui {
 
-class PlanPanel : public QWidget {
+class PlanActivity;
+class PlannedChanges;
+class PlanProgressView;
+
+class PlanPanel : public Card {
     Q_OBJECT
 public:
     PlanPanel(ClusterContext& cluster, QWidget* parent);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QWidget* buildMoves();
+    QWidget* buildBalanceOffer();
+    QWidget* buildFooter();
+    void refresh();
+    bool showsDraft() const;
+
+    ClusterContext& cluster_;
+    PlannedChanges& changes_;
+    PlanActivity& activity_;
+
+    PlanProgressView* progress_ = nullptr;
+    QWidget* moves_ = nullptr;
+    QLabel* movesTitle_ = nullptr;
+    QWidget* offer_ = nullptr;
+    QLabel* offerText_ = nullptr;
+    QPushButton* acceptOffer_ = nullptr;
+    QWidget* draft_ = nullptr;
+
+    QWidget* footer_ = nullptr;
+    QLabel* applyNote_ = nullptr;
+    QPushButton* discard_ = nullptr;
+    QPushButton* apply_ = nullptr;
 };
 
 } // namespace ui

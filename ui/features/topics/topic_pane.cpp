@@ -7,6 +7,7 @@
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/groups/consumers_tab.h"
 #include "ui/features/partitions/partitions_tab.h"
+#include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/records/analysis/analysis_tab.h"
 #include "ui/features/records/produce_draft.h"
 #include "ui/features/records/records_tab.h"
@@ -29,6 +30,7 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
     produce_ = makeButton(tr("Produce…"), "produceToTopic", this,
                           [this] { ProduceDraft::of(cluster_).proposeTopic(topic_); });
     QHBoxLayout* head = lineOf({name_ = makeItemTitle(this), summaryLabel_ = makeSummary(this)}, {});
+    head->addWidget(moves_ = new OngoingMovesLink(cluster_, this));
 
     const auto addLink = [&](const QString& text, const QString& page) {
         head->addWidget(
@@ -76,6 +78,7 @@ void TopicPane::showTopic(const QString& name) {
     if (keep) unsavedEditors_.insert(topic_, config_);
 
     topic_ = name;
+    moves_->setTopic(name.toStdString());
     const int tab = QSettings().value(lastTab, recordsTab).toInt();
     {
         const QSignalBlocker quiet(tabs_); // Do not save this change as the user's last tab.

@@ -12,6 +12,7 @@ class QStackedWidget;
 namespace ui {
 
 class ConfigEditor;
+class OngoingMovesLink;
 class PartitionsTab;
 class RecordsTab;
 
@@ -40,6 +41,7 @@ private:
     QString topic_;
     QLabel* name_ = nullptr;
     QLabel* summaryLabel_ = nullptr;
+    OngoingMovesLink* moves_ = nullptr;
     QPushButton* produce_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     QTabWidget* tabs_ = nullptr;

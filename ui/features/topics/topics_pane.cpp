@@ -6,6 +6,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/features/planning/planning_actions.h"
 #include "ui/features/records/produce_draft.h"
 #include "ui/features/topics/create_topic_dialog.h"
 #include "ui/features/topics/delete_topic_dialog.h"
@@ -200,6 +201,11 @@ void TopicsPane::fillTopicMenu(QMenu& menu) {
         }
     }
     menu.addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
+
+    menu.addSeparator();
+    menu.addAction(tr("Show on Overview"), this,
+                   [this, name] { cluster_.go(u"home"_s, {u"topic"_s, name}); });
+    fillTopicsPlanMenu(menu, cluster_, {topic->name}, window());
 
     menu.addSeparator();
     const auto addLocalAction = [&](const QString& title, auto prompt) {

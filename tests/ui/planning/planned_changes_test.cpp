@@ -1,0 +1,430 @@
+// Planned changes, their panel and their dialogs, over scripted sessions.
+
+#include "api/planner/plan_file.h"
+#include "support/scenes.h"
+#include "support/test_program.h"
+#include "ui/core/bridge/replay.h"
+#include "ui/core/panes/dialog_frame.h"
+#include "ui/core/widgets/data_table.h"
+#include "ui/features/planning/plan_activity.h"
+#include "ui/features/planning/plan_apply.h"
+#include "ui/features/planning/planned_changes.h"
+#include "ui/features/planning/planning_actions.h"
+
+#include <QListWidget>
+#include <QMenu>
+#include <QToolButton>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// In `ha6`, brokers 1 and 4 are in AZ a, and orders-0 is on brokers 1, 2 and 3.
+struct PlanningFixture : support::WindowFixture {
+    explicit PlanningFixture(const char* preset = "ha6") : cluster(openRunning(preset)), script(session()) {
+        addOrders();
+    }
+
+    explicit PlanningFixture(const api::Context& context)
+        : cluster(openExternal(context)), script(contexts.session().cluster) {
+        contexts.session().connect();
+        addOrders();
+    }
+
+    void addOrders() {
+        script.replicate();
+        script.add_topic("orders", 6, 60'000);
+        settle();
+    }
+
+    void settle() { support::settle(*this); }
+    ui::PlannedChanges& changes() { return ui::PlannedChanges::of(cluster.bridge()); }
+    ui::DialogFrame* dialog() { return qobject_cast<ui::DialogFrame*>(support::dialogOver(window())); }
+    QString text(const char* label) { return find<QLabel>(label)->text(); }
+    QPushButton* button(const char* name) { return find<QPushButton>(name); }
+
+    void plan(api::PlacementChange change) {
+        ui::planChange(cluster, std::move(change), &window());
+        settle();
+    }
+
+    void click(const char* name) {
+        find<QAbstractButton>(name)->click();
+        settle();
+    }
+
+    void submit() {
+        dialog()->submit();
+        settle();
+    }
+
+    ui::ActionInfo action(const QString& id) {
+        const auto actions = window().registry().actionsFor(cluster);
+        const auto found = std::ranges::find(actions, id, &ui::ActionInfo::id);
+        return found == actions.end() ? ui::ActionInfo() : *found;
+    }
+
+    void run(const QString& id) {
+        action(id).run(&cluster, &window());
+        settle();
+    }
+
+    void editCluster(const std::function<void(api::ClusterRow&)>& edit) {
+        api::ClusterRow row = cluster.bridge().cluster();
+        edit(row);
+        script.feed().put(row);
+        settle();
+    }
+
+    void reportPlan(api::PlanState state) {
+        editCluster([state](api::ClusterRow& row) {
+            row.plan = {.started_ms = 1,
+                        .state = state,
+                        .phase = api::PlanPhase::moving_replicas,
+                        .moves = 4,
+                        .moves_done = 1,
+                        .remaining_ms = 170'000};
+        });
+    }
+
+    void openFile(const std::string& content) {
+        const QString path = dir().filePath(u"plan.json"_s);
+        ui::saveFile(path, QByteArray::fromStdString(content));
+        ui::openPlanFile(cluster, path, &window());
+        settle();
+    }
+
+    template <class Command>
+    std::vector<Command> sent() {
+        std::vector<Command> all;
+        for (const api::Command& command : script.commands())
+            if (const auto* match = command.get_if<Command>()) all.push_back(*match);
+        return all;
+    }
+
+    ui::ClusterContext& cluster;
+    support::ScriptedSession& script;
+};
+
+} // namespace
+
+class PlannedChangesTest : public QObject {
+    Q_OBJECT
+
+    using Ids = std::vector<std::int32_t>;
+    const api::PartitionKey first_{"orders", 0};
+    const api::change::MoveReplica move_{first_, 1, 4};
+
+private slots:
+    void nothing_is_sent_before_apply_is_confirmed() {
+        PlanningFixture f;
+        QVERIFY(f.find<QWidget>("planPanel")->isHidden());
+
+        f.run(u"broker.remove.4"_s);
+        QCOMPARE(f.text("changeTitle"), u"Drain and remove broker 4"_s);
+        QCOMPARE(f.text("azLossAfter"), u"yes"_s);
+        VERIFY_CONTAINS(f.text("planCost"), u"MiB to copy, about"_s);
+
+        f.find<QDoubleSpinBox>("throttle")->setValue(2.5);
+        f.click("applyChanges");
+        QCOMPARE(f.script.count<api::ExecutePlan>(), 0);
+
+        f.submit();
+        const api::ExecutePlan command = f.sent<api::ExecutePlan>().at(0);
+        QCOMPARE(command.plan.moves.size(), 3U);
+        QCOMPARE(command.plan.removed_brokers, Ids{4});
+        QCOMPARE(command.limits.throttle, 2'500'000);
+        QVERIFY(f.changes().isEmpty());
+        QVERIFY(!f.changes().canUndo());
+    }
+
+    void the_keys_undo_and_redo_changes_and_leave_faults_alone() {
+        PlanningFixture f;
+        f.cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 6}});
+        f.plan(move_);
+        f.window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
+        QTest::keyClick(f.window().windowHandle(), Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(f.changes().isEmpty());
+        for (int press = 0; press < 2; ++press)
+            QTest::keyClick(f.window().windowHandle(), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(f.changes().draft().size(), 1U);
+        QCOMPARE(f.script.faults().size(), 1U);
+
+        f.click("discardChanges");
+        QVERIFY(f.find<QWidget>("planPanel")->isHidden());
+        QTest::keyClick(f.window().windowHandle(), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(f.changes().draft().size(), 1U);
+    }
+
+    void a_refusal_is_shown_at_its_change_and_blocks_apply() {
+        PlanningFixture f("ha");
+        f.plan(api::change::MakeLeader{first_, 2});
+        f.run(u"broker.drain.1"_s);
+
+        const auto details = f.window().findChildren<QLabel*>(u"changeDetail"_s);
+        QCOMPARE(details.at(0)->text(), u"1 new leader"_s);
+        VERIFY_CONTAINS(details.at(1)->text(), u"Add a broker first"_s);
+        QVERIFY(!f.button("applyChanges")->isEnabled());
+        QVERIFY(!f.button("savePlan")->isEnabled());
+
+        f.window().findChildren<QPushButton*>(u"removeChange"_s).at(1)->click();
+        QTRY_VERIFY(f.button("applyChanges")->isEnabled());
+    }
+
+    void a_balanced_cluster_says_so() {
+        PlanningFixture f("ha");
+        f.plan(api::change::Balance{});
+
+        QCOMPARE(f.text("changeDetail"), u"Already balanced"_s);
+        QVERIFY(!f.button("applyChanges")->isEnabled());
+    }
+
+    void a_drop_is_judged_after_the_planned_changes() {
+        PlanningFixture f;
+        VERIFY_EMPTY(f.changes().moveDisabledReason(first_, 1, 4));
+        VERIFY_CONTAINS(f.changes().moveDisabledReason(first_, 1, 2), u"already has a replica"_s);
+        VERIFY_CONTAINS(f.changes().moveDisabledReason(first_, 1, 5), u"in AZ b"_s);
+
+        f.run(u"broker.drain.4"_s);
+        f.run(u"broker.add.a"_s);
+        VERIFY_CONTAINS(f.changes().moveDisabledReason(first_, 1, 4), u"drains"_s);
+        VERIFY_EMPTY(f.changes().moveDisabledReason(first_, 1, 7));
+    }
+
+    void traffic_changes_the_figures_but_not_the_moves() {
+        PlanningFixture f("ha");
+        const ui::PlanDraft draft{{api::change::AddBrokers{{"a", "b", "c"}}, api::change::Balance{}}, {}};
+        api::Placement placement = api::placement_of(f.cluster.bridge().rows());
+        const ui::PlanPreview shown = ui::previewOf(placement, draft);
+
+        placement.partitions[0].size = 100 << 20;
+        placement.partitions[0].bytes_in_rate = 1e7;
+        const ui::PlanPreview refreshed = ui::refreshedPreview(shown, placement);
+        QVERIFY(ui::hasSameSteps(refreshed.plan, shown.plan));
+        QCOMPARE_GE(*refreshed.figuresBefore.busiest_broker, 1e7);
+    }
+
+    void apply_sends_the_plan_that_the_question_showed() {
+        PlanningFixture f;
+        f.run(u"broker.drain.4"_s);
+        const api::ClusterPlan shown = f.changes().preview()->plan;
+        f.click("applyChanges");
+
+        f.script.add_topic("late", 6, 0);
+        TRY_VERIFY_CONTAINS(f.text("planWarnings"), u"planned again"_s);
+
+        f.submit();
+        QVERIFY(ui::hasSameSteps(f.sent<api::ExecutePlan>().at(0).plan, shown));
+    }
+
+    void a_target_that_dies_refuses_the_move() {
+        PlanningFixture f;
+        f.plan(move_);
+        f.cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 4}});
+
+        TRY_VERIFY_CONTAINS(f.text("changeDetail"), u"broker 4, which is offline"_s);
+        QVERIFY(!f.button("applyChanges")->isEnabled());
+    }
+
+    void a_plan_file_is_checked_when_it_is_opened() {
+        PlanningFixture f;
+        f.openFile(
+            R"({"version": 1, "partitions": [{"topic": "orders", "partition": 0, "replicas": [4, 2, 3]}]})");
+        QVERIFY(f.button("applyChanges")->isEnabled());
+        VERIFY_CONTAINS(ui::planningDisabledReason(f.cluster), u"cannot be edited"_s);
+
+        f.openFile(api::plan_file_text({.moves = {{.key = first_, .from = {1, 5, 6}, .to = {4, 5, 6}}}}));
+        VERIFY_CONTAINS(f.text("changeDetail"), u"stale: orders-0"_s);
+        QVERIFY(!f.button("applyChanges")->isEnabled());
+
+        f.openFile("{");
+        QCOMPARE(f.dialog()->windowTitle(), u"Cannot open plan.json"_s);
+    }
+
+    void enter_in_the_goal_dialog_only_adds_the_change() {
+        PlanningFixture f;
+        f.run(u"plan.drain"_s);
+        QVERIFY(!f.button("addToPlan")->isEnabled());
+
+        auto* brokers = f.find<QListWidget>("goalBrokers");
+        for (const int row : {3, 4}) brokers->item(row)->setCheckState(Qt::Checked);
+        QTRY_COMPARE(f.find<QTableView>("plannedMoves")->model()->rowCount(), 4);
+
+        QTest::keyClick(brokers, Qt::Key_Return);
+        QCOMPARE(f.text("changeTitle"), u"Drain brokers 4, 5"_s);
+        QCOMPARE(f.script.count<api::ExecutePlan>(), 0);
+    }
+
+    void the_goal_dialog_refuses_a_factor_below_min_isr_and_applies_another() {
+        PlanningFixture f;
+        ui::promptReplicationFactor(f.cluster, &f.window(), {"orders"});
+        f.find<QSpinBox>("factor")->setValue(1);
+        TRY_VERIFY_CONTAINS(f.text("goalSummary"), u"min.insync.replicas of 2"_s);
+
+        f.find<QSpinBox>("factor")->setValue(2);
+        QVERIFY(!f.dialog()->submitButton()->isEnabled());
+        f.settle();
+        QCOMPARE(f.dialog()->findChild<QLabel*>(u"azLossAfter"_s)->text(), u"no"_s);
+
+        f.submit();
+        QCOMPARE(f.sent<api::ExecutePlan>().at(0).plan.moves.at(0).to.size(), 2U);
+    }
+
+    void the_menu_of_a_partition_moves_a_replica() {
+        PlanningFixture f;
+        f.cluster.go(u"partitions"_s, {u"partition"_s, u"orders"_s, u"0"_s});
+        f.settle();
+        for (ui::DataTable* table : f.window().findChildren<ui::DataTable*>())
+            if (table->isVisible()) emit table->customContextMenuRequested({});
+
+        QVERIFY(!f.find<QAction>("replica.lead.1")->isEnabled());
+        QVERIFY(f.find<QAction>("replica.lead.2")->isEnabled());
+        f.find<QAction>("replica.move")->trigger();
+        f.submit();
+
+        QCOMPARE(f.window().navigator().current().page, u"home"_s);
+        QCOMPARE(f.text("changeDetail"), u"from broker 1 to broker 4"_s);
+    }
+
+    void a_broker_moves_to_a_new_az_unless_msk_created_the_cluster() {
+        PlanningFixture f("ha");
+        f.run(u"broker.replace.3"_s);
+        f.find<ui::Choice>("targetAz")->choose(u"d"_s);
+        f.submit();
+        VERIFY_STARTS_WITH(f.text("changeDetail"), u"broker 4 in AZ d, 6 replicas to copy"_s);
+
+        f.editCluster([](api::ClusterRow& row) { row.created_by_msk = true; });
+        VERIFY_CONTAINS(f.action(u"broker.replace.2"_s).disabledReason(&f.cluster), u"MSK API"_s);
+        f.run(u"broker.addSeveral"_s);
+        QVERIFY(!f.find<QSpinBox>("newAzBrokers")->isEnabled());
+    }
+
+    void a_broker_that_another_tool_adds_offers_a_balance() {
+        PlanningFixture f("ha");
+        f.cluster.bridge().submit(api::AddBroker{"a"});
+        QTRY_VERIFY(f.button("acceptBalance")->isVisible());
+
+        f.click("acceptBalance");
+        VERIFY_STARTS_WITH(f.text("changeDetail"), u"3 replicas to copy"_s);
+
+        f.click("discardChanges");
+        f.click("declineBalance");
+        QVERIFY(f.find<QWidget>("planPanel")->isHidden());
+    }
+
+    void a_running_plan_can_be_paused_throttled_cancelled_and_reverted() {
+        PlanningFixture f;
+        f.reportPlan(api::PlanState::running);
+        VERIFY_STARTS_WITH(f.text("planProgress"), u"1 of 4 partitions done\nAbout 3"_s);
+        VERIFY_STARTS_WITH(f.find<QToolButton>("planStatus")->text(), u"Moving replicas · 25"_s);
+        VERIFY_CONTAINS(ui::planningDisabledReason(f.cluster), u"has not ended"_s);
+
+        f.click("plan.pause");
+        QCOMPARE(f.script.count<api::PausePlan>(), 1);
+
+        f.reportPlan(api::PlanState::paused);
+        f.click("plan.throttle");
+        f.dialog()->findChild<QDoubleSpinBox*>()->setValue(7);
+        f.submit();
+        QCOMPARE(f.sent<api::ResumePlan>().at(0).limits->throttle, 7'000'000);
+
+        f.click("plan.cancel");
+        f.submit();
+        QCOMPARE(f.script.count<api::CancelPlan>(), 1);
+
+        f.reportPlan(api::PlanState::cancelled);
+        f.click("plan.revert");
+        QCOMPARE(f.script.count<api::GetRevertPlan>(), 1);
+
+        f.click("closePlanResult");
+        QVERIFY(f.find<QWidget>("planPanel")->isHidden());
+    }
+
+    void the_move_of_another_tool_is_shown_and_can_be_cancelled() {
+        PlanningFixture f;
+        api::PartitionRow row = f.cluster.bridge().partitions().at(first_);
+        row.replicas = {4, 2, 3, 1};
+        row.adding = {4};
+        row.removing = {1};
+        f.script.feed().put(row);
+        QTRY_COMPARE(f.find<QToolButton>("planStatus")->text(), u"1 partition moving"_s);
+
+        for (const QString& page : {u"brokers"_s, u"partitions"_s, u"topic"_s, u"home"_s}) {
+            f.cluster.go(page, {u"orders"_s});
+            f.settle();
+            const auto links = f.window().findChildren<QWidget*>(u"ongoingMovesLink"_s);
+            QCOMPARE(std::ranges::count_if(links, &QWidget::isVisible), 1);
+        }
+
+        f.click("ongoingMovesLink");
+        f.click("cancelAllMoves");
+        f.submit();
+        QCOMPARE(f.sent<api::CancelReassignments>().at(0).partitions.size(), 1U);
+    }
+
+    void the_past_cannot_be_edited() {
+        PlanningFixture f;
+        f.plan(move_);
+        ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
+        replay.seek(replay.moment() - 1);
+
+        f.changes().add(api::change::Balance{});
+        f.changes().discard();
+        QCOMPARE(f.changes().draft().size(), 1U);
+        QVERIFY(!f.button("applyChanges")->isEnabled());
+
+        replay.goLive();
+        QVERIFY(f.button("applyChanges")->isEnabled());
+    }
+
+    void a_read_only_cluster_can_plan_and_save_but_not_apply() {
+        api::Context context = support::sample_context("payments");
+        context.read_only = true;
+        PlanningFixture f(context);
+        f.plan(api::change::MakeLeader{first_, 2});
+
+        QVERIFY(f.button("savePlan")->isEnabled());
+        QVERIFY(!f.button("applyChanges")->isEnabled());
+        VERIFY_CONTAINS(f.button("applyChanges")->toolTip(), u"read-only"_s);
+    }
+
+    void production_asks_for_the_name_and_closing_warns_of_its_plan() {
+        api::Context context = support::sample_context("payments");
+        context.read_only = false;
+        context.production = true;
+        PlanningFixture f(context);
+        f.plan(api::change::SetReplicationFactor{2, {"orders"}});
+        f.click("applyChanges");
+        f.submit();
+        QCOMPARE(f.script.count<api::ExecutePlan>(), 0);
+
+        f.find<QLineEdit>("typedName")->setText(u"orders"_s);
+        f.find<ui::DialogFrame>("confirmDeletion")->submit();
+        f.settle();
+        QCOMPARE(f.script.count<api::ExecutePlan>(), 1);
+
+        f.reportPlan(api::PlanState::running);
+        QVERIFY(!f.window().close());
+        QCOMPARE(f.dialog()->objectName(), u"leavePlans"_s);
+        f.submit();
+        QVERIFY(!f.window().isVisible());
+    }
+
+    void changes_survive_a_new_window_and_closing_warns_of_them() {
+        PlanningFixture f;
+        f.plan(move_);
+        f.renewWindow();
+        f.settle();
+        QCOMPARE(f.text("changeTitle"), u"Move orders-0"_s);
+
+        f.window().closeCluster(f.cluster);
+        QCOMPARE(f.dialog()->objectName(), u"leavePlans"_s);
+        f.submit();
+        QCOMPARE(f.dialog()->objectName(), u"askStop"_s);
+    }
+};
+
+RIPARIUM_TEST(PlannedChangesTest)
+#include "planned_changes_test.moc"

@@ -1,0 +1,168 @@
+#include "ui/features/planning/plan_control.h"
+
+#include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/wrap_layout.h"
+#include "ui/features/faults/fault_actions.h"
+#include "ui/features/planning/plan_activity.h"
+#include "ui/features/planning/plan_apply.h"
+#include "ui/features/planning/plan_text.h"
+#include "ui/features/planning/plan_widgets.h"
+
+#include <QCoreApplication>
+#include <QProgressBar>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct PlanControl {
+    Q_DECLARE_TR_FUNCTIONS(ui::PlanControl)
+};
+
+void promptPlanLimits(ClusterContext* cluster, QWidget* window) {
+    const std::optional<api::PlanProgress>& plan = cluster->bridge().cluster().plan;
+    if (!plan) return;
+
+    auto* dialog =
+        withName(new DialogFrame(PlanControl::tr("Throttle of the plan"), {}, window), "planLimits");
+    auto* edit = new PlanLimitsEdit(plan->limits, dialog);
+    dialog->body().addWidget(edit);
+
+    const bool isRunning = plan->state == api::PlanState::running;
+    dialog->openWithCommand(*cluster,
+                            isRunning ? PlanControl::tr("Apply") : PlanControl::tr("Apply and resume"),
+                            [edit] { return api::ResumePlan{edit->limits()}; });
+}
+
+void promptCancelPlan(ClusterContext* cluster, QWidget* window) {
+    auto* dialog =
+        new DialogFrame(PlanControl::tr("Cancel the plan?"),
+                        PlanControl::tr("Moves in progress are rolled back, and no others start. Completed "
+                                        "moves stay, and you can revert them afterwards."),
+                        window);
+
+    withName(dialog, "cancelPlan")
+        ->openWithCommand(
+            *cluster, PlanControl::tr("Cancel the plan"), [] { return api::CancelPlan{}; },
+            DialogFrame::danger);
+    dialog->dismissButton()->setText(PlanControl::tr("Keep the plan"));
+}
+
+} // namespace
+
+std::vector<ActionInfo> planControlActions(const ClusterContext& cluster) {
+    const std::optional<api::PlanProgress>& plan = cluster.bridge().cluster().plan;
+    if (!plan || plan->state == api::PlanState::cancelling) return {};
+
+    std::vector<ActionInfo> actions;
+    const auto add = [&](const QString& id, const QString& title, const QString& shortTitle,
+                         void (*run)(ClusterContext*, QWidget*)) {
+        actions.push_back(
+            {.id = id,
+             .title = title,
+             .shortTitle = shortTitle,
+             .disabledReason = [](const ClusterContext* of) { return reassignDisabledReason(*of); },
+             .run = run,
+             .keywords = u"reassignment"_s});
+    };
+
+    if (api::has_ended(plan->state)) {
+        if (plan->moves_done == 0) return {};
+
+        add(u"plan.revert"_s, PlanControl::tr("Revert the last plan"), PlanControl::tr("Revert"),
+            [](ClusterContext* of, QWidget* window) { planRevert(*of, window); });
+        return actions;
+    }
+
+    if (plan->state == api::PlanState::running)
+        add(u"plan.pause"_s, PlanControl::tr("Pause the plan"), PlanControl::tr("Pause"),
+            runCommand<api::PausePlan>);
+    else
+        add(u"plan.resume"_s, PlanControl::tr("Resume the plan"), PlanControl::tr("Resume"),
+            runCommand<api::ResumePlan>);
+
+    add(u"plan.cancel"_s, PlanControl::tr("Cancel the plan…"), PlanControl::tr("Cancel…"), promptCancelPlan);
+    add(u"plan.throttle"_s, PlanControl::tr("Change the throttle of the plan…"), PlanControl::tr("Throttle…"),
+        promptPlanLimits);
+    return actions;
+}
+
+PlanProgressView::PlanProgressView(ClusterContext& cluster, QWidget* parent)
+    : QWidget(parent), cluster_(cluster) {
+    title_ = withName(makeNote({}, this, style::Text::title, style::Tone::normal), "planState");
+    close_ = makeLinkButton(tr("Close"), "closePlanResult", this,
+                            [this] { PlanActivity::of(cluster_.bridge()).closeResult(); });
+    QHBoxLayout* header = lineOf({title_}, {close_});
+    header->setStretch(0, 100);
+
+    bar_ = new QProgressBar(this);
+    bar_->setTextVisible(false);
+    bar_->setAccessibleName(tr("Progress of the plan"));
+
+    auto* buttonRow = new WrapLayout;
+    buttonRow->alignRowsLeft();
+    for (const char* id : {"plan.pause", "plan.resume", "plan.cancel", "plan.throttle", "plan.revert"}) {
+        buttons_.push_back(makeButton({}, id, this, [this, id] { runAction(QLatin1StringView(id)); }));
+        buttonRow->addWidget(buttons_.back());
+    }
+
+    figures_ = makeNote("planProgress", style::Tone::normal, this);
+    limits_ = makeNote({}, this, style::Text::caption);
+    detail_ = makeNote("planDetail", style::Tone::muted, this);
+
+    // The buttons are above the texts, whose height changes as the plan runs.
+    QVBoxLayout* column = beginColumn(this);
+    column->addLayout(header);
+    column->addWidget(bar_);
+    column->addLayout(buttonRow);
+    column->addWidget(figures_);
+    column->addWidget(limits_);
+    column->addWidget(detail_);
+}
+
+void PlanProgressView::setProgress(const api::PlanProgress& progress) {
+    const bool hasEnded = api::has_ended(progress.state);
+    title_->setText(planStateText(progress));
+    close_->setVisible(hasEnded);
+    bar_->setValue(planPercentDone(progress));
+    figures_->setText(planProgressText(progress));
+
+    const api::PlanLimits& limits = progress.limits;
+    const QString throttle =
+        limits.throttle > 0 ? format::byteRate(static_cast<double>(limits.throttle)) : tr("no throttle");
+    limits_->setText(
+        tr("Per broker: %1, %n move(s) at a time", nullptr, limits.moves_per_broker).arg(throttle));
+    limits_->setVisible(!hasEnded && progress.moves > 0);
+
+    const bool isFinishingMoves = progress.state == api::PlanState::paused && progress.moves_in_progress > 0;
+    const bool needsHelp = progress.is_blocked || progress.state == api::PlanState::failed;
+    setOptionalText(detail_, progress.detail.empty() && isFinishingMoves
+                                 ? tr("Moves in progress continue, and no others start.")
+                                 : withLineBreakHints(qt(progress.detail)));
+    style::setTone(detail_, needsHelp ? style::Tone::bad : style::Tone::muted);
+
+    refreshButtons();
+}
+
+void PlanProgressView::refreshButtons() {
+    const std::vector<ActionInfo> actions = planControlActions(cluster_);
+
+    for (QPushButton* button : buttons_) {
+        const auto action = std::ranges::find(actions, button->objectName(), &ActionInfo::id);
+        button->setVisible(action != actions.end());
+        if (action == actions.end()) continue;
+
+        button->setText(action->shortTitle);
+        enableUnless(button, action->disabledReason(&cluster_), action->title);
+    }
+}
+
+void PlanProgressView::runAction(const QString& id) {
+    for (const ActionInfo& action : planControlActions(cluster_))
+        if (action.id == id) action.run(&cluster_, window());
+}
+
+} // namespace ui
