@@ -157,8 +157,10 @@ void Broker::apply_cordon() {
 
 void Broker::apply_throttle_rates() {
     const auto layers = metadata::config_layers(image(), config_.id, config_.settings);
-    throttle_.set_rates(metadata::broker_integer("leader.replication.throttled.rate", layers),
-                        metadata::broker_integer("follower.replication.throttled.rate", layers));
+    const std::int64_t leader_rate = metadata::broker_integer("leader.replication.throttled.rate", layers);
+    const std::int64_t follower_rate =
+        metadata::broker_integer("follower.replication.throttled.rate", layers);
+    if (throttle_.set_rates(leader_rate, follower_rate)) fetchers_->end_timed_pauses();
 }
 
 void Broker::apply_partition(const metadata::TopicInfo& topic, std::int32_t index) {

@@ -103,7 +103,16 @@ void ReplicaFetcher::pause(const Key& key, base::Instant until) {
     plan_.remove(key);
     paused_[key] = until;
     if (until == base::Instant::max()) return; // A metadata change resumes it.
-    if (!resume_timer_.armed()) resume_timer_.set(until, [this] { resume_paused(); });
+    if (until >= resume_at_) return;
+
+    resume_at_ = until;
+    resume_timer_.set(until, [this] { resume_paused(); });
+}
+
+void ReplicaFetcher::end_timed_pauses() {
+    for (auto& [key, until] : paused_)
+        if (until != base::Instant::max()) until = {};
+    resume_paused();
 }
 
 void ReplicaFetcher::resume_paused() {
@@ -123,6 +132,7 @@ void ReplicaFetcher::resume_paused() {
         at = paused_.erase(at);
     }
 
+    resume_at_ = next;
     if (next != base::Instant::max()) resume_timer_.set(next, [this] { resume_paused(); });
     schedule_send_changes();
 }

@@ -43,6 +43,8 @@ public:
     bool idle() const { return plan_.size() == 0 && paused_.empty(); }
     /// The leader has re-registered, possibly at a new address. Ends the reconnect backoff.
     void leader_changed();
+    /// Resumes the partitions that wait for the throttle or a backoff.
+    void end_timed_pauses();
     /// Closes the connection. The fetcher does not access the broker afterwards.
     void stop();
 
@@ -78,11 +80,12 @@ private:
     const base::BrokerId leader_;
     replica::FetchPlan plan_;
     std::unordered_map<Key, base::Instant, replica::TopicPartitionIdHash> paused_;
-    ConnectionPtr connection_;            ///< null while disconnected
-    std::uint64_t fetches_sent_ = 0;      ///< fetches on this connection
-    std::int32_t fetches_in_flight_ = 0;  ///< fetches in flight
-    std::int32_t failed_connections_ = 0; ///< consecutive connections without a successful fetch
-    std::size_t empty_responses_ = 0;     ///< Consecutive ones; see replica::fetch_wait().
+    base::Instant resume_at_ = base::Instant::max(); ///< When `resume_timer_` fires.
+    ConnectionPtr connection_;                       ///< null while disconnected
+    std::uint64_t fetches_sent_ = 0;                 ///< fetches on this connection
+    std::int32_t fetches_in_flight_ = 0;             ///< fetches in flight
+    std::int32_t failed_connections_ = 0;            ///< consecutive connections without a successful fetch
+    std::size_t empty_responses_ = 0;                ///< Consecutive ones; see replica::fetch_wait().
     bool send_scheduled_ = false;
     bool applying_ = false; ///< Whether a response is being applied over several turns.
     bool stopped_ = false;

@@ -51,6 +51,10 @@ void ReplicaFetchers::leader_changed(base::BrokerId leader) {
     if (fetcher != fetchers_.end()) fetcher->second->leader_changed();
 }
 
+void ReplicaFetchers::end_timed_pauses() {
+    for (const auto& [leader, fetcher] : fetchers_) fetcher->end_timed_pauses();
+}
+
 void ReplicaFetchers::stop() {
     for (const auto& [leader, fetcher] : std::exchange(fetchers_, {})) fetcher->stop();
     leaders_.clear();

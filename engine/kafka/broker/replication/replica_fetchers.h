@@ -22,6 +22,8 @@ public:
     /// Replaces the log with state from the remote tier, then resumes fetching.
     void restart_from_remote(Partition& partition, base::Offset diverges_at);
     void leader_changed(base::BrokerId leader);
+    /// Resumes the partitions that wait for the throttle or a backoff.
+    void end_timed_pauses();
     /// Stops all fetchers. Idempotent.
     void stop();
 

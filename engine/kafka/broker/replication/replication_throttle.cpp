@@ -17,9 +17,11 @@ base::Instant ByteBudget::available_at(base::Instant now) const {
     return rate_ == unlimited ? now : paid_until_;
 }
 
-void ReplicationThrottle::set_rates(std::int64_t leader, std::int64_t follower) {
-    leader_.set_rate(leader);
-    follower_.set_rate(follower);
+bool ReplicationThrottle::set_rates(std::int64_t leader, std::int64_t follower) {
+    const base::Instant paid_until = follower_.available_at({});
+    leader_.change_rate(leader);
+    follower_.change_rate(follower);
+    return follower_.available_at({}) != paid_until;
 }
 
 void ReplicationThrottle::configure(const replica::TopicPartitionId& key,

@@ -38,8 +38,8 @@ class ReplicationThrottle {
 public:
     enum class Side { leader, follower };
 
-    /// Sets this broker's rates, in bytes per second.
-    void set_rates(std::int64_t leader, std::int64_t follower);
+    /// Sets this broker's rates, in bytes per second. Returns whether that has cancelled a follower's debt.
+    bool set_rates(std::int64_t leader, std::int64_t follower);
     /// Applies the topic's throttled replica lists to this partition. `self` is this broker.
     void configure(const replica::TopicPartitionId& key, const metadata::ClusterImage::Configs& topic,
                    base::BrokerId self);
