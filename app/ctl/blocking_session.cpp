@@ -143,6 +143,13 @@ std::vector<api::Event> BlockingSession::take_events(bool wait) {
     return std::exchange(events_, {});
 }
 
+void BlockingSession::await_rows() {
+    follow_safety();
+    wait_for_update();
+    (void)drain();
+    events_.clear();
+}
+
 void BlockingSession::pause() {
     in_follow_mode_ = true;
     events_.clear();
@@ -221,6 +228,11 @@ void BlockingSession::report(const base::Error& error, std::string_view subject)
     exit_code_ = adds_hints_ ? report_error(error, subject) : report_failure(error.detail);
     if (in_follow_mode_ && error.is(base::ErrorCategory::unavailable)) exit_code_ = 0;
     session_.reset();
+}
+
+BlockingSession::Rows rows_if_local(const Invocation& call) {
+    const auto selection = select_cluster(call);
+    return selection && !selection->context ? BlockingSession::Rows::with : BlockingSession::Rows::without;
 }
 
 } // namespace ctl

@@ -65,6 +65,8 @@ public:
     /// Returns the events that have arrived, or waits for some. Empty if the cluster's process has ended.
     /// REQUIRES: Rows::with.
     std::vector<api::Event> take_events(bool wait);
+    /// Waits briefly for newer rows, and drops the events. It also calls follow_safety().
+    void await_rows();
     /// Sleeps between polls in --follow mode.
     void pause();
     /// Takes over a production or read-only mark that another program has set on the saved context. The
@@ -97,5 +99,8 @@ private:
     std::vector<api::Event> events_;
     std::unique_ptr<api::Session> session_; ///< Declared last, because its thread uses the members above.
 };
+
+/// For a command that needs a local cluster's rows, but at most the ClusterRow of an external one.
+BlockingSession::Rows rows_if_local(const Invocation& call);
 
 } // namespace ctl

@@ -28,23 +28,4 @@ std::string restart_progress(const api::RowStore& rows) {
     return {};
 }
 
-std::string reassignment_progress(const api::RowStore& rows) {
-    std::int64_t partitions = 0, records = 0, copied = 0;
-    for (const auto& [key, row] : rows.partitions) {
-        if (row.adding.empty() && row.removing.empty()) continue;
-
-        ++partitions;
-        const std::int64_t length = std::max<std::int64_t>(0, row.log_end_offset - row.log_start_offset);
-        records += length * std::ssize(row.adding);
-        for (const api::ReplicaProgress& replica : row.progress) {
-            if (std::ranges::count(row.adding, replica.broker) > 0)
-                copied += std::clamp<std::int64_t>(replica.log_end_offset - row.log_start_offset, 0, length);
-        }
-    }
-
-    if (partitions == 0) return {};
-    return fmt::format("Reassigning {}: {}% copied", pluralize(partitions, "partition"),
-                       records == 0 ? 100 : copied * 100 / records);
-}
-
 } // namespace ctl

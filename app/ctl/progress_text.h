@@ -8,7 +8,5 @@ namespace ctl {
 
 /// Returns text such as "Restarting broker 2 (2 of 3)".
 std::string restart_progress(const api::RowStore& rows);
-/// "Reassigning 3 partitions: 45% copied". Empty if no partition is being reassigned.
-std::string reassignment_progress(const api::RowStore& rows);
 
 } // namespace ctl

@@ -7,6 +7,7 @@
 #include "api/rows/layout.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/reassignment_text.h"
 #include "kafka/capture/rules.h"
 #include "session/local/control/default_port.h"
 #include "session/local/control/rows_json.h"
@@ -116,7 +117,7 @@ std::string counts_text(const ClusterStatus& status) {
         out += fmt::format("{} where writes with acks=all wait: a replica in the ISR is not fetching\n",
                            api::split_count_text(in_state(writes_wait), "partition"));
     }
-    return out;
+    return out + reassignment_status_text(status.rows);
 }
 
 /// The partitions that lost records, and how many.
@@ -183,6 +184,11 @@ std::string problem_text(const api::Problem& problem, const api::ClusterRow& clu
         return fmt::format("{} may refuse writes: replicas are out of sync, and min.insync.replicas has not "
                            "been read. Check the permission DescribeConfigs, or try again.\n",
                            pluralize(problem.partitions.count, "partition"));
+    case ProblemKind::reassignment_stuck:
+    case ProblemKind::plan_blocked:
+    case ProblemKind::plan_interrupted:
+    case ProblemKind::plan_failed:
+        return reassignment_problem_text(problem);
     case ProblemKind::restart_due:
         return "A rolling restart is unfinished: some nodes still use the old listeners or settings. Repeat "
                "the 'config set --rolling' or 'listeners' command to finish it.\n";
@@ -272,9 +278,12 @@ std::string partitions_text(const api::RowStore& rows) {
     for (const auto& [state, label] : labels) {
         for (const auto& [key, row] : rows.partitions) {
             if (api::state_of(row, reach) == state) {
+                const std::string move =
+                    api::is_moving(row) ? fmt::format("  ({})", replica_change_text(row.adding, row.removing))
+                                        : "";
                 out += fmt::format(line, name(key), width, label,
                                    row.leader == -1 ? "none" : std::to_string(row.leader), ids(row.replicas),
-                                   ids(row.isr));
+                                   ids(row.isr) + move);
             }
         }
     }

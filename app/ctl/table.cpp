@@ -41,6 +41,7 @@ const std::vector<Command>& commands() {
                                   user_commands,
                                   node_commands,
                                   cluster_operation_commands,
+                                  reassign_commands,
                                   tiered_storage_commands,
                                   fault_commands,
                                   fault_rule_commands,

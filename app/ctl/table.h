@@ -37,6 +37,8 @@ using Commands = std::vector<Command>;
 inline constexpr Option output_option{"--output", "text|json", "Output format (default: text)"};
 inline constexpr Option line_output_option{"--output", "text|json",
                                            "Output format; json prints one object per line (default: text)"};
+inline constexpr Option plan_throttle_option{
+    "--throttle", "RATE", "Limit each broker's copy bandwidth; 0 is unlimited (default: 50MB/s)"};
 inline constexpr Option yes_option{"--yes", "", "Do not ask for confirmation"};
 /// Every command that accepts an external cluster gets this option automatically.
 inline constexpr Option confirm_option{
@@ -88,6 +90,7 @@ Commands quota_commands();
 Commands run_commands();
 Commands scenario_commands();
 Commands serve_commands();
+Commands reassign_commands();
 Commands tiered_storage_commands();
 Commands segments_commands();
 Commands topic_commands();

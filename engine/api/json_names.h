@@ -57,9 +57,14 @@ BOOST_DESCRIBE_ENUM(ProblemKind, az_cut, link_impaired, broker_lost, controller_
                     remote_store_failing, remote_store_slow, remote_segment_damaged, partitions_offline,
                     writes_refused, writes_wait, client_unhealthy, group_stalled, groups_abandoned,
                     min_isr_unknown, under_replicated, at_min_isr, records_lost, records_truncated,
-                    coordinator_damaged, log_unreadable, hanging_transaction, restart_due, access_warning,
-                    key_disabled, certificate_expired, certificate_misplaced, certificate_expires,
-                    service_unavailable, service_jobs_failing, machine_overloaded)
+                    coordinator_damaged, log_unreadable, hanging_transaction, reassignment_stuck,
+                    plan_blocked, plan_interrupted, plan_failed, restart_due, access_warning, key_disabled,
+                    certificate_expired, certificate_misplaced, certificate_expires, service_unavailable,
+                    service_jobs_failing, machine_overloaded)
+BOOST_DESCRIBE_ENUM(StuckCause, no_leader, target_offline, target_cut_off, target_disk_full, throttle_too_low,
+                    no_progress)
+BOOST_DESCRIBE_ENUM(PlanState, running, paused, interrupted, cancelling, cancelled, completed, failed)
+BOOST_DESCRIBE_ENUM(PlanPhase, adding_brokers, moving_replicas, electing_leaders, removing_brokers)
 BOOST_DESCRIBE_ENUM(ServiceState, off, not_installed, installing, starting, running, failed)
 BOOST_DESCRIBE_ENUM(DataKind, metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum,
                     acls, scram_users, quotas, transactions, prometheus)

@@ -1,4 +1,4 @@
-// ripariumctl broker, controller, maintenance, listeners, firewall, elect-leaders and reassign.
+// ripariumctl broker, controller, maintenance, listeners, firewall and elect-leaders.
 
 #include "api/analysis/published_ports.h"
 #include "api/commands/fault_commands.h"
@@ -7,11 +7,11 @@
 #include "api/commands/storage_commands.h"
 #include "api/rows/layout.h"
 #include "app/ctl/blocking_session.h"
-#include "app/ctl/external/cleanup_process.h"
 #include "app/ctl/listeners.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress_text.h"
+#include "app/ctl/reassignment_text.h"
 #include "app/ctl/table.h"
 
 #include <fmt/format.h>
@@ -45,14 +45,20 @@ int node_action(const Invocation& call) {
 
 int broker_add(const Invocation& call) {
     ValueReader values(call);
-    const api::AddBroker command{call.arguments[0], values.gib_as_bytes("--storage-gib")};
+    const api::AddBroker command{call.arguments[0], values.gib_as_bytes("--storage-gib"),
+                                 call.has("--new-az")};
     if (!values.ok()) return exit_usage;
 
     BlockingSession cluster(call, subscribe_to_rows);
     const auto before = cluster.rows().brokers;
+    const bool is_new_az = !cluster.rows().azs.contains(command.az);
     const int code = cluster.execute_with_progress(command, "Starting the new broker", {},
                                                    fmt::format("Added a broker in AZ {}.", command.az));
     if (code != 0) return code;
+
+    if (is_new_az) report_done("Note: Amazon MSK cannot add an AZ to a cluster.");
+    if (!cluster.rows().partitions.empty())
+        report_done("No partition moves to it by itself. See 'reassign plan --balance'.");
 
     std::string added;
     for (const auto& [key, broker] : cluster.rows().brokers)
@@ -67,7 +73,8 @@ int broker_add(const Invocation& call) {
 
 int broker_remove(const Invocation& call) {
     ValueReader values(call);
-    const api::RemoveBroker command{values.id(0, "node"), values.bytes_per_second("--throttle")};
+    api::RemoveBroker command{values.id(0, "node")};
+    if (call.has("--throttle")) command.throttle = values.bytes_per_second("--throttle");
     if (!values.ok()) return exit_usage;
 
     BlockingSession cluster(call, subscribe_to_rows);
@@ -77,8 +84,11 @@ int broker_remove(const Invocation& call) {
                              command.broker)))
         return exit_failed;
 
-    return cluster.execute_with_progress(command, fmt::format("Removing broker {}", command.broker),
-                                         reassignment_progress,
+    const auto progress = [](const api::RowStore& rows) {
+        const std::optional<api::PlanProgress>& plan = rows.cluster.plan;
+        return plan && plan->is_blocked ? "Waiting: " + plan->detail : plan_progress_text(rows);
+    };
+    return cluster.execute_with_progress(command, fmt::format("Removing broker {}", command.broker), progress,
                                          fmt::format("Removed broker {}.", command.broker));
 }
 
@@ -194,45 +204,7 @@ int elect_leaders(const Invocation& call) {
     return cluster.execute(command, "Ran an unclean leader election.");
 }
 
-int reassign_partition(const Invocation& call) {
-    const auto replicas = parse_id_list(call.arguments[2]);
-    if (!replicas) return usage_error("Replicas must be comma-separated broker IDs, e.g. 1,2,3.");
-
-    ValueReader values(call);
-    const api::ReplicaMove move{call.arguments[0], values.id(1, "partition"), *replicas};
-    const api::ReassignPartitions command{{move}, values.bytes_per_second("--throttle"), true};
-    if (!values.ok()) return exit_usage;
-    if (!confirm_in_production(call, {command.impact()})) return exit_failed;
-
-    const std::string what =
-        fmt::format("{}-{} to brokers {}", move.topic, move.partition, call.arguments[2]);
-    // A local cluster removes the throttle itself. On an external one, only this command can. Without its
-    // throttle the reassignment could overload the brokers, so an interruption cancels it.
-    const auto selection = select_cluster(call);
-    if (command.throttle > 0 && selection && selection->context) continue_in_child_process();
-
-    BlockingSession cluster(call, subscribe_to_rows);
-    if (!cluster) return cluster.exit_code();
-    if (is_cleanup_requested()) return report_failure("Interrupted. Nothing was changed.");
-
-    bool cancelled = false;
-    const auto progress = [&](const api::RowStore& rows) {
-        if (is_cleanup_requested() && !cancelled) {
-            cancelled = BlockingSession(*selection, BlockingSession::Rows::without, std::chrono::seconds(5))
-                            .request(api::ReassignPartitions{{{move.topic, move.partition, {}}}})
-                            .has_value();
-        }
-        return cancelled ? std::string("Cancelling the reassignment") : reassignment_progress(rows);
-    };
-
-    return cluster.execute_with_progress(command, "Reassigning " + what, progress,
-                                         "Reassigned " + what + '.');
-}
-
 } // namespace
-
-constexpr Option reassignment_throttle_option{"--throttle", "RATE",
-                                              "Limit the reassignment bandwidth, e.g. 10MB/s"};
 
 Commands node_commands() {
     return {
@@ -260,7 +232,8 @@ Commands node_commands() {
          "Add a broker in an AZ",
          Target::local_cluster,
          broker_add,
-         {{"--storage-gib", "N", "Disk size in GiB (default: same as the other brokers)"}},
+         {{"--storage-gib", "N", "Disk size in GiB (default: same as the other brokers)"},
+          {"--new-az", "", "Add the AZ to the cluster, which Amazon MSK cannot do"}},
          "  ripariumctl broker add a --storage-gib 100"},
 
         {section::nodes,
@@ -269,7 +242,8 @@ Commands node_commands() {
          "Reassign a broker's replicas, then remove it",
          Target::local_cluster,
          broker_remove,
-         {reassignment_throttle_option, yes_option},
+         {plan_throttle_option, yes_option},
+         "Runs a plan, which continues if this command ends. 'reassign cancel' stops it.\n"
          "  ripariumctl broker remove 4 --throttle 10MB/s"},
 
         {section::nodes,
@@ -378,17 +352,6 @@ Commands cluster_operation_commands() {
            "Elect an out-of-sync replica where no in-sync replica is left, which can lose records"},
           yes_option},
          "  ripariumctl elect-leaders"},
-
-        {section::nodes,
-         "reassign",
-         "TOPIC PARTITION ID,ID,ID",
-         "Reassign a partition's replicas and wait for completion (any Kafka cluster)",
-         Target::any_cluster,
-         reassign_partition,
-         {reassignment_throttle_option},
-         "On an external cluster, a throttle is refused while another tool's is set. "
-         "Interrupting the command there cancels a throttled reassignment, and removes its throttle.\n"
-         "  ripariumctl reassign orders 0 2,3,1"},
     };
 }
 

@@ -16,6 +16,7 @@
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/reassignment_text.h"
 #include "app/ctl/table.h"
 #include "app/ctl/topic_spec.h"
 
@@ -62,22 +63,44 @@ bool has_no_leader(const api::PartitionMetadata& partition) {
     return partition.leader < 0;
 }
 
-/// Applies the rule of `status`. Metadata lists a replica that is being added like one that has fallen
-/// behind, so a partition's row is used if there is one.
+/// Applies the rule of `status`, to a partition's row if there is one.
 std::int64_t count_under_replicated(const api::TopicMetadata& topic, const api::RowStore& rows) {
     const api::Reach reach(rows);
     return std::ranges::count_if(topic.partitions, [&](const api::PartitionMetadata& it) {
         const auto found = rows.partitions.find({topic.name, it.index});
-        const api::PartitionRow listed{.leader = it.leader, .replicas = it.replicas, .isr = it.isr};
+        const api::PartitionRow listed{
+            .leader = it.leader, .replicas = it.replicas, .isr = it.isr, .adding = it.adding};
         return api::counts_as(api::state_of(found == rows.partitions.end() ? listed : found->second, reach),
                               api::PartitionState::under_replicated);
     });
 }
 
-/// Kafka's metadata does not tell that a volume is full, so a local cluster's rows are needed.
-BlockingSession::Rows rows_if_local(const Invocation& call) {
-    const auto selection = select_cluster(call);
-    return selection && !selection->context ? BlockingSession::Rows::with : BlockingSession::Rows::without;
+/// Prints the error and returns nullopt on failure. A local cluster's rows have the reassignments even while
+/// no controller is active.
+std::optional<api::TopicsResponse> describe_with_moves(BlockingSession& cluster,
+                                                       const std::vector<std::string>& names) {
+    auto response =
+        cluster.send_request<api::TopicsResponse>(api::DescribeTopics{names, cluster.is_external()});
+    if (!response) return std::nullopt;
+    if (response->are_reassignments_unknown)
+        report_done("Warning: The reassignments cannot be listed, so a replica that is being added counts as "
+                    "out of sync.");
+
+    for (api::TopicMetadata& topic : response->topics) {
+        for (api::PartitionMetadata& partition : topic.partitions) {
+            const auto row = cluster.rows().partitions.find({topic.name, partition.index});
+            if (row == cluster.rows().partitions.end() || row->second.replicas != partition.replicas)
+                continue;
+
+            partition.adding = row->second.adding;
+            partition.removing = row->second.removing;
+        }
+    }
+    return response;
+}
+
+bool is_reassigning(const api::PartitionMetadata& partition) {
+    return !partition.adding.empty() || !partition.removing.empty();
 }
 
 /// These partitions refuse writes, because an in-sync replica is on a full volume.
@@ -146,11 +169,14 @@ std::string state_of(const api::TopicMetadata& topic, const TopicHealthFacts& fa
     if (under_min_isr > 0) return fmt::format("{} under min ISR", *under_min_isr);
     if (const auto behind = count_under_replicated(topic, rows))
         return fmt::format("{} under-replicated{}", behind, under_min_isr ? "" : " (min ISR not known)");
+    if (const auto moving = count_partitions(topic, is_reassigning))
+        return fmt::format("{} being reassigned", moving);
     return "healthy";
 }
 
 std::int64_t replicas_of(const api::TopicMetadata& topic) {
-    return topic.partitions.empty() ? 0 : static_cast<std::int64_t>(topic.partitions[0].replicas.size());
+    if (topic.partitions.empty()) return 0;
+    return std::ssize(topic.partitions[0].replicas) - std::ssize(topic.partitions[0].adding);
 }
 
 std::string joined(const std::vector<std::int32_t>& ids) {
@@ -281,7 +307,13 @@ std::string text_of(const TopicDescription& description, const TopicHealthFacts&
         table.row(std::move(cells));
     }
 
-    return out + table.text();
+    out += table.text();
+    for (const api::PartitionMetadata& partition : description.topic.partitions) {
+        if (!is_reassigning(partition)) continue;
+        out += fmt::format("Partition {} is being reassigned: {}\n", partition.index,
+                           replica_change_text(partition.adding, partition.removing));
+    }
+    return out;
 }
 
 json::object json_of(const TopicDescription& description, const TopicHealthFacts& facts) {
@@ -299,6 +331,8 @@ json::object json_of(const TopicDescription& description, const TopicHealthFacts
                               {"leader_epoch", partition.leader_epoch},
                               {"replicas", json::value_from(partition.replicas)},
                               {"isr", json::value_from(partition.isr)},
+                              {"adding", json::value_from(partition.adding)},
+                              {"removing", json::value_from(partition.removing)},
                               {"first_offset", extent.first},
                               {"end_offset", extent.end}});
         if (description.tiered) partitions.back().as_object()["first_local_offset"] = extent.first_local;
@@ -332,7 +366,9 @@ std::string consumers_text(const std::vector<std::string>& groups, bool is_compl
 
 int topic_list(const Invocation& call) {
     BlockingSession cluster(call, call.has("--names") ? BlockingSession::Rows::without : rows_if_local(call));
-    auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
+    const bool lists_only_names = call.has("--names") && !call.wants_json();
+    auto response = lists_only_names ? cluster.send_request<api::TopicsResponse>(api::DescribeTopics{})
+                                     : describe_with_moves(cluster, {});
     if (!response) return cluster.exit_code();
 
     auto& topics = response->topics;
@@ -343,7 +379,7 @@ int topic_list(const Invocation& call) {
     }
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
 
-    if (call.has("--names") && !call.wants_json()) {
+    if (lists_only_names) {
         std::string names;
         for (const api::TopicMetadata& topic : topics) names += topic.name + '\n';
         return print(names);
@@ -409,7 +445,7 @@ int topic_create(const Invocation& call) {
 
 int topic_describe(const Invocation& call) {
     BlockingSession cluster(call, rows_if_local(call));
-    const auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{call.arguments});
+    const auto response = describe_with_moves(cluster, call.arguments);
     if (!response) return cluster.exit_code();
 
     auto descriptions = fetch_topic_settings(cluster, response->topics);

@@ -292,6 +292,36 @@ void add_remote_store_problems(const RowStore& rows, std::vector<Problem>& probl
     if (damaged.partitions.count > 0) problems.push_back(std::move(damaged));
 }
 
+void add_reassignment_problems(const RowStore& rows, std::vector<Problem>& problems) {
+    std::map<StuckMove, PartitionSet> by_cause;
+    for (const OngoingMove& move : ongoing_moves(rows)) {
+        if (!move.stuck) continue;
+
+        PartitionSet& partitions = by_cause[*move.stuck];
+        ++partitions.count;
+        partitions.internal += is_internal_topic(move.key.topic);
+        if (partitions.named.size() < PartitionSet::max_named) partitions.named.push_back(move.key);
+    }
+
+    for (const auto& [stuck, partitions] : by_cause) {
+        Problem problem{.kind = ProblemKind::reassignment_stuck,
+                        .partitions = partitions,
+                        .detail = stuck_text(stuck),
+                        .stuck = stuck};
+        if (stuck.broker >= 0) problem.node = NodeRef{NodeKind::broker, stuck.broker};
+        if (rows.brokers.contains({stuck.broker})) problem.fault = diagnose_node(rows, *problem.node).fault;
+        problems.push_back(std::move(problem));
+    }
+
+    const std::optional<PlanProgress>& plan = rows.cluster.plan;
+    if (!plan) return;
+    if (plan->is_blocked && by_cause.empty())
+        problems.push_back({.kind = ProblemKind::plan_blocked, .detail = plan->detail});
+    if (plan->state == PlanState::interrupted) problems.push_back({.kind = ProblemKind::plan_interrupted});
+    if (plan->state == PlanState::failed && !plan->is_dismissed)
+        problems.push_back({.kind = ProblemKind::plan_failed, .detail = plan->detail});
+}
+
 void add_certificates(const SecurityRow& security, std::vector<Problem>& problems) {
     for (const CertificateIssue& issue : security.certificate_issues) {
         Problem result{.kind = ProblemKind::certificate_expires, .severity = Severity::info};
@@ -360,6 +390,8 @@ bool is_planned(const RowStore& rows, const Problem& problem) {
     case ProblemKind::broker_lost:
     case ProblemKind::controller_lost:
         return is_being_restarted(rows, *problem.node);
+    case ProblemKind::reassignment_stuck:
+        return problem.stuck->cause == StuckCause::target_offline && is_being_restarted(rows, *problem.node);
     case ProblemKind::under_replicated:
     case ProblemKind::at_min_isr:
         return !problem.causes.empty() && std::ranges::all_of(problem.causes, restarts);
@@ -467,6 +499,7 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
     };
     add_matching_partitions(rows, ProblemKind::hanging_transaction, hangs, problems);
 
+    add_reassignment_problems(rows, problems);
     add_restart_and_key_problems(rows.cluster, problems);
     for (const ServiceStatus& service : rows.cluster.features.statuses())
         add_service_problems(service, problems);

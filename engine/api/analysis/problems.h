@@ -4,6 +4,7 @@
 
 #include "api/analysis/node_diagnosis.h"
 #include "api/analysis/partition_state.h"
+#include "api/analysis/reassignments.h"
 #include "api/analysis/stalled_groups.h"
 #include "api/commands/wire_commands.h"
 
@@ -43,6 +44,10 @@ enum class ProblemKind {
     coordinator_damaged,    ///< The coordinator cannot load `partitions`, because their log is corrupt.
     log_unreadable,         ///< Consumers are blocked by unreadable data in `partitions`.
     hanging_transaction,    ///< read_committed consumers are blocked in `partitions`.
+    reassignment_stuck,     ///< `partitions`, `stuck`, and `node` if the cause names a broker.
+    plan_blocked,           ///< The plan waits, although no reassignment is stuck: `detail`
+    plan_interrupted,       ///< No process runs the unfinished plan.
+    plan_failed,            ///< `detail`
     restart_due,            ///< A rolling change was interrupted; `total` nodes have the old settings.
     access_warning,         ///< `access`, `detail`
     key_disabled,           ///< A node with a file encrypted by key `total` could not restart.
@@ -94,6 +99,7 @@ struct Problem {
     std::optional<Client> client;
     std::vector<StalledGroup> groups;
     std::optional<AccessWarning> access;
+    std::optional<StuckMove> stuck;
     bool planned = false; ///< A rolling restart explains it, so it is only a notice.
 };
 

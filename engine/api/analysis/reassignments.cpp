@@ -1,6 +1,7 @@
 #include "api/analysis/reassignments.h"
 
 #include "api/analysis/partition_state.h"
+#include "api/analysis/summary.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -15,9 +16,10 @@ public:
         for (const auto& [key, row] : rows.partitions) {
             for (const std::int32_t broker : row.adding) {
                 received_rate_[broker] += row.bytes_in_rate;
-                // Kafka counts what the in-sync followers fetch against the leader's throttle too.
                 sent_rate_[row.leader] += row.bytes_in_rate;
             }
+
+            // Kafka counts what the in-sync followers fetch against the leader's throttle too.
             if (!row.adding.empty())
                 sent_rate_[row.leader] += row.bytes_in_rate * static_cast<double>(std::ssize(row.isr) - 1);
         }
@@ -40,17 +42,6 @@ public:
 
 private:
     using Rates = std::map<std::int32_t, double>;
-
-    /// Once its new replicas are in sync, a move can still wait for an old one that stays.
-    static std::vector<std::int32_t> awaited_replicas(const PartitionRow& row) {
-        std::vector<std::int32_t> added;
-        std::vector<std::int32_t> kept;
-        for (const std::int32_t broker : row.replicas) {
-            if (contains(row.isr, broker) || contains(row.removing, broker)) continue;
-            (contains(row.adding, broker) ? added : kept).push_back(broker);
-        }
-        return added.empty() ? kept : added;
-    }
 
     std::optional<StuckCause> obstacle(std::int32_t broker, std::int32_t leader) const {
         const auto found = rows_.brokers.find({broker});
@@ -96,8 +87,8 @@ OngoingMove ongoing_move_of(const PartitionRow& row) {
         if (!contains(row.removing, broker)) move.to.push_back(broker);
     }
 
-    std::int64_t bytes = 0;
-    if (!row.size_unknown && !__builtin_mul_overflow(row.size, std::ssize(row.adding), &bytes)) move.bytes = bytes;
+    const std::int64_t copies = std::ssize(row.adding);
+    if (!row.size_unknown && row.size <= INT64_MAX / (copies + 1)) move.bytes = row.size * copies;
     move.copied = fraction_copied_by_all(row);
     return move;
 }
@@ -108,7 +99,8 @@ std::optional<double> fraction_copied(const PartitionRow& row, std::int32_t brok
     if (contains(row.isr, broker)) return 1.0;
 
     const auto replica = std::ranges::find(row.progress, broker, &ReplicaProgress::broker);
-    if (row.offsets_unknown || replica == row.progress.end() || replica->log_end_offset < 0) return std::nullopt;
+    if (row.offsets_unknown || replica == row.progress.end() || replica->log_end_offset < 0)
+        return std::nullopt;
 
     const auto length = static_cast<double>(row.log_end_offset - row.log_start_offset);
     const auto present = static_cast<double>(replica->log_end_offset - row.log_start_offset);
@@ -126,6 +118,26 @@ std::vector<OngoingMove> ongoing_moves(const RowStore& rows) {
         moves.back().stuck = diagnosis->of(row);
     }
     return moves;
+}
+
+bool are_moves_known(const RowStore& rows) {
+    if (!are_topics_known(rows)) return false;
+    if (!rows.cluster.external) return true;
+
+    const auto& data = rows.cluster.external->data;
+    return data.contains(DataKind::reassignments) &&
+           data.at(DataKind::reassignments).availability == Availability::available;
+}
+
+base::Result<> check_plan_ended(const PlanProgress& plan) {
+    if (has_ended(plan.state)) return {};
+
+    const bool needs_user = plan.state == PlanState::paused || plan.state == PlanState::interrupted;
+    return base::Error(
+        base::ErrorCategory::refused,
+        fmt::format("Nothing was changed, because another plan has not ended. {}, or cancel it. "
+                    "'ripariumctl reassign list' shows it.",
+                    needs_user ? "Resume it" : "Wait for it"));
 }
 
 std::string stuck_text(const StuckMove& stuck) {

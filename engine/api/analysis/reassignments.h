@@ -2,7 +2,7 @@
 // The reassignments in progress, whichever tool has started them, and why one cannot finish. Sizes are bytes,
 // and times are milliseconds since 1970. Pure; any thread. Source: KIP-455; decision 0157.
 
-#include "api/analysis/reach.h"
+#include "api/analysis/partition_state.h"
 
 namespace api {
 
@@ -11,7 +11,8 @@ enum class StuckCause {
     target_offline,   ///< `broker` is down, frozen or fenced.
     target_cut_off,   ///< `broker` cannot reach the leader.
     target_disk_full, ///< `broker` cannot write.
-    throttle_too_low, ///< No progress, and producers write faster than the plan's throttle lets `broker` copy.
+    throttle_too_low, ///< No progress, and producers write faster than the plan's throttle lets `broker`
+                      ///< copy.
     no_progress,      ///< `broker` is not catching up, for example because of another tool's throttle.
 };
 
@@ -38,11 +39,29 @@ inline bool is_moving(const PartitionRow& row) {
     return !row.adding.empty() || !row.removing.empty();
 }
 
+/// The replicas that a move waits for: the new ones that are not in sync, or else the old ones that stay and
+/// are not. `partition` is a PartitionRow or a Placement::Partition.
+template <class Partition>
+std::vector<std::int32_t> awaited_replicas(const Partition& partition) {
+    std::vector<std::int32_t> added;
+    std::vector<std::int32_t> kept;
+    for (const std::int32_t broker : partition.replicas) {
+        if (contains(partition.isr, broker) || contains(partition.removing, broker)) continue;
+        (contains(partition.adding, broker) ? added : kept).push_back(broker);
+    }
+    return added.empty() ? kept : added;
+}
+
 /// Returns the share of the leader's log that `broker` has, from 0 to 1, or nullopt if it is unknown.
 std::optional<double> fraction_copied(const PartitionRow& row, std::int32_t broker);
 
 /// Sorted by key.
 std::vector<OngoingMove> ongoing_moves(const RowStore& rows);
+/// False if ongoing_moves() may be incomplete, for example without the permission to list reassignments.
+bool are_moves_known(const RowStore& rows);
+
+/// A cluster has one plan at a time. Fails with the next step unless this one has ended.
+base::Result<> check_plan_ended(const PlanProgress& plan);
 
 /// The cause in English, such as "broker 3 is offline".
 std::string stuck_text(const StuckMove& stuck);

@@ -28,6 +28,9 @@ Verdict verdict_of(const Problem& problem) {
     case ProblemKind::service_unavailable:
     case ProblemKind::service_jobs_failing:
     case ProblemKind::access_warning:
+    case ProblemKind::plan_blocked:
+    case ProblemKind::plan_interrupted:
+    case ProblemKind::plan_failed:
         return Verdict::healthy; // The verdict is about the brokers and their data.
     default:
         return problem.severity == Severity::info ? Verdict::healthy : Verdict::at_risk;

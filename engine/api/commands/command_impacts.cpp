@@ -5,10 +5,12 @@
 #include "api/commands/bulk_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
+#include "api/commands/plan_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/topic_commands.h"
 
 #include <algorithm>
+#include <set>
 
 namespace api {
 namespace {
@@ -90,13 +92,24 @@ Impact ApplyResources::impact() const {
     return result;
 }
 
-Impact ReassignPartitions::impact() const {
-    Impact result = destructive(Risk::reassign_partitions, moves.size());
-    for (const ReplicaMove& move : moves)
-        if (!move.replicas.empty()) result.names.push_back(move.topic);
+Impact ExecutePlan::impact() const {
+    // Nobody can type the names of a thousand topics, so the cluster's name confirms a larger plan.
+    constexpr std::size_t max_named_topics = 3;
 
-    const bool only_cancels = result.names.empty();
-    return only_cancels ? Impact{Effect::changes} : result;
+    std::set<std::string> topics;
+    for (const PartitionMove& move : plan.moves) topics.insert(move.key.topic);
+    if (topics.size() > max_named_topics) topics.clear();
+
+    if (plan.moves.empty()) return {plan.removed_brokers.empty() ? Effect::changes : Effect::destroys};
+    return destructive(Risk::reassign_partitions, plan.moves.size(), {topics.begin(), topics.end()});
+}
+
+Impact ResumePlan::impact() const {
+    return destructive(Risk::reassign_partitions, 0);
+}
+
+Impact CancelReassignments::impact() const {
+    return {Effect::changes};
 }
 
 Impact ElectLeaders::impact() const {

@@ -1,10 +1,11 @@
 #pragma once
-// Commands for node lifecycle, fault injection, reassignment and leader election. Only a local cluster
+// Commands for node lifecycle, fault injection, brokers and leader election. Only a local cluster
 // supports them; other sessions respond with Failed. Each fault has a FaultRow until it is lifted. Values
 // only; any thread.
 
 #include "api/commands/command.h"
 #include "api/rows/faults.h"
+#include "api/rows/plan.h"
 
 #include <vector>
 
@@ -110,21 +111,7 @@ struct DismissLosses {
     static constexpr Effect effect = Effect::changes;
 };
 
-// ---- replicas and leaders
-
-struct ReplicaMove {
-    std::string topic;
-    std::int32_t partition = 0;
-    std::vector<std::int32_t> replicas; ///< The new assignment, preferred leader first. Empty cancels.
-};
-/// Responds when the reassignment is accepted. Rows and events report its progress.
-struct ReassignPartitions {
-    std::vector<ReplicaMove> moves;
-    std::int64_t throttle = 0;        ///< Bytes per second per broker; 0 means unthrottled.
-    bool wait_for_completion = false; ///< Respond only when all target replicas are in sync.
-
-    Impact impact() const;
-};
+// ---- leaders and brokers
 
 enum class ElectionKind { preferred, unclean };
 struct TopicPartitionRef {
@@ -142,15 +129,16 @@ struct ElectLeaders {
 struct AddBroker {
     static constexpr Effect effect = Effect::changes;
     std::string az;
-    std::int64_t storage_bytes = 0; ///< 0 uses the size of the largest existing broker.
-    bool create_az = false;         ///< Adds `az` to the cluster if it is new. Otherwise that is an error.
+    std::int64_t storage_bytes = 0;   ///< 0 uses the size of the largest existing broker.
+    bool create_az = false;           ///< Adds `az` to the cluster if it is new. Otherwise that is an error.
+    std::optional<std::int32_t> id{}; ///< Unset uses the next free one.
 };
-/// Moves all replicas off the broker, stops and unregisters it, and deletes its folder. Responds on
-/// completion.
+/// Runs a plan that drains the broker, stops and unregisters it, and deletes its folder. Responds when the
+/// plan has ended. If the current plan already removes the broker, it waits for that one.
 struct RemoveBroker {
     static constexpr Effect effect = Effect::destroys;
     std::int32_t broker = 0;
-    std::int64_t throttle = 0;
+    std::int64_t throttle = PlanLimits().throttle;
 };
 /// Increases a broker's storage; as on MSK, it cannot shrink. The change is durable before the response.
 struct GrowStorage {
@@ -170,11 +158,10 @@ struct ExportKafkaResponse {
     std::vector<std::string> files; ///< One file per node, then the README.
 };
 
-using FaultCommands =
-    base::TypeList<KillNode, StopNode, StartNode, FreezeNode, ThawNode, LosePower, CutAz, HealAz, SetLink,
-                   SetDisk, LiftFault, LiftAllFaults, StartMaintenance, StopMaintenance, DismissLosses,
-                   ReassignPartitions, ElectLeaders, AddBroker, RemoveBroker, GrowStorage, ExportKafka,
-                   LoseVolume, SetAutomaticRecovery>;
+using FaultCommands = base::TypeList<KillNode, StopNode, StartNode, FreezeNode, ThawNode, LosePower, CutAz,
+                                     HealAz, SetLink, SetDisk, LiftFault, LiftAllFaults, StartMaintenance,
+                                     StopMaintenance, DismissLosses, ElectLeaders, AddBroker, RemoveBroker,
+                                     GrowStorage, ExportKafka, LoseVolume, SetAutomaticRecovery>;
 template <base::ListedIn<FaultCommands> T>
 inline constexpr bool is_command<T> = true;
 

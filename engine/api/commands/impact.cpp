@@ -112,6 +112,8 @@ std::vector<std::string> names_to_confirm(const Impact& impact, const std::strin
 }
 
 std::string impact_text(const Impact& impact) {
+    if (impact.risk == Risk::reassign_partitions && impact.count == 0)
+        return "This continues the plan. Replicas that are not in its new assignments are deleted.";
     if (impact.risk == Risk::unclean_election && impact.count == 0)
         return "This runs an unclean election in every offline partition, which can lose records.";
     if (impact.risk == Risk::write_records && impact.count == 0) {

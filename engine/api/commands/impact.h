@@ -25,9 +25,9 @@ enum class Risk {
     create_internal_topics,
     delete_topics,
     truncate_partitions,
-    add_partitions, ///< Counts the partitions that the topic will have.
-    reassign_partitions,
-    unclean_election, ///< Counts partitions. 0 means every offline one.
+    add_partitions,      ///< Counts the partitions that the topic will have.
+    reassign_partitions, ///< 0 means the rest of a plan.
+    unclean_election,    ///< Counts partitions. 0 means every offline one.
     alter_configs,
     delete_groups,
     delete_offsets, ///< Counts topics.

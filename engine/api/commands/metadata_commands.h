@@ -19,6 +19,8 @@ inline constexpr std::int64_t latest_timestamp = -1, earliest_timestamp = -2;
 struct DescribeTopics {
     static constexpr Effect effect = Effect::reads;
     std::vector<std::string> names; ///< Empty describes all topics, including internal ones.
+    /// If a replica is out of sync, asks the controller whether a reassignment is adding it.
+    bool with_reassignments = false;
 };
 /// Responds when every reachable broker knows the topic and every partition has a leader. After CreateTopic,
 /// this lets a client use the topic without retries.
@@ -34,6 +36,7 @@ struct PartitionMetadata {
     std::int32_t leader = -1; ///< -1 if the partition is offline.
     std::int32_t leader_epoch = -1;
     std::vector<std::int32_t> replicas, isr;
+    std::vector<std::int32_t> adding{}, removing{}; ///< See DescribeTopics::with_reassignments.
 };
 
 struct TopicMetadata {
@@ -45,6 +48,7 @@ struct TopicMetadata {
 
 struct TopicsResponse {
     std::vector<TopicMetadata> topics;
+    bool are_reassignments_unknown = false; ///< The controller was asked, and did not list them.
 };
 
 using MetadataCommands = base::TypeList<DescribeTopics, AwaitTopic>;

@@ -28,13 +28,14 @@ struct ClusterPlan {
     std::vector<NewBroker> added_brokers;
     std::vector<PartitionMove> moves; ///< At most one for each partition.
     std::vector<std::int32_t> removed_brokers;
+    bool is_revert = false; ///< It may restore a worse spread over AZs.
 
     bool empty() const { return added_brokers.empty() && moves.empty() && removed_brokers.empty(); }
     bool operator==(const ClusterPlan&) const = default;
 };
 
 /// Responds when the plan has been checked against the current state and saved. Nothing has moved if it
-/// fails.
+/// fails. A plan without any effect succeeds, and leaves ClusterRow::plan as it is.
 struct ExecutePlan {
     ClusterPlan plan;
     PlanLimits limits;
@@ -68,7 +69,7 @@ struct GetRevertPlan {
     static constexpr Effect effect = Effect::reads;
 };
 struct RevertPlanResponse {
-    ClusterPlan plan; ///< For ExecutePlan: undoes the moves that the last plan has completed.
+    ClusterPlan plan; ///< For ExecutePlan: undoes what the last plan has completed.
 };
 
 /// Rolls back reassignments in progress, including those of other tools.
@@ -78,8 +79,8 @@ struct CancelReassignments {
     Impact impact() const;
 };
 
-using PlanCommands =
-    base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, DismissPlan, GetRevertPlan, CancelReassignments>;
+using PlanCommands = base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, DismissPlan,
+                                    GetRevertPlan, CancelReassignments>;
 template <base::ListedIn<PlanCommands> T>
 inline constexpr bool is_command<T> = true;
 

@@ -12,6 +12,10 @@ enum class SpreadCheck {
     skipped, ///< For a revert, which restores the earlier spread over AZs even if that was worse.
 };
 
+inline SpreadCheck spread_check_of(const ClusterPlan& plan) {
+    return plan.is_revert ? SpreadCheck::skipped : SpreadCheck::enforced;
+}
+
 /// Refuses a stale, malformed or unsafe plan. Otherwise returns it with each move's `from`, `topic_id` and
 /// `bytes` set, and without the moves that have no effect, such as those that are already complete.
 /// Each disk has room for all its new replicas before it loses any, so the moves can run in any order.

@@ -48,9 +48,11 @@ struct PlanProgress {
     std::optional<std::int64_t> remaining_ms; ///< An estimate; unset while nothing advances.
     std::vector<std::int32_t> added_brokers;
     std::vector<std::int32_t> removed_brokers;
-    std::string detail; ///< Why it waits, has skipped moves or has failed, and the next step.
-    bool is_blocked = false; ///< It cannot finish without help, for the reason in `detail`.
+    std::string detail;        ///< Why it waits, has skipped moves or has failed, and the next step.
+    bool is_blocked = false;   ///< It cannot finish without help, for the reason in `detail`.
     bool is_dismissed = false; ///< Its failure is no longer a problem.
+    /// It has ended while a throttled broker was offline. CancelPlan then removes that broker's rate.
+    bool has_leftover_throttle = false;
     bool operator==(const PlanProgress&) const = default;
 };
 

@@ -173,15 +173,6 @@ struct ProduceAllResult {
     ProduceAllResult() = default;
 };
 
-/// The new replicas of a partition. An empty list cancels a reassignment in progress.
-struct Reassignment {
-    std::string topic;
-    std::int32_t partition = 0;
-    std::vector<std::int32_t> replicas; ///< The first is the preferred leader.
-
-    Reassignment() = default;
-};
-
 class ClusterClient {
 public:
     ClusterClient(boost::asio::io_context& context, const base::Clock& clock, ClusterOptions options);
@@ -211,8 +202,6 @@ public:
     /// Deletes records before `offset` (-1 for the high watermark). Returns the new log start offset.
     Awaitable<base::Result<std::int64_t>> delete_records(std::string topic, std::int32_t partition,
                                                          std::int64_t offset);
-    /// Starts reassignments (KIP-455). Returns the first rejection as the error; the others may have started.
-    Awaitable<base::Result<>> reassign(std::vector<Reassignment> moves);
     /// Elects leaders (KIP-460), for all partitions if `partitions` is empty. ELECTION_NOT_NEEDED is not an
     /// error.
     using TopicPartition = std::pair<std::string, std::int32_t>;

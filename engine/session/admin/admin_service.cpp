@@ -11,8 +11,8 @@
 #include "session/admin/commit_verification.h"
 #include "session/admin/config_admin.h"
 #include "session/admin/group_admin.h"
+#include "session/admin/plans/plan_rounds.h"
 #include "session/admin/quota_admin.h"
-#include "session/admin/reassignment_admin.h"
 #include "session/admin/record_admin.h"
 #include "session/admin/resources/apply_log.h"
 #include "session/admin/resources/resource_admin.h"
@@ -29,6 +29,30 @@ namespace {
 
 Awaitable<base::Result<>> create_topic(ClusterClient& client, const api::CreateTopic& command) {
     return client.create_topic(to_new_topic(command));
+}
+
+/// A reassignment lasts only while a replica is out of sync, so a healthy topic needs no request.
+Awaitable<void> add_reassignments(ClusterClient& client, api::TopicsResponse& response) {
+    std::map<ClusterClient::TopicPartition, api::PartitionMetadata*> out_of_sync;
+    for (api::TopicMetadata& topic : response.topics) {
+        for (api::PartitionMetadata& partition : topic.partitions)
+            if (partition.isr.size() < partition.replicas.size())
+                out_of_sync[{topic.name, partition.index}] = &partition;
+    }
+    if (out_of_sync.empty()) co_return;
+
+    const auto ongoing = co_await client::try_list_reassignments(client);
+    response.are_reassignments_unknown = !ongoing;
+    if (!ongoing) co_return;
+
+    for (const auto& [key, move] : *ongoing) {
+        if (!out_of_sync.contains(key)) continue;
+
+        api::PartitionMetadata& partition = *out_of_sync.at(key);
+        partition.replicas = move.replicas;
+        partition.adding = move.adding;
+        partition.removing = move.removing;
+    }
 }
 
 Awaitable<base::Result<api::TopicsResponse>> describe_topics(ClusterClient& client,
@@ -48,6 +72,7 @@ Awaitable<base::Result<api::TopicsResponse>> describe_topics(ClusterClient& clie
             topic.partitions.push_back({it.index, it.leader, it.leader_epoch, it.replicas, it.isr});
     }
 
+    if (command.with_reassignments) co_await add_reassignments(client, response);
     co_return std::move(response);
 }
 
@@ -180,7 +205,7 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_query<api::CreateTopics>(router, create_many_topics);
     add_query<api::DeleteTopics>(router, delete_many_topics);
     add_action<api::DeleteRecords>(router, delete_records);
-    add_handler<api::ReassignPartitions>(router, reassign_partitions);
+    add_action<api::CancelReassignments>(router, cancel_reassignments);
     add_action<api::ElectLeaders>(router, elect_leaders);
 
     add_query<api::DescribeConfig>(router, describe_config);

@@ -23,7 +23,7 @@ const NeededOperations needed_operations[] = {
     {.command = typeid(api::DeleteTopic), .topic = "Delete"},
     {.command = typeid(api::AddPartitions), .topic = "Alter"},
     {.command = typeid(api::DeleteRecords), .topic = "Delete"},
-    {.command = typeid(api::ReassignPartitions), .cluster = "Alter"},
+    {.command = typeid(api::ExecutePlan), .cluster = "Alter"},
     {.command = typeid(api::ElectLeaders), .cluster = "Alter"},
     {.command = typeid(api::DescribeConfig),
      .topic = "DescribeConfigs",

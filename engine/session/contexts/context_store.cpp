@@ -2,6 +2,7 @@
 // are stored before the context that refers to them, so a crash never pairs a context with the wrong secrets.
 #include "session/contexts/context_store.h"
 
+#include "base/hash.h"
 #include "base/json/fields.h"
 #include "base/log.h"
 #include "base/text.h"
@@ -393,6 +394,15 @@ fs::path ContextStore::state_folder(const std::string& name) const {
         folder_ == default_folder() ? xdg_folder("XDG_STATE_HOME", ".local/state") : fs::path();
     // If both variables name one folder, a context's state must not collide with the store's files.
     return (state.empty() || state == folder_ ? folder_ / "state" : state) / name;
+}
+
+fs::path ContextStore::plan_folder(const std::string& cluster_id) {
+    const fs::path state = xdg_folder("XDG_STATE_HOME", ".local/state");
+    if (state.empty()) return {};
+
+    // The brokers choose the ID, so it may not be a file name.
+    const auto hash = static_cast<std::uint32_t>(base::murmur2(base::as_bytes(cluster_id)));
+    return state.parent_path() / "plans" / (is_valid_name(cluster_id) ? cluster_id : std::to_string(hash));
 }
 
 } // namespace contexts

@@ -37,6 +37,8 @@ public:
     /// The private folder for the context's metrics and alarms. It may not exist yet; remove() deletes it.
     /// Empty for an invalid name.
     std::filesystem::path state_folder(const std::string& name) const;
+    /// The folder of a cluster's plan, which all its contexts share. Empty without a home folder.
+    static std::filesystem::path plan_folder(const std::string& cluster_id);
 
 private:
     std::filesystem::path folder_;

@@ -5,6 +5,7 @@
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "services/monitoring/monitor.h"
+#include "session/admin/plans/plan_journal.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
 #include "session/local/event_history_file.h"
@@ -76,7 +77,7 @@ bool belongs_to_cluster(const fs::path& entry) {
     if (exact == "security" || exact == remote_storage_folder ||
         std::ranges::count(base::extensions<Extension>(), exact, &Extension::data_folder) > 0 ||
         is_numbered_name(exact, "broker-") || is_numbered_name(exact, "lost-broker-") ||
-        is_numbered_name(exact, "controller-"))
+        is_numbered_name(exact, "former-broker-") || is_numbered_name(exact, "controller-"))
         return !is_regular_file(fs::symlink_status(entry, error));
 
     if (is_real_folder(entry)) return false;
@@ -85,7 +86,7 @@ bool belongs_to_cluster(const fs::path& entry) {
     for (const std::string_view known :
          {node_list_name, loss_list_name, event_history_name, control_socket_name, account_file,
           remote_folder_marker, remote_generations_file, monitoring::store_name, monitoring::settings_name,
-          replaced_quotas_file, "audit.jsonl"})
+          replaced_quotas_file, admin::plan_journal_name, admin::plan_status_name, "audit.jsonl"})
         if (name == known) return true;
     return is_numbered_name(name, "audit.", ".jsonl");
 }

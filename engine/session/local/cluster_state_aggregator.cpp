@@ -585,6 +585,9 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     row.remote = report.remote;
     row.observed_ms = clock_.wall_ms();
 
+    topic.catch_up[index].observe(row, row.observed_ms);
+    row.move_stalled = topic.catch_up[index].is_stalled();
+
     feed_.put(row);
     touched.insert(report.topic);
 }
@@ -730,6 +733,7 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     const std::size_t known = topic.partitions.size();
     topic.partitions.resize(report.partitions.size());
     topic.reports.resize(report.partitions.size());
+    topic.catch_up.resize(report.partitions.size());
     topic.evidence.resize(report.partitions.size());
 
     for (std::size_t i = 0; i < report.partitions.size(); ++i) {

@@ -3,6 +3,7 @@
 // metadata image with the leader's offsets, and a broker's state joins its own report with the controller's.
 // Called from every loop; one mutex, held briefly.
 
+#include "api/analysis/reassignments.h"
 #include "api/feed.h"
 #include "api/rows/row_store.h"
 #include "base/clock.h"
@@ -130,6 +131,7 @@ private:
         api::TopicRow row;
         std::vector<api::PartitionRow> partitions;
         std::vector<node::PartitionReport> reports; ///< By partition. An empty topic name means no report.
+        std::vector<api::CatchUpWatch> catch_up;    ///< By partition.
         std::vector<LossEvidence> evidence;         ///< By partition.
     };
     using StateChange = std::optional<api::BrokerStateChanged>;

@@ -2,6 +2,7 @@
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/plan_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/topic_commands.h"
@@ -13,7 +14,7 @@ api::Capabilities capabilities_of(const CommandRouter& router) {
             .manage_topics = router.handles<api::CreateTopic>(),
             .produce = router.handles<api::ProduceRecord>(),
             .consume = router.handles<api::ScanRecords>(),
-            .move_replicas = router.handles<api::ReassignPartitions>()};
+            .move_replicas = router.handles<api::ExecutePlan>()};
 }
 
 api::SecurityCapabilities security_capabilities_of(const CommandRouter& router) {

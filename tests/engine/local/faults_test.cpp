@@ -1,6 +1,7 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/plan_commands.h"
 #include "engine/local/watcher.h"
 #include "session/local/embedded_cluster.h"
 #include "support/test_program.h"
@@ -407,7 +408,8 @@ private slots:
         QVERIFY(watch.wait_for([&] { return watch.partitions.contains({"pair", 0}); }));
         const std::int32_t old = watch.partitions[{"pair", 0}].replicas[0];
         const std::int32_t other = old % 3 + 1;
-        VERIFY_HOLDS(watch.ask(api::ReassignPartitions{{{"pair", 0, {other}}}, 0}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::ExecutePlan{{.moves = {{.key = {"pair", 0}, .to = {other}}}}}),
+                     api::Done);
         const auto moved = [&](api::ReassignmentStep step) {
             return event_index<api::ReassignmentChanged>(watch, [&](const auto& change) {
                 return change.topic == "pair" && change.step == step && change.replicas == std::vector{other};

@@ -1,5 +1,6 @@
 #include "api/commands/fault_commands.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/plan_commands.h"
 #include "api/commands/security_commands.h"
 #include "engine/local/watcher.h"
 #include "session/local/embedded_cluster.h"
@@ -72,6 +73,9 @@ private slots:
         // The removal then waits for the controller to unregister the broker.
         VERIFY_HOLDS(watch.ask(api::FreezeNode{{NodeKind::controller, 101}}), api::Done);
         const api::RequestId removal = session.submit(api::RemoveBroker{2});
+        QVERIFY(watch.wait_for([&] {
+            return watch.cluster.plan && watch.cluster.plan->phase == api::PlanPhase::removing_brokers;
+        }));
         VERIFY_ENDS_WITH(watch.ask(api::StartNode{broker}).get<api::Failed>().detail, "is being removed.");
 
         VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
@@ -82,22 +86,37 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
-        api::ReassignPartitions place;
-        place.moves = {{"orders", 0, {2, 1}}};
-        place.wait_for_completion = true;
-        VERIFY_HOLDS(watch.ask(place), api::Done);
-        // The drain then waits for its only possible target.
-        VERIFY_HOLDS(watch.ask(api::StopNode{{NodeKind::broker, 3}}), api::Done);
-        const api::RequestId removal = session.submit(api::RemoveBroker{2});
+        VERIFY_HOLDS(watch.ask(api::CreateTopic{"orders", 1, 3, {}}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::AddBroker{"a"}), api::Done);
+        const std::string value(900'000, 'v');
+        for (int i = 0; i < 4; ++i)
+            VERIFY_HOLDS(watch.ask(record("orders", "k", value.c_str())), api::ProduceResponse);
+
+        const api::RequestId removal = session.submit(api::RemoveBroker{.broker = 2, .throttle = 1'000});
         QVERIFY(watch.wait_for([&] { return !watch.partitions[{"orders", 0}].adding.empty(); }));
 
-        api::ReassignPartitions cancel;
-        cancel.moves = {{"orders", 0, {}}};
-        VERIFY_HOLDS(watch.ask(cancel), api::Done);
+        VERIFY_HOLDS(watch.ask(api::CancelPlan{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
         VERIFY_STARTS_WITH(watch.finished.at(removal).get<api::Failed>().detail, "Broker 2 was not removed");
         QCOMPARE(watch.brokers[2].state, NodeState::online);
+    }
+    void one_plan_adds_twelve_brokers_and_its_revert_removes_them() {
+        local::EmbeddedCluster session(*api::preset("ha"), {});
+        Watcher watch(session);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        const auto is_completed = [&] { return watch.cluster.plan->state == api::PlanState::completed; };
+
+        api::ExecutePlan grow;
+        for (std::int32_t id = 4; id <= 15; ++id)
+            grow.plan.added_brokers.push_back({id, std::string(1, "abcd"[id % 4])});
+        VERIFY_HOLDS(watch.ask(grow), api::Done);
+        QVERIFY(watch.wait_for(is_completed));
+        QCOMPARE(std::ssize(watch.brokers), 15);
+
+        const api::ExecutePlan revert{watch.ask(api::GetRevertPlan{}).get<api::RevertPlanResponse>().plan};
+        VERIFY_HOLDS(watch.ask(revert), api::Done);
+        QVERIFY(watch.wait_for(is_completed));
+        QCOMPARE(std::ssize(watch.brokers), 3);
     }
     void a_removal_and_a_topic_that_needs_the_broker_do_not_both_succeed() {
         local::EmbeddedCluster session(*api::preset("dev"), {});

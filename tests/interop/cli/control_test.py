@@ -112,7 +112,7 @@ class Control(unittest.TestCase):
                 return {row['id']: row['replicas'] for row in status(self.folder)['brokers']}
 
             original = partition()['replicas']
-            unused = [broker for broker in range(1, 7) if broker not in original]
+            unused = [(broker + 2) % 6 + 1 for broker in original[1:]]  # The other brokers of their AZs.
             goal = unused[:2] + original[:1]
             before = replica_counts()
             args = ('reassign', 'orders', '0', ','.join(map(str, goal)))

@@ -61,7 +61,7 @@ class JsonOutput(unittest.TestCase):
         ripariumctl('context', 'add', 'shop', '-b', bootstrap)
 
         cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
-        listed = 'topic group quota transaction acl user schema connector fault-rule load-generator certificate metrics alarm'
+        listed = 'topic group quota transaction acl user schema connector fault-rule load-generator certificate metrics alarm reassign'
         return {**{f'{name} list': cluster for name in listed.split()},
                 **{f'{name} list': account for name in ('function', 'mapping', 'firehose')},
                 **{f'{name} list': [] for name in ('cluster', 'context', 'plugin', 'components', 'scenario', 'lab')},

@@ -74,7 +74,7 @@ class InterruptedReassignments(unittest.TestCase):
         self.assertIn('No changes', self.server.ctl('apply', '-f', document, '--prune', '--yes'))
         self.assertTrue(self.is_throttled())
 
-        self.server.ctl('reassign', 'moved', '0', '1')
+        self.server.ctl('reassign', 'cancel')
         until(lambda: not self.is_throttled(), 'the throttle is removed')
 
 

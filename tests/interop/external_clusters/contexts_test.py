@@ -140,7 +140,7 @@ class WithCluster(ContextTest):
         self.add('--read-write')
         self.ctl('topic create throttled:1:1')
         self.ctl('config set broker 2 leader.replication.throttled.rate=12345678')
-        error = self.ctl('reassign throttled 0 1 --throttle 10MB/s --context remote', code=1).stderr
+        error = self.ctl('reassign throttled 0 1,2 --throttle 10MB/s --context remote', code=1).stderr
         self.assertIn('broker 2 already has a replication throttle', error)
         self.assertIn('12345678', self.ctl('config describe broker 2').stdout)
         self.ctl(error.split('ripariumctl ')[-1].splitlines()[0])

@@ -2,15 +2,14 @@
 import concurrent.futures
 import json
 import shutil
-import subprocess
 import threading
 import unittest
 
 import confluent_kafka
 
-from harness import fault_harness
+from harness import fault_harness, other_tool
 from harness.control import status
-from harness.server import CTL, Folder, Server
+from harness.server import Folder, Server
 from harness.waiting import until, until_equal
 
 
@@ -243,8 +242,7 @@ class PlannedWork(HealthCase):
         first, second = described()['partition_details'][0]['replicas']
         target = 6 - first - second
         self.server.ctl('broker', 'stop', target)
-        move = self.enterContext(subprocess.Popen([CTL, '--data-dir', self.folder, 'reassign', 'orders', '0', f'{first},{target}']))
-        self.addCleanup(move.kill)  # It waits for the stopped broker.
+        other_tool.reassign(self.server.address(first - 1), 'orders', 0, [first, target])
         until(lambda: len(described()['partition_details'][0]['replicas']) == 3, 'the move')
         self.assertEqual((described()['under_replicated'], status(self.folder)['partitions']['under_replicated']), (0, 0))
         self.server.ctl('broker', 'stop', second)

@@ -2,13 +2,13 @@
 import json
 import pathlib
 import re
-import subprocess
 import unittest
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
-from harness.server import CTL, Folder, Server, run_cli
+from harness import other_tool
+from harness.server import Folder, Server, run_cli
 from harness.waiting import until
 
 COMMITS = {'beyond': {'orders': 500}, 'partial': {'orders': 1, 'offline': 0}, 'uncertain': {'orders': 3, 'offline': 0}}
@@ -97,9 +97,8 @@ class DeadBroker(Outage):
             until(lambda: 'partial' in (page := read()) and 'beyond' not in page, 'only the known lag is shown')
 
     def test_a_dump_and_a_clone_keep_the_broker_and_the_replication_factors(self):
-        pending = self.enterContext(subprocess.Popen([CTL, 'reassign', 'moving', '0', '3', '-b', self.server.bootstrap]))
-        self.addCleanup(pending.kill)
-        until(lambda: self.json('topic', 'describe', 'moving')[0]['replicas'] == 2, 'the reassignment waits for the dead broker')
+        other_tool.reassign(self.server.address(), 'moving', 0, [3])
+        until(lambda: self.json('topic', 'describe', 'moving')[0]['partition_details'][0]['adding'], 'the reassignment waits for the dead broker')
 
         clone = self.folder / 'clone.json'
         run_cli('clone', '--from', self.context, clone)

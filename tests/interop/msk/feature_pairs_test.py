@@ -153,6 +153,7 @@ class FeaturePairs(unittest.TestCase):
 
     def lose_volume(self):
         """The topic loses its only replicas. The connector then has only its commit, and the others a running consumer."""
+        self.shop.ctl('topic', 'alter', 'orders', '-c', 'min.insync.replicas=1')
         for partition in range(self.shop.partitions):
             self.shop.ctl('reassign', 'orders', partition, 2)
         self.shop.ctl('connector', 'stop', 'sink')

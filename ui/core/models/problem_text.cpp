@@ -6,6 +6,7 @@
 #include "ui/core/models/access_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/models/reassignment_text.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -438,6 +439,13 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::certificate_misplaced:
     case ProblemKind::certificate_expires:
         describeCertificateProblem(problem, out);
+        break;
+    case ProblemKind::reassignment_stuck:
+    case ProblemKind::plan_blocked:
+    case ProblemKind::plan_interrupted:
+    case ProblemKind::plan_failed:
+        out = reassignmentProblemText(problem, rows);
+        if (!problem.stuck) return out; // The engine's detail may start with a topic name.
         break;
     case ProblemKind::restart_due:
         out.title = Problems::tr("A listener or configuration change is incomplete");

@@ -25,6 +25,11 @@ enum class Remedy {
     access,  ///< Opens the Access tab.
     certificates,
     transactions,
+    cancel_moves, ///< Rolls back the reassignments that are stuck because of Problem::stuck.
+    plan_throttle,
+    resume_plan,
+    cancel_plan,
+    dismiss_plan,
     service,      ///< Opens the page of Problem::service.
     grow_storage, ///< Opens the dialog that grows the storage of Problem::node.
     storage,      ///< Opens the Storage tab of the only affected topic, or else the Storage page.

@@ -19,6 +19,8 @@ struct ConfirmDeletion {
 };
 
 QString ConfirmDeletion::impactText(const api::Impact& impact) {
+    if (impact.risk == api::Risk::reassign_partitions && impact.count == 0)
+        return tr("This continues the plan. Replicas that are not in its new assignments are deleted.");
     if (impact.risk == api::Risk::unclean_election && impact.count == 0)
         return tr("This runs an unclean election in every offline partition, which can lose records.");
     if (impact.risk == api::Risk::write_records && impact.count == 0) {

@@ -1,6 +1,7 @@
 #include "ui/features/faults/problems_dock.h"
 
 #include "api/commands/fault_commands.h"
+#include "api/commands/plan_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/rows/layout.h"
 #include "api/rows/schema_registry_row.h"
@@ -18,6 +19,8 @@
 #include "ui/features/faults/practice_entries.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
+#include "ui/features/planning/ongoing_moves.h"
+#include "ui/features/planning/plan_control.h"
 #include "ui/features/topics/create_topic_dialog.h"
 
 #include <QDateTime>
@@ -73,6 +76,20 @@ void showGroupsOf(ClusterContext& cluster, const api::Problem& problem) {
     cluster.go(u"group"_s, {qt(problem.client ? problem.client->health.group : problem.groups.front().id)});
 }
 
+/// A problem names only its first partitions.
+void promptCancelStuckMoves(ClusterContext& cluster, const api::Problem& problem, QWidget* window) {
+    std::vector<api::PartitionKey> partitions;
+    for (const api::OngoingMove& move : api::ongoing_moves(cluster.bridge().rows()))
+        if (move.stuck == problem.stuck) partitions.push_back(move.key);
+
+    if (!partitions.empty()) promptCancelMoves(cluster, std::move(partitions), window);
+}
+
+void runPlanAction(ClusterContext& cluster, const QString& id, QWidget* window) {
+    for (const ActionInfo& action : planControlActions(cluster))
+        if (action.id == id) action.run(&cluster, window);
+}
+
 } // namespace
 
 int currentProblemCount(const ClusterContext& cluster) {
@@ -99,6 +116,16 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::timeline:
         showPanelTab(window, u"timeline"_s);
         return;
+    case Remedy::cancel_moves:
+        return promptCancelStuckMoves(cluster, problem, window);
+    case Remedy::plan_throttle:
+        return runPlanAction(cluster, u"plan.throttle"_s, window);
+    case Remedy::resume_plan:
+        return runPlanAction(cluster, u"plan.resume"_s, window);
+    case Remedy::cancel_plan:
+        return runPlanAction(cluster, u"plan.cancel"_s, window);
+    case Remedy::dismiss_plan:
+        return submitOrReport(cluster, api::DismissPlan{}, window);
     case Remedy::dismiss:
         submitOrReport(cluster, api::DismissLosses{}, window);
         return;

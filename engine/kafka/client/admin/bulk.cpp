@@ -1,11 +1,11 @@
 #include "kafka/client/admin/bulk.h"
 
+#include "kafka/client/admin/reassignments.h"
 #include "kafka/client/admin_call.h"
 #include "kafka/wire/messages/admin/acls.h"
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/configs.h"
 #include "kafka/wire/messages/admin/quotas.h"
-#include "kafka/wire/messages/admin/reassignments.h"
 #include "kafka/wire/messages/admin/topics.h"
 #include "kafka/wire/messages/metadata.h"
 #include "kafka/wire/messages/sasl.h"
@@ -216,24 +216,14 @@ list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> brok
 
 Awaitable<base::Result<std::map<std::string, std::int16_t>>>
 list_factors_before_reassignment(const ClusterClient& cluster) {
-    using Response = wire::ListPartitionReassignmentsResponse;
-    const auto state = cluster.state();
-    wire::ListPartitionReassignmentsRequest request;
-    request.timeout_ms = admin_timeout_ms;
-    const auto error_of = [](const Response& response, bool) {
-        return response.error_code == 0 ? no_error()
-                                        : broker_error(response.error_code, response.error_message);
-    };
-    const auto done = co_await call_with_retries<Response>(state, request, error_of, base::Duration());
-    if (!done) co_return done.error();
+    const auto ongoing = co_await list_reassignments(cluster);
+    if (!ongoing) co_return ongoing.error();
 
     std::map<std::string, std::int16_t> factors;
-    for (const auto& topic : done->topics) {
-        for (const auto& move : topic.partitions) {
-            const std::int64_t before = std::ssize(move.replicas) - std::ssize(move.adding_replicas);
-            std::int16_t& smallest = factors.try_emplace(topic.name, INT16_MAX).first->second;
-            smallest = static_cast<std::int16_t>(std::clamp<std::int64_t>(before, 1, smallest));
-        }
+    for (const auto& [partition, move] : *ongoing) {
+        const std::int64_t before = std::ssize(move.replicas) - std::ssize(move.adding);
+        std::int16_t& smallest = factors.try_emplace(partition.first, INT16_MAX).first->second;
+        smallest = static_cast<std::int16_t>(std::clamp<std::int64_t>(before, 1, smallest));
     }
     co_return factors;
 }

@@ -3,6 +3,7 @@
 #include "kafka/client/admin/reassignments.h"
 #include "kafka/client/admin_call.h"
 #include "kafka/wire/messages/admin/cluster.h"
+#include "kafka/wire/messages/admin/log_dirs.h"
 #include "kafka/wire/messages/admin/reassignments.h"
 
 #include <fmt/format.h>
@@ -13,13 +14,11 @@ namespace {
 
 constexpr std::int8_t preferred_election = 0, unclean_election = 1;
 
-base::Error first_rejection(const wire::AlterPartitionReassignmentsResponse& response) {
-    if (response.error_code != 0) return broker_error(response.error_code, response.error_message);
-    for (const auto& topic : response.responses) {
-        for (const auto& partition : topic.partitions)
-            if (partition.error_code != 0) return broker_error(partition.error_code, partition.error_message);
-    }
-    return no_error();
+constexpr std::chrono::seconds short_attempt_timeout{3};
+
+template <class Response>
+base::Error top_level_error(const Response& response, bool) {
+    return response.error_code == 0 ? no_error() : broker_error(response.error_code, response.error_message);
 }
 
 base::Error first_rejection(const wire::ElectLeadersResponse& response) {
@@ -35,83 +34,170 @@ base::Error first_rejection(const wire::ElectLeadersResponse& response) {
     return no_error();
 }
 
-wire::AlterPartitionReassignmentsRequest request_of(std::vector<Reassignment> moves) {
-    std::map<std::string, std::vector<Reassignment*>> by_topic;
-    for (Reassignment& move : moves) by_topic[move.topic].push_back(&move);
-
+wire::AlterPartitionReassignmentsRequest request_of(const Assignments& assignments) {
     wire::AlterPartitionReassignmentsRequest request;
     request.timeout_ms = admin_timeout_ms;
-    for (const auto& [name, partitions] : by_topic) {
-        auto& topic = request.topics.emplace_back();
-        topic.name = name;
-        for (Reassignment* move : partitions) {
-            auto& partition = topic.partitions.emplace_back();
-            partition.partition_index = move->partition;
-            if (!move->replicas.empty()) partition.replicas = std::move(move->replicas);
-        }
-    }
 
+    for (const auto& [key, replicas] : assignments) {
+        if (request.topics.empty() || request.topics.back().name != key.first)
+            request.topics.emplace_back().name = key.first;
+
+        auto& partition = request.topics.back().partitions.emplace_back();
+        partition.partition_index = key.second;
+        if (!replicas.empty()) partition.replicas = replicas;
+    }
     return request;
 }
 
-} // namespace
-
-Awaitable<base::Result<>> ClusterClient::reassign(std::vector<Reassignment> moves) {
-    const auto state = state_;
-    const base::Duration topic_timeout = state->options.missing_topic_timeout;
-
-    auto request = request_of(std::move(moves));
-    const auto error_of = [](const wire::AlterPartitionReassignmentsResponse& response, bool) {
-        return first_rejection(response);
-    };
-    const auto done = co_await call_with_retries<wire::AlterPartitionReassignmentsResponse>(
-        state, request, error_of, topic_timeout);
-    if (!done) co_return done.error();
-    co_return base::Result<>();
-}
-
-Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::vector<Reassignment> moves) {
-    const auto state = cluster.state();
-    wire::ListPartitionReassignmentsRequest request;
-    request.timeout_ms = admin_timeout_ms;
-
-    const auto error_of = [](const wire::ListPartitionReassignmentsResponse& response, bool) {
-        return response.error_code == 0 ? no_error()
-                                        : broker_error(response.error_code, response.error_message);
-    };
-    const auto done = co_await call_with_retries<wire::ListPartitionReassignmentsResponse>(
-        state, request, error_of, base::Duration());
-    if (!done) co_return done.error();
-
-    std::set<ClusterClient::TopicPartition> ongoing;
-    for (const auto& topic : done->topics) {
-        for (const auto& partition : topic.partitions) {
-            ongoing.emplace(topic.name, partition.partition_index);
-            ongoing.emplace(topic.name, -1);
-        }
-    }
-
-    for (const Reassignment& move : moves)
-        if (ongoing.contains(std::pair(move.topic, move.partition))) co_return true;
-    co_return false;
-}
-
-Awaitable<base::Result<>> ClusterClient::elect_leaders(bool unclean, std::vector<TopicPartition> partitions) {
-    const auto state = state_;
-    const base::Duration topic_timeout = state->options.missing_topic_timeout;
-
+wire::ElectLeadersRequest election_request(std::int8_t type,
+                                           const std::vector<ClusterClient::TopicPartition>& partitions) {
     wire::ElectLeadersRequest request;
-    request.election_type = unclean ? unclean_election : preferred_election;
+    request.election_type = type;
     request.timeout_ms = admin_timeout_ms;
 
     std::map<std::string, std::vector<std::int32_t>> by_topic;
-    for (auto& [topic, partition] : partitions) by_topic[topic].push_back(partition);
+    for (const auto& [topic, partition] : partitions) by_topic[topic].push_back(partition);
     if (!by_topic.empty()) request.topic_partitions.emplace();
     for (auto& [name, indexes] : by_topic) {
         auto& topic = request.topic_partitions->emplace_back();
         topic.topic = name;
         topic.partitions = std::move(indexes);
     }
+    return request;
+}
+
+OngoingReassignments reassignments_in(const wire::ListPartitionReassignmentsResponse& response) {
+    OngoingReassignments ongoing;
+    for (const auto& topic : response.topics) {
+        for (const auto& partition : topic.partitions) {
+            OngoingReassignment& move = ongoing[{topic.name, partition.partition_index}];
+            move.replicas = partition.replicas;
+            move.adding = partition.adding_replicas;
+            move.removing = partition.removing_replicas;
+        }
+    }
+    return ongoing;
+}
+
+LogSizes log_sizes_in(const wire::DescribeLogDirsResponse& response) {
+    const auto limited = [](std::int64_t bytes) {
+        return std::clamp<std::int64_t>(bytes, 0, LogSizes::max_bytes);
+    };
+
+    LogSizes sizes;
+    std::set<std::pair<std::int64_t, std::int64_t>> volumes; // Directories can share a volume.
+    for (const auto& directory : response.results) {
+        for (const auto& topic : directory.topics) {
+            for (const auto& log : topic.partitions)
+                if (!log.is_future_key)
+                    sizes.by_partition[{topic.name, log.partition_index}] = limited(log.partition_size);
+        }
+        if (directory.usable_bytes >= 0 &&
+            directory.total_bytes >= std::max<std::int64_t>(directory.usable_bytes, 1))
+            volumes.emplace(limited(directory.total_bytes), limited(directory.usable_bytes));
+    }
+
+    for (const auto& [total, usable] : volumes) {
+        sizes.disk_size = limited(sizes.disk_size.value_or(0) + total);
+        sizes.disk_used = limited(sizes.disk_used.value_or(0) + total - usable);
+    }
+    return sizes;
+}
+
+} // namespace
+
+Awaitable<base::Result<PartitionRejections>> alter_reassignments(const ClusterClient& cluster,
+                                                                 const Assignments& assignments) {
+    using Response = wire::AlterPartitionReassignmentsResponse;
+    const auto request = request_of(assignments);
+    const auto done = co_await call_with_retries<Response>(cluster.state(), request,
+                                                           top_level_error<Response>, base::Duration());
+    if (!done) co_return done.error();
+
+    PartitionRejections rejections;
+    for (const auto& topic : done->responses) {
+        for (const auto& partition : topic.partitions) {
+            if (partition.error_code == 0) continue;
+            rejections[{topic.name, partition.partition_index}] =
+                broker_error(partition.error_code, partition.error_message);
+        }
+    }
+    co_return rejections;
+}
+
+Awaitable<base::Result<OngoingReassignments>> list_reassignments(const ClusterClient& cluster) {
+    using Response = wire::ListPartitionReassignmentsResponse;
+    wire::ListPartitionReassignmentsRequest request;
+    request.timeout_ms = admin_timeout_ms;
+
+    const auto done = co_await call_with_retries<Response>(cluster.state(), request,
+                                                           top_level_error<Response>, base::Duration());
+    if (!done) co_return done.error();
+    co_return reassignments_in(*done);
+}
+
+Awaitable<base::Result<OngoingReassignments>> try_list_reassignments(const ClusterClient& cluster) {
+    const auto state = cluster.state();
+    wire::ListPartitionReassignmentsRequest request;
+    request.timeout_ms = admin_timeout_ms;
+
+    wire::ListPartitionReassignmentsResponse response;
+    base::Result<> done = co_await state->send_to_any_broker(request, response, short_attempt_timeout);
+    if (done && response.error_code == static_cast<std::int16_t>(kafka::ErrorCode::not_controller)) {
+        // With ZooKeeper, brokers do not forward the request.
+        response = wire::ListPartitionReassignmentsResponse();
+        bool was_sent = false;
+        done = co_await send_admin_request(state, std::nullopt, request, response, was_sent);
+    }
+
+    if (!done) co_return done.error();
+    if (response.error_code != 0) co_return broker_error(response.error_code, response.error_message);
+    co_return reassignments_in(response);
+}
+
+Awaitable<base::Result<LogSizes>>
+describe_log_sizes(const ClusterClient& cluster, std::int32_t broker,
+                   const std::set<ClusterClient::TopicPartition>& partitions) {
+    wire::DescribeLogDirsRequest request;
+    auto& topics = request.topics.emplace();
+    for (const auto& [topic, partition] : partitions) {
+        if (topics.empty() || topics.back().topic != topic) topics.emplace_back().topic = topic;
+        topics.back().partitions.push_back(partition);
+    }
+
+    // Another broker would answer with its own logs, so there is no failover.
+    const auto state = cluster.state();
+    const auto endpoint = state->endpoint_of(broker);
+    if (!endpoint) co_return endpoint.error();
+    const auto connection = co_await state->connection_to(*endpoint);
+    if (!connection) co_return connection.error();
+
+    wire::DescribeLogDirsResponse response;
+    const auto done =
+        co_await (*connection)->call(request, response, state->options.connection.connect_timeout);
+    if (!done) co_return done.error();
+    if (response.error_code != 0) co_return broker_error(response.error_code);
+    co_return log_sizes_in(response);
+}
+
+Awaitable<base::Result<>>
+request_preferred_leaders(const ClusterClient& cluster,
+                          const std::vector<ClusterClient::TopicPartition>& partitions) {
+    const auto request = election_request(preferred_election, partitions);
+    const auto error_of = [](const wire::ElectLeadersResponse& response, bool) {
+        return response.error_code == 0 ? no_error() : broker_error(response.error_code);
+    };
+
+    const auto done = co_await call_with_retries<wire::ElectLeadersResponse>(cluster.state(), request,
+                                                                             error_of, base::Duration());
+    if (!done) co_return done.error();
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> ClusterClient::elect_leaders(bool unclean, std::vector<TopicPartition> partitions) {
+    const auto state = state_;
+    const base::Duration topic_timeout = state->options.missing_topic_timeout;
+    const auto request = election_request(unclean ? unclean_election : preferred_election, partitions);
 
     const auto error_of = [](const wire::ElectLeadersResponse& response, bool) {
         return first_rejection(response);

@@ -1,11 +1,51 @@
 #pragma once
-// Follows partition reassignments (KIP-455). Threading, retries and errors are those of ClusterClient.
+// Starts, cancels and follows partition reassignments (KIP-455). Threading, retries and errors are those of
+// ClusterClient. The arguments must outlive the operation. Sizes are bytes.
 
 #include "kafka/client/cluster_client.h"
 
+#include <set>
+
 namespace client {
 
-/// Returns whether one of these partitions is still being reassigned. Partition -1 means any of the topic.
-Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::vector<Reassignment> moves);
+/// The new replicas of each partition, preferred leader first. An empty list cancels a reassignment.
+using Assignments = std::map<ClusterClient::TopicPartition, std::vector<std::int32_t>>;
+using PartitionRejections = std::map<ClusterClient::TopicPartition, base::Error>;
+
+/// Returns the partitions that the controller has refused. It has accepted the others.
+Awaitable<base::Result<PartitionRejections>> alter_reassignments(const ClusterClient& cluster,
+                                                                 const Assignments& assignments);
+
+struct OngoingReassignment {
+    std::vector<std::int32_t> replicas, adding, removing;
+
+    OngoingReassignment() = default;
+};
+using OngoingReassignments = std::map<ClusterClient::TopicPartition, OngoingReassignment>;
+
+/// Needs an active controller.
+Awaitable<base::Result<OngoingReassignments>> list_reassignments(const ClusterClient& cluster);
+/// Makes one short attempt, for a caller that must also work while no controller is active.
+Awaitable<base::Result<OngoingReassignments>> try_list_reassignments(const ClusterClient& cluster);
+
+/// Unlike ClusterClient::elect_leaders(), it ignores a partition whose preferred replica cannot lead now.
+/// REQUIRES: `partitions` is not empty.
+Awaitable<base::Result<>>
+request_preferred_leaders(const ClusterClient& cluster,
+                          const std::vector<ClusterClient::TopicPartition>& partitions);
+
+struct LogSizes {
+    static constexpr std::int64_t max_bytes = std::int64_t{1} << 55; ///< Larger values are cut to this.
+
+    std::map<ClusterClient::TopicPartition, std::int64_t> by_partition;
+    std::optional<std::int64_t> disk_size, disk_used; ///< Brokers report them since Kafka 3.3 (KIP-827).
+
+    LogSizes() = default;
+};
+
+/// Makes one short attempt. REQUIRES: the client's last metadata lists the broker.
+Awaitable<base::Result<LogSizes>>
+describe_log_sizes(const ClusterClient& cluster, std::int32_t broker,
+                   const std::set<ClusterClient::TopicPartition>& partitions);
 
 } // namespace client

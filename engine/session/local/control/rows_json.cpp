@@ -50,6 +50,12 @@ BOOST_DESCRIBE_STRUCT(ExternalRow, (),
                       (context, read_only, production, security_protocol, sasl_mechanism, kafka_version,
                        uses_zookeeper))
 BOOST_DESCRIBE_STRUCT(Problem, (), (kind, severity, node))
+BOOST_DESCRIBE_STRUCT(StuckMove, (), (cause))
+BOOST_DESCRIBE_STRUCT(OngoingMove, (), (from, to, adding, removing, bytes, copied, stuck))
+BOOST_DESCRIBE_STRUCT(PlanLimits, (), (throttle, moves_per_broker))
+BOOST_DESCRIBE_STRUCT(PlanProgress, (),
+                      (started_ms, state, phase, limits, moves, moves_done, moves_in_progress, moves_skipped,
+                       bytes, bytes_copied, remaining_ms, added_brokers, removed_brokers, detail))
 BOOST_DESCRIBE_STRUCT(RebalanceParticipant, (),
                       (member, client_id, host, cause, stays, before, after, instance))
 
@@ -230,6 +236,23 @@ void add_derived(json::object& object, const api::PartitionLoss& loss) {
     object["records"] = loss.records;
 }
 
+void add_derived(json::object& object, const api::StuckMove& stuck) {
+    if (stuck.broker >= 0) object["broker"] = stuck.broker;
+    object["detail"] = api::stuck_text(stuck);
+}
+
+void add_derived(json::object& object, const api::OngoingMove& move) {
+    add_described(object, move.key);
+    if (!move.bytes) set_unknown(object, {"bytes"});
+    if (!move.copied) set_unknown(object, {"copied"});
+}
+
+void add_derived(json::object& object, const api::PlanProgress& plan) {
+    object["blocked"] = plan.is_blocked;
+    if (!plan.bytes) set_unknown(object, {"bytes"});
+    if (!plan.remaining_ms) set_unknown(object, {"remaining_ms"});
+}
+
 void add_derived(json::object& object, const api::Problem& problem) {
     add_if_set(object, "planned", problem.planned);
     add_if_set(object, "az", problem.az);
@@ -381,6 +404,15 @@ std::vector<std::string> partition_names(const api::PartitionSet& partitions) {
     return names;
 }
 
+json::object reassignments_json(const api::RowStore& rows) {
+    json::object object;
+    set_unknown(object, {"plan", "reassignments"});
+
+    add_member(object, "plan", rows.cluster.plan);
+    if (api::are_moves_known(rows)) add_member(object, "reassignments", api::ongoing_moves(rows));
+    return object;
+}
+
 json::value problem_json(const api::Problem& problem) {
     return described_json(problem);
 }
@@ -417,6 +449,7 @@ json::object status_json(const api::RowStore& rows, bool lists_partitions, std::
     status["links"] = rows_json(rows.links);
     status["faults"] = rows_json(rows.faults);
     status["topics"] = rows_json(rows.topics);
+    for (const auto& member : reassignments_json(rows)) status[member.key()] = member.value();
 
     status["brokers_online"] = summary.brokers_online;
     status["controllers_alive"] = summary.controllers_alive;

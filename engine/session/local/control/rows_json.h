@@ -11,6 +11,8 @@ namespace local {
 
 /// tests/data/cli_json.txt lists the keys. The ages of an external cluster's data are as of `now_ms`.
 boost::json::object status_json(const api::RowStore& rows, bool lists_partitions, std::int64_t now_ms);
+/// The members "plan", which is null without one, and "reassignments", which is null if they are unknown.
+boost::json::object reassignments_json(const api::RowStore& rows);
 boost::json::value problem_json(const api::Problem& problem);
 boost::json::object partition_json(const api::PartitionRow& row, const api::Reach& reach);
 /// {"time_ms":...,"event":"leader_changed","topic":"orders",...}

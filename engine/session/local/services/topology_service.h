@@ -1,7 +1,8 @@
 #pragma once
-// TopologyService handles the commands that add, remove and resize brokers, throttled reassignments, and
+// TopologyService handles the commands that add, remove and resize brokers, plans, and
 // the export to Apache Kafka. Thread: control.
 
+#include "session/admin/plans/plan_service.h"
 #include "session/local/services/fault_service.h"
 #include "session/local/services/security_service.h"
 #include "session/local/topology/membership.h"
@@ -17,12 +18,16 @@ public:
                     FaultService& faults, SecurityService& security)
         : cluster_(cluster), approvals_(approvals), admin_(admin), faults_(faults), security_(security) {}
 
-    /// REQUIRES: the admin commands are registered.
     void register_commands(router::CommandRouter& router) override;
     void start() override;
+    void on_stopping() override { plans_.close(); }
     void on_stopped() override { membership_.reset(); }
 
 private:
+    api::RowStore current_rows() const;
+    admin::PlanHost plan_host();
+    void remove_broker(api::RequestId request_id, const api::RemoveBroker& command);
+    base::Result<> removal_result(std::int32_t broker) const;
     void export_to_kafka(api::RequestId request_id);
 
     ClusterContext& cluster_;
@@ -31,6 +36,7 @@ private:
     FaultService& faults_;
     SecurityService& security_;
     std::optional<Membership> membership_;
+    admin::PlanService plans_{cluster_.control, cluster_.clock, cluster_.responder, admin_, plan_host()};
     std::atomic<bool> exporting_ = false;
     std::jthread export_thread_; ///< An export downloads all remote segments.
 };

@@ -1,7 +1,7 @@
 #include "session/local/topology/membership.h"
 
 #include "api/analysis/layout_edit.h"
-#include "api/analysis/reassign_plan.h"
+#include "api/planner/placement.h"
 #include "base/log.h"
 
 #include <algorithm>
@@ -20,39 +20,6 @@ constexpr std::uint16_t last_port = 65'000;
 
 } // namespace
 
-Result<std::vector<client::Reassignment>> drain_plan(const std::vector<api::PartitionRow>& partitions,
-                                                     const std::vector<api::BrokerRow>& brokers,
-                                                     std::int32_t leaving) {
-    api::RowStore rows;
-    for (const api::BrokerRow& broker : brokers) rows.brokers.emplace(api::BrokerKey{broker.id}, broker);
-    for (const api::PartitionRow& partition : partitions) rows.partitions.emplace(partition.key, partition);
-
-    const api::ReassignPlan plan = api::plan_drain(rows, leaving);
-    if (plan.partitions_lacking_brokers > 0) {
-        // Report the first partition that cannot be placed.
-        const auto left = brokers.size() - 1;
-        const auto stuck = std::ranges::find_if(partitions, [&](const api::PartitionRow& row) {
-            return row.replicas.size() > left &&
-                   std::ranges::find(row.replicas, leaving) != row.replicas.end();
-        });
-
-        return Error(ErrorCode::invalid_replica_assignment,
-                     fmt::format("Topic {} has {} replicas, and without broker {} only {} brokers are "
-                                 "left. Add a broker first, or give the topic fewer replicas.",
-                                 stuck->key.topic, stuck->replicas.size(), leaving, left));
-    }
-
-    std::vector<client::Reassignment> moves;
-    for (const api::PlannedMove& entry : plan.moves) {
-        client::Reassignment& move = moves.emplace_back();
-        move.topic = entry.key.topic;
-        move.partition = entry.key.partition;
-        move.replicas = entry.to;
-    }
-
-    return moves;
-}
-
 // ---- steps
 
 AsyncStep Membership::execute(const admin::Operation& operation) {
@@ -60,119 +27,8 @@ AsyncStep Membership::execute(const admin::Operation& operation) {
         [this, operation](AsyncStep::Done done) { cluster_.admin.execute(operation, std::move(done)); });
 }
 
-/// Fails if the cluster stops first.
-AsyncStep Membership::wait_until(const Condition& condition) {
-    return AsyncStep([this, condition](const AsyncStep::Done& done) {
-        const auto report = [done](bool holds) { done(holds ? Result<>() : Result<>(cluster_stopped())); };
-        cluster_.waits.until(condition, no_timeout, report);
-    });
-}
-
 AsyncStep Membership::stop_node(NodeHost& node) {
     return AsyncStep([this, &node](AsyncStep::Done done) { cluster_.nodes.stop(node, std::move(done)); });
-}
-
-// ---- reassignment
-
-void Membership::reassign(api::RequestId request_id, const api::ReassignPartitions& command) {
-    run_reassignment(command).start(
-        [this, request_id](const Result<>& result) { cluster_.responder.respond(request_id, result); });
-}
-
-Procedure Membership::run_reassignment(api::ReassignPartitions command) {
-    Moves moves;
-    for (const api::ReplicaMove& entry : command.moves) {
-        client::Reassignment& wanted = moves.emplace_back();
-        wanted.topic = entry.topic;
-        wanted.partition = entry.partition;
-        wanted.replicas = entry.replicas;
-    }
-
-    const Condition have_ended = completion_check(moves);
-    const Result<> accepted = co_await start_moves(moves, command.throttle);
-    if (!accepted || !command.wait_for_completion) co_return accepted;
-
-    const Result<> ended = co_await wait_until(have_ended);
-    if (!ended) {
-        co_return Error(base::ErrorCategory::aborted,
-                        "The cluster was stopped. The reassignment continues at the next start.");
-    }
-    co_return check_moved(moves);
-}
-
-/// Returns when the controller has accepted the moves. Their throttle is removed later, when they end.
-Procedure Membership::start_moves(const Moves& moves, std::int64_t throttle) {
-    const admin::Operation submit = [moves](client::ClusterClient& client) { return client.reassign(moves); };
-    if (throttle <= 0) co_return co_await execute(submit);
-
-    admin::ReassignmentThrottle throttled;
-    throttled.bytes_per_second = throttle;
-    for (const NodeHost* node : cluster_.fleet.brokers()) throttled.brokers.push_back(node->ref().id);
-    throttled.moves = moves;
-    const admin::Operation limit_rate = [throttled](client::ClusterClient& client) {
-        return set_throttle(client, throttled);
-    };
-
-    const Condition have_ended = completion_check(moves);
-    Result<> result = co_await execute(limit_rate);
-    if (result) result = co_await execute(submit);
-    if (!result) {
-        clear_throttle(throttled);
-        co_return result;
-    }
-
-    cluster_.waits.until(have_ended, std::chrono::hours(24),
-                         [this, throttled](bool) { clear_throttle(throttled); });
-    co_return result;
-}
-
-/// Returns a check for whether the moves have completed or were superseded. Call it before they start.
-Membership::Condition Membership::completion_check(Moves moves) const {
-    std::vector<std::int32_t> before; // Partition epochs, which increase with every change.
-    for (const client::Reassignment& entry : moves) {
-        const auto row = cluster_.aggregator.partition({entry.topic, entry.partition});
-        before.push_back(row ? row->partition_epoch : -1);
-    }
-
-    return [this, moves = std::move(moves), before = std::move(before)] {
-        for (std::size_t i = 0; i < moves.size(); ++i) {
-            const auto row = cluster_.aggregator.partition({moves[i].topic, moves[i].partition});
-            if (!row) continue; // The partition was deleted.
-            if (!row->adding.empty() || !row->removing.empty()) return false;
-            if (row->replicas != moves[i].replicas && row->partition_epoch <= before[i]) return false;
-        }
-
-        return true;
-    };
-}
-
-Result<> Membership::check_moved(const Moves& moves) const {
-    for (const client::Reassignment& entry : moves) {
-        const auto row = cluster_.aggregator.partition({entry.topic, entry.partition});
-        if (entry.replicas.empty() || (row && row->replicas == entry.replicas)) continue;
-
-        return Error(
-            base::ErrorCategory::aborted,
-            fmt::format(
-                "The reassignment of {}-{} did not complete: it was cancelled or replaced by another.",
-                entry.topic, entry.partition));
-    }
-    return {};
-}
-
-void Membership::clear_throttle(admin::ReassignmentThrottle throttled) {
-    if (cluster_.waits.closed()) return;
-
-    const auto free = [throttled](client::ClusterClient& client) {
-        return remove_throttles_when_idle(client, throttled);
-    };
-
-    cluster_.admin.execute(free, [](const Result<>& result) {
-        if (!result && !result.error().is(base::ErrorCategory::aborted)) {
-            base::log::warn("cluster", "a replication throttle could not be removed: {}",
-                            result.error().detail);
-        }
-    });
 }
 
 void Membership::reject_request(api::RequestId request_id, std::string message) {
@@ -220,14 +76,19 @@ Result<node::Config> Membership::new_broker_config(const std::string& az, net::A
     return Error(base::ErrorCategory::network, fmt::format("No address is free for a broker in AZ {}.", az));
 }
 
-/// Returns an ID above all others. Skips IDs whose folder still exists, to avoid adopting its data.
-std::int32_t Membership::next_free_broker_id() const {
-    std::int32_t id = 1;
-    for (const api::AzLayout& az : cluster_.layout.azs)
-        for (const api::BrokerLayout& broker : az.brokers) id = std::max(id, broker.id + 1);
-    const auto data_dir = cluster_.plan.brokers.front().folder.parent_path();
-    while (cluster_.fleet.disk().exists(data_dir / fmt::format("broker-{}", id))) ++id;
-    return id;
+/// A new broker must not adopt the data of an earlier one with its ID. That data is kept, under another name.
+Result<> Membership::set_aside_old_folder(const std::filesystem::path& folder) const {
+    platform::Disk& disk = cluster_.fleet.disk();
+    if (!disk.exists(folder)) return {};
+
+    for (int number = 1;; ++number) {
+        const auto aside = folder.parent_path() / fmt::format("former-broker-{}", number);
+        if (disk.exists(aside)) continue;
+
+        base::log::warn("cluster", "{} is of an earlier broker, and is renamed to {}", folder.string(),
+                        aside.filename().string());
+        return disk.rename(folder, aside);
+    }
 }
 
 /// Appends the command's AZ to `layout`, unless it is there already.
@@ -261,13 +122,9 @@ void Membership::add(api::RequestId request_id, const api::AddBroker& command) {
         return cluster_.responder.respond(request_id, added);
 
     const auto az = std::ranges::find(layout.azs, command.az, &api::AzLayout::name);
-    const std::int32_t id = next_free_broker_id();
-    std::int64_t size = command.storage_bytes;
-    for (const api::AzLayout& entry : layout.azs) {
-        for (const api::BrokerLayout& broker : entry.brokers)
-            if (command.storage_bytes == 0) size = std::max(size, broker.storage_bytes);
-    }
-    az->brokers.push_back({id, size});
+    const std::int32_t id = command.id.value_or(api::next_broker_id(layout));
+    api::add_to_layout(layout, {id, command.az});
+    if (command.storage_bytes != 0) az->brokers.back().storage_bytes = command.storage_bytes;
     if (const auto problems = api::problems_of(layout); !problems.empty())
         return reject_request(request_id, problems[0].message);
     layout.broker_config.merge(api::kept_replication_defaults(cluster_.layout, layout));
@@ -275,6 +132,8 @@ void Membership::add(api::RequestId request_id, const api::AddBroker& command) {
     const auto az_number = static_cast<net::Az>(az - layout.azs.begin() + 1);
     auto config = new_broker_config(command.az, az_number, az->brokers.back());
     if (!config) return cluster_.responder.respond(request_id, Result<>(config.error()));
+    if (const auto aside = set_aside_old_folder(config->folder); !aside)
+        return cluster_.responder.respond(request_id, aside);
 
     std::swap(cluster_.layout, layout);
     cluster_.plan.brokers.push_back(*config);
@@ -350,50 +209,23 @@ void Membership::grow_storage(api::RequestId request_id, const api::GrowStorage&
 
 // ---- removing brokers
 
-void Membership::remove(api::RequestId request_id, const api::RemoveBroker& command) {
-    auto moves = plan_removal(command.broker);
-    if (!moves) return cluster_.responder.respond(request_id, Result<>(moves.error()));
-
-    leaving_broker_ = command.broker;
-    const auto finish = [this, request_id, alive = std::weak_ptr(alive_),
-                         &responder = cluster_.responder](const Result<>& result) {
-        if (!alive.expired()) leaving_broker_ = -1;
-        responder.respond(request_id, result);
-    };
-    run_removal(command.broker, std::move(*moves), command.throttle).start(finish);
-}
-
-/// Returns the moves that drain the broker, or why it cannot be removed now.
-Result<Membership::Moves> Membership::plan_removal(std::int32_t broker) const {
+Result<> Membership::check_removable(std::int32_t broker) const {
     constexpr auto invalid = base::ErrorCategory::invalid_argument;
     const NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
     if (!node) return Error(invalid, fmt::format("Broker {} is not part of this cluster.", broker));
-    if (leaving_broker_ >= 0) {
-        return Error(invalid, fmt::format("Broker {} is being removed. Wait until that has finished.",
-                                          leaving_broker_));
-    }
 
     for (const api::AzLayout& az : cluster_.layout.azs) {
         if (az.name != node->config().rack || az.brokers.size() != 1) continue;
         if (std::string problem = api::empty_az_problem(cluster_.row, az.name); !problem.empty())
             return Error(invalid, std::move(problem));
     }
-
-    const api::Batch rows = cluster_.aggregator.rows();
-    for (const api::PartitionRow& row : rows.partitions) {
-        if (row.leader >= 0 || std::ranges::count(row.replicas, broker) == 0) continue;
-        return Error(invalid, fmt::format("{}-{} is offline, so it cannot be copied. Start its brokers "
-                                          "first, or delete the topic.",
-                                          row.key.topic, row.key.partition));
-    }
-
-    return drain_plan(rows.partitions, rows.brokers, broker);
+    return {};
 }
 
 /// The broker's data is deleted only when it has no replicas and can get none. Any earlier failure keeps it.
-Procedure Membership::run_removal(std::int32_t broker, Moves moves, std::int64_t throttle) {
-    const Result<> drained = co_await drain(broker, moves, throttle);
-    if (!drained) co_return drained;
+Procedure Membership::remove(std::int32_t broker) {
+    if (const Result<> removable = check_removable(broker); !removable) co_return removable;
+    if (const Result<> drained = check_drained(broker); !drained) co_return drained;
 
     NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
     const bool was_running = node->state() != NodeHost::State::down;
@@ -416,18 +248,6 @@ Procedure Membership::run_removal(std::int32_t broker, Moves moves, std::int64_t
     co_return Error(saved.error(),
                     fmt::format("Broker {} was removed, but will reappear without data at the next start: {}",
                                 broker, saved.error().detail));
-}
-
-Procedure Membership::drain(std::int32_t broker, const Moves& moves, std::int64_t throttle) {
-    if (moves.empty()) co_return check_drained(broker);
-
-    const Condition have_ended = completion_check(moves);
-    const Result<> accepted = co_await start_moves(moves, throttle);
-    if (!accepted) co_return accepted;
-
-    const Result<> ended = co_await wait_until(have_ended);
-    if (!ended) co_return ended;
-    co_return check_drained(broker);
 }
 
 Procedure Membership::stop_and_unregister(NodeHost& node) {

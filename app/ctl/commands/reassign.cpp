@@ -1,0 +1,392 @@
+// The ripariumctl reassign commands that run, list and control plans and single moves.
+
+#include "api/planner/plan_check.h"
+#include "app/ctl/blocking_session.h"
+#include "app/ctl/external/cleanup_process.h"
+#include "app/ctl/option_values.h"
+#include "app/ctl/output.h"
+#include "app/ctl/plan_text.h"
+#include "app/ctl/progress.h"
+#include "app/ctl/reassignment_text.h"
+#include "app/ctl/table.h"
+#include "platform/signals.h"
+#include "session/local/control/rows_json.h"
+
+#include <atomic>
+#include <fmt/format.h>
+#include <iostream>
+
+namespace ctl {
+namespace {
+
+std::atomic<bool> wants_plan_cancelled = false;
+
+/// A second Ctrl+C ends the process.
+void cancel_plan_on_interrupt() {
+    platform::handle_signal(SIGINT, [](int) { wants_plan_cancelled = true; },
+                            {.restarts_calls = true, .once = true});
+}
+
+/// Changes `limits` by the options. Returns nullopt after a usage error.
+std::optional<api::PlanLimits> read_plan_limits(const Invocation& call, api::PlanLimits limits = {}) {
+    ValueReader values(call);
+    if (call.has("--throttle")) limits.throttle = values.bytes_per_second("--throttle");
+    if (!values.ok()) return std::nullopt;
+
+    const auto moves = positive_int_option(call, "--moves-per-broker", limits.moves_per_broker);
+    if (!moves) return std::nullopt;
+    limits.moves_per_broker = *moves;
+    return limits;
+}
+
+std::int64_t current_plan_id(const BlockingSession& cluster) {
+    const auto& plan = cluster.rows().cluster.plan;
+    return plan ? plan->started_ms : 0;
+}
+
+int refuse_no_wait() {
+    return usage_error(
+        "--no-wait cannot be used here: on an external cluster, this command itself runs the plan.");
+}
+
+/// Shows the progress, and returns the plan once it has ended.
+base::Result<api::PlanProgress> await_plan_end(BlockingSession& cluster) {
+    constexpr auto aborted = base::ErrorCategory::aborted;
+    const std::int64_t plan_id = current_plan_id(cluster);
+    std::optional<ProgressLine> line(std::in_place);
+    std::string shown_detail;
+
+    for (;; cluster.await_rows()) {
+        const api::ClusterRow& row = cluster.rows().cluster;
+        const bool is_same_plan = row.plan && row.plan->started_ms == plan_id;
+        if (is_same_plan && api::has_ended(row.plan->state)) return *row.plan;
+
+        const bool is_interrupted = is_same_plan && row.plan->state == api::PlanState::interrupted;
+        if (!cluster.is_external() && (is_interrupted || row.state != api::ClusterState::running))
+            return base::Error(aborted, "The cluster was stopped. The plan continues at its next start.");
+        if (is_interrupted)
+            return base::Error(aborted,
+                               "The plan was interrupted. Run 'reassign resume' or 'reassign cancel'.");
+        if (!is_same_plan)
+            return base::Error(
+                aborted, "The plan has ended, and another has replaced its result. See 'reassign list'.");
+
+        // A cause gets a line of its own, because it is too long to be redrawn.
+        if (row.plan->is_blocked && std::exchange(shown_detail, row.plan->detail) != row.plan->detail) {
+            line.emplace();
+            std::cerr << "Waiting: " << printable(shown_detail) << '\n';
+        }
+        line->update(plan_progress_text(cluster.rows()));
+
+        // If the cancellation fails, the next turn repeats it or sees that the plan has ended.
+        if ((wants_plan_cancelled || is_cleanup_requested()) && row.plan->state != api::PlanState::cancelling)
+            (void)cluster.request(api::CancelPlan{});
+    }
+}
+
+std::string plan_result_text(std::string lead, const api::PlanProgress& plan) {
+    if (!plan.detail.empty()) lead += ' ' + printable(plan.detail);
+    return lead;
+}
+
+std::string cancelled_plan_text(const api::PlanProgress& plan) {
+    return plan_result_text(
+        fmt::format("The plan was cancelled after {} of {}.{}", plan.moves_done,
+                    pluralize(plan.moves, "move"),
+                    plan.moves_done > 0 ? " 'reassign revert' undoes what was completed." : ""),
+        plan);
+}
+
+/// Returns 0 only if the whole plan was carried out.
+int follow_plan(BlockingSession& cluster, const std::string& confirmation) {
+    const auto plan = await_plan_end(cluster);
+    if (!plan) return report_failure(plan.error().detail);
+
+    if (plan->state == api::PlanState::completed) return report_done(plan_result_text(confirmation, *plan));
+    if (plan->state == api::PlanState::cancelled) return report_failure(cancelled_plan_text(*plan));
+    return report_failure(plan_result_text(
+        fmt::format("The plan failed, with {} of {} done.", plan->moves_done, pluralize(plan->moves, "move")),
+        *plan));
+}
+
+int start_plan(const Invocation& call, BlockingSession& cluster, const api::ExecutePlan& command,
+               const std::string& confirmation) {
+    const std::int64_t previous_id = current_plan_id(cluster);
+    if (!cluster.send_request(command)) return cluster.exit_code();
+
+    if (current_plan_id(cluster) == previous_id)
+        return report_done("Nothing to do: the replicas are already in place.");
+    if (call.has("--no-wait")) return report_done("Started the plan. 'reassign list' shows its progress.");
+    return follow_plan(cluster, confirmation);
+}
+
+/// The session checks the plan again, because the question can stay open for any time.
+int review_and_start_plan(const Invocation& call, BlockingSession& cluster, const api::ClusterPlan& plan,
+                          const api::PlanLimits& limits) {
+    if (call.has("--no-wait") && cluster.is_external()) return refuse_no_wait();
+    if (const auto& current = cluster.rows().cluster.plan)
+        if (const auto ended = api::check_plan_ended(*current); !ended)
+            return report_failure(ended.error().detail);
+
+    const api::Placement placement = api::placement_of(cluster.rows());
+    const auto checked = api::check_plan(placement, plan, api::spread_check_of(plan));
+    if (!checked)
+        return report_failure(printable(api::refusal_text(checked.error())) + " Nothing was changed.");
+    if (checked->empty()) return report_done("Nothing to do: the replicas are already in place.");
+
+    const api::ExecutePlan command{*checked, limits};
+    std::cerr << printable_lines(plan_text(placement, command.plan, limits));
+    if (!confirm(call, "Run this plan?", {command.impact()})) return exit_failed;
+
+    cancel_plan_on_interrupt();
+    return start_plan(call, cluster, command, plan.is_revert ? "Reverted the plan." : "Completed the plan.");
+}
+
+int reassign_execute(const Invocation& call) {
+    const auto limits = read_plan_limits(call);
+    if (!limits) return exit_usage;
+    const auto plan = read_plan_file(call.arguments[0]);
+    if (!plan) return exit_failed;
+
+    BlockingSession cluster(call, BlockingSession::Rows::with);
+    if (!cluster) return cluster.exit_code();
+    return review_and_start_plan(call, cluster, *plan, *limits);
+}
+
+int reassign_revert(const Invocation& call) {
+    const auto limits = read_plan_limits(call);
+    if (!limits) return exit_usage;
+
+    BlockingSession cluster(call, BlockingSession::Rows::with);
+    const auto revert = cluster.send_request<api::RevertPlanResponse>(api::GetRevertPlan{});
+    if (!revert) return cluster.exit_code();
+    return review_and_start_plan(call, cluster, revert->plan, *limits);
+}
+
+int reassign_partition(const Invocation& call) {
+    const auto replicas = parse_id_list(call.arguments[2]);
+    if (!replicas) return usage_error("Replicas must be comma-separated broker IDs, e.g. 1,2,3.");
+
+    ValueReader values(call);
+    const api::PartitionMove move{.key = {call.arguments[0], values.id(1, "partition")}, .to = *replicas};
+    const auto limits = values.ok() ? read_plan_limits(call) : std::nullopt;
+    if (!limits) return exit_usage;
+
+    const api::ExecutePlan command{{.moves = {move}}, *limits};
+    if (!confirm_in_production(call, {command.impact()})) return exit_failed;
+
+    // Nobody comes back to resume a single move, so it is rolled back even if the command is killed.
+    const auto selection = select_cluster(call);
+    if (selection && selection->context)
+        continue_in_child_process();
+    else
+        cancel_plan_on_interrupt();
+
+    BlockingSession cluster(call, rows_if_local(call));
+    if (!cluster) return cluster.exit_code();
+    if (is_cleanup_requested() || wants_plan_cancelled)
+        return report_failure("Interrupted. Nothing was changed.");
+
+    const std::string what =
+        printable(fmt::format("{}-{} to brokers {}", move.key.topic, move.key.partition, call.arguments[2]));
+    ProgressLine().update("Reassigning " + what);
+    return start_plan(call, cluster, command, "Reassigned " + what + '.');
+}
+
+int report_unknown_moves(const api::RowStore& rows) {
+    std::string cause = "No controller has answered. Check 'status', and try again.";
+    if (const auto& external = rows.cluster.external) {
+        const auto status = external->data.find(api::DataKind::reassignments);
+        if (status != external->data.end() && !status->second.detail.empty()) cause = status->second.detail;
+    }
+    return report_failure("The reassignments in progress cannot be read. " + printable(cause));
+}
+
+int reassign_list(const Invocation& call) {
+    BlockingSession cluster(call, BlockingSession::Rows::with);
+    if (!cluster) return cluster.exit_code();
+
+    const api::RowStore& rows = cluster.rows();
+    const int code =
+        call.wants_json() ? print_json(local::reassignments_json(rows)) : print(reassignment_list_text(rows));
+    return api::are_moves_known(rows) ? code : report_unknown_moves(rows);
+}
+
+int reassign_pause(const Invocation& call) {
+    return BlockingSession(call).execute(api::PausePlan{},
+                                         "Paused the plan. Moves in progress continue, and no others start.");
+}
+
+int reassign_dismiss(const Invocation& call) {
+    return BlockingSession(call).execute(api::DismissPlan{}, "Dismissed the failed plan.");
+}
+
+int reassign_resume(const Invocation& call) {
+    if (!read_plan_limits(call)) return exit_usage;
+    BlockingSession cluster(call, rows_if_local(call));
+    if (!cluster) return cluster.exit_code();
+
+    const api::PlanProgress plan = cluster.rows().cluster.plan.value_or(api::PlanProgress());
+    if (call.has("--no-wait") && plan.state == api::PlanState::interrupted) return refuse_no_wait();
+    if (!cluster.send_request(api::ResumePlan{read_plan_limits(call, plan.limits)}))
+        return cluster.exit_code();
+    if (call.has("--no-wait")) return report_done("The plan is running. 'reassign list' shows its progress.");
+
+    cancel_plan_on_interrupt();
+    return follow_plan(cluster, "Completed the plan.");
+}
+
+int cancel_own_plan(const Invocation& call, BlockingSession& cluster) {
+    const api::Command command = api::CancelPlan{};
+    if (!confirm(call, "Cancel the plan, and roll back its moves in progress?", {command.impact()}))
+        return exit_failed;
+    if (!cluster.send_request(command)) return cluster.exit_code();
+
+    const auto plan = await_plan_end(cluster);
+    return plan ? report_done(cancelled_plan_text(*plan)) : report_failure(plan.error().detail);
+}
+
+int cancel_listed_moves(const Invocation& call, std::optional<std::int32_t> partition) {
+    BlockingSession cluster(call, BlockingSession::Rows::with);
+    if (!cluster) return cluster.exit_code();
+    if (!api::are_moves_known(cluster.rows())) return report_unknown_moves(cluster.rows());
+
+    const bool names_topic = !call.arguments.empty();
+    api::CancelReassignments command;
+    for (const api::OngoingMove& move : api::ongoing_moves(cluster.rows())) {
+        if (names_topic && move.key.topic != call.arguments[0]) continue;
+        if (!partition || move.key.partition == *partition) command.partitions.push_back(move.key);
+    }
+
+    if (command.partitions.empty() && names_topic)
+        return report_failure("No such reassignment is in progress. 'reassign list' shows them all.");
+    if (command.partitions.empty()) return report_done("No reassignment is in progress.");
+
+    // A script that cancels its plan just after it has ended must not hit the moves of others.
+    const std::string count = pluralize(std::ssize(command.partitions), "reassignment");
+    if (!names_topic && !call.has("--all") && !is_interactive())
+        return report_failure(
+            fmt::format("No plan is in progress. To cancel {} of other tools, add --all.", count));
+
+    const std::string question = fmt::format("Roll back {}{}?", count, names_topic ? "" : " of other tools");
+    if (!confirm(call, question, {command.impact()})) return exit_failed;
+    return cluster.execute(command, fmt::format("Cancelled {}.", count));
+}
+
+int reassign_cancel(const Invocation& call) {
+    ValueReader values(call);
+    std::optional<std::int32_t> partition;
+    if (call.arguments.size() > 1) partition = values.id(1, "partition");
+    if (!values.ok()) return exit_usage;
+
+    if (!call.arguments.empty() && call.has("--all")) return usage_error("Give either a topic or --all.");
+    if (!call.arguments.empty()) return cancel_listed_moves(call, partition);
+
+    BlockingSession cluster(call, rows_if_local(call));
+    if (!cluster) return cluster.exit_code();
+
+    const std::optional<api::PlanProgress> plan = cluster.rows().cluster.plan;
+    if (plan && !api::has_ended(plan->state)) {
+        const int code = cancel_own_plan(call, cluster);
+        if (code != 0 || !call.has("--all")) return code;
+    } else if (plan && plan->has_leftover_throttle && !call.has("--all")) {
+        return cluster.execute(api::CancelPlan{}, "Removed the rest of the last plan's throttle.");
+    }
+    return cancel_listed_moves(call, std::nullopt);
+}
+
+} // namespace
+
+Commands reassign_commands() {
+    constexpr Option batch{"--moves-per-broker", "N",
+                           "Copy at most this many replicas from or to a broker at a time (default: 5)"};
+    constexpr Option no_wait{"--no-wait", "",
+                             "Return at once, if a local cluster or another process runs the plan"};
+
+    return {
+        {section::kafka,
+         "reassign execute",
+         "FILE",
+         "Run a plan in batches and wait for completion",
+         Target::any_cluster,
+         reassign_execute,
+         {plan_throttle_option, batch, no_wait, yes_option},
+         "FILE comes from 'reassign plan -o json' or from kafka-reassign-partitions.sh; - is standard input. "
+         "The plan is checked against the cluster before anything moves. Ctrl+C cancels it. "
+         "If the command is killed, a local cluster continues the plan, and on an external one it waits for "
+         "'reassign resume'.\n"
+         "  ripariumctl reassign execute plan.json --throttle 20MB/s"},
+
+        {section::kafka,
+         "reassign list",
+         "",
+         "Show the plan's progress and all reassignments in progress",
+         Target::any_cluster,
+         reassign_list,
+         {output_option},
+         "  ripariumctl reassign list"},
+
+        {section::kafka,
+         "reassign pause",
+         "",
+         "Start no further moves of the plan",
+         Target::any_cluster,
+         reassign_pause,
+         {},
+         "  ripariumctl reassign pause"},
+
+        {section::kafka,
+         "reassign resume",
+         "",
+         "Continue a paused or interrupted plan, or change its limits",
+         Target::any_cluster,
+         reassign_resume,
+         {{"--throttle", "RATE", "Change each broker's copy bandwidth; 0 removes the limit"},
+          {"--moves-per-broker", "N", "Change how many replicas a broker copies at a time"},
+          no_wait},
+         "Waits for the plan to end. Ctrl+C cancels the plan.\n"
+         "  ripariumctl reassign resume --throttle 100MB/s"},
+
+        {section::kafka,
+         "reassign cancel",
+         "[TOPIC] [PARTITION]",
+         "Cancel the plan, or the reassignments of any tool",
+         Target::any_cluster,
+         reassign_cancel,
+         {{"--all", "", "Cancel the plan and the reassignments of all other tools"}, yes_option},
+         "Moves in progress are rolled back, and completed ones stay. Another tool's throttle is not "
+         "removed.\n"
+         "  ripariumctl reassign cancel\n"
+         "  ripariumctl reassign cancel orders 0"},
+
+        {section::kafka,
+         "reassign revert",
+         "",
+         "Undo what the last plan has completed",
+         Target::any_cluster,
+         reassign_revert,
+         {plan_throttle_option, batch, no_wait, yes_option},
+         "  ripariumctl reassign revert"},
+
+        {section::kafka,
+         "reassign dismiss",
+         "",
+         "Clear the warning about a failed plan",
+         Target::any_cluster,
+         reassign_dismiss,
+         {},
+         "  ripariumctl reassign dismiss"},
+
+        {section::kafka,
+         "reassign",
+         "TOPIC PARTITION ID,ID,ID",
+         "Reassign one partition's replicas and wait for completion",
+         Target::any_cluster,
+         reassign_partition,
+         {plan_throttle_option},
+         "Runs a plan with one move. The first broker becomes the leader. Ctrl+C rolls the move back.\n"
+         "  ripariumctl reassign orders 0 2,3,1"},
+    };
+}
+
+} // namespace ctl

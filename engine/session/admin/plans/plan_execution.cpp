@@ -1,0 +1,612 @@
+#include "session/admin/plans/plan_execution.h"
+
+#include "api/analysis/partition_state.h"
+#include "api/planner/planner.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace admin {
+namespace {
+
+using api::PlanPhase;
+using api::PlanState;
+using PlacedPartition = api::Placement::Partition;
+
+std::string move_name(const api::PartitionMove& move) {
+    return fmt::format("{}-{}", move.key.topic, move.key.partition);
+}
+
+/// Returns null if the topic was deleted, even if another has its name now.
+const PlacedPartition* partition_of(const api::Placement& placement, const api::PartitionMove& move) {
+    const PlacedPartition* partition = placement.find_partition(move.key);
+    return partition && partition->topic_id == move.topic_id ? partition : nullptr;
+}
+
+/// Whether the partition has the move's assignment, or is getting it.
+bool has_target(const PlacedPartition& partition, const api::PartitionMove& move) {
+    std::vector<std::int32_t> target = partition.replicas;
+    std::erase_if(target, [&](std::int32_t id) { return api::contains(partition.removing, id); });
+    return target == move.to;
+}
+
+std::set<std::int32_t> brokers_with_replicas(const api::Placement& placement) {
+    std::set<std::int32_t> brokers;
+    for (const PlacedPartition& partition : placement.partitions)
+        brokers.insert(partition.replicas.begin(), partition.replicas.end());
+    return brokers;
+}
+
+/// Why a reassignment cannot finish, however long it copies.
+std::optional<api::StuckMove> obstacle_of(const api::Placement& placement, const PlacedPartition& partition) {
+    if (partition.leader < 0) return api::StuckMove{api::StuckCause::no_leader};
+
+    for (const std::int32_t id : api::awaited_replicas(partition)) {
+        const api::Placement::Broker* broker = placement.find_broker(id);
+        if (broker && broker->is_disk_full) return api::StuckMove{api::StuckCause::target_disk_full, id};
+        if (!broker || !broker->is_live) return api::StuckMove{api::StuckCause::target_offline, id};
+    }
+    return std::nullopt;
+}
+
+/// A broker may report any size, so sums are doubles until they are shown.
+std::int64_t saturated(double value) {
+    return static_cast<std::int64_t>(std::clamp(value, 0.0, 1e18));
+}
+
+} // namespace
+
+std::vector<std::int32_t> new_replicas_of(const api::PartitionMove& move) {
+    std::vector<std::int32_t> added = move.to;
+    std::erase_if(added, [&](std::int32_t id) { return api::contains(move.from, id); });
+    return added;
+}
+
+PlanRecord new_plan_record(const api::Placement& placement, api::ClusterPlan plan, api::PlanLimits limits,
+                           std::int64_t started_ms) {
+    PlanRecord record;
+    const std::set<std::int32_t> used_before = brokers_with_replicas(placement);
+    const std::set<std::int32_t> used_after = brokers_with_replicas(api::placement_after(placement, plan));
+    for (const api::Placement::Broker& broker : placement.brokers) {
+        const bool is_drained = used_before.contains(broker.id) && !used_after.contains(broker.id);
+        if (is_drained || api::contains(plan.removed_brokers, broker.id))
+            record.emptied_brokers.push_back({broker.id, broker.az});
+    }
+
+    api::PlanProgress& progress = record.status.progress;
+    progress.started_ms = started_ms;
+    progress.limits = limits;
+    progress.phase = plan.added_brokers.empty() ? PlanPhase::moving_replicas : PlanPhase::adding_brokers;
+    for (const api::NewBroker& broker : plan.added_brokers) progress.added_brokers.push_back(broker.id);
+    progress.removed_brokers = plan.removed_brokers;
+
+    record.status.moves.assign(plan.moves.size(), MoveState::pending);
+    record.plan = std::move(plan);
+    return record;
+}
+
+api::ClusterPlan revert_plan_of(const PlanRecord& record, const api::Placement& placement) {
+    // A repeated drain can move a partition twice. It then returns to its first assignment.
+    std::map<api::PartitionKey, api::PartitionMove> undone;
+    for (std::size_t index = 0; index < record.plan.moves.size(); ++index) {
+        const api::PartitionMove& move = record.plan.moves[index];
+        if (record.status.moves[index] != MoveState::done || move.from == move.to) continue;
+        if (!partition_of(placement, move)) continue;
+
+        const api::PartitionMove back{.key = move.key, .topic_id = move.topic_id, .to = move.from};
+        undone.try_emplace(move.key, back).first->second.from = move.to;
+    }
+
+    api::ClusterPlan plan{.is_revert = true};
+    for (auto& [key, move] : undone) plan.moves.push_back(std::move(move));
+    for (const api::NewBroker& broker : record.emptied_brokers) {
+        if (api::contains(record.plan.removed_brokers, broker.id) && !placement.find_broker(broker.id))
+            plan.added_brokers.push_back(broker);
+    }
+
+    for (const api::NewBroker& broker : record.plan.added_brokers) {
+        plan.removed_brokers.push_back(broker.id);
+        if (!api::check_plan(placement, plan, api::SpreadCheck::skipped)) plan.removed_brokers.pop_back();
+    }
+    return plan;
+}
+
+base::Result<> check_control(PlanState state, const PlanControl& control) {
+    using Action = PlanControl::Action;
+    constexpr auto refused = base::ErrorCategory::invalid_argument;
+
+    if (api::has_ended(state)) return base::Error(refused, "No plan is in progress on this cluster.");
+    if (state == PlanState::cancelling && control.action != Action::cancel)
+        return base::Error(refused, "The plan is being cancelled. Wait until that has finished.");
+    if (state == PlanState::interrupted && control.action == Action::pause)
+        return base::Error(refused, "The plan is interrupted, so it starts no moves. Resume or cancel it.");
+    return control.limits ? check_limits(*control.limits) : base::Result<>();
+}
+
+/// Counts the replicas that each broker sends and receives, in units of one nearly empty partition.
+class PlanExecution::Slots {
+public:
+    explicit Slots(const api::PlanLimits& limits)
+        : capacity_(limits.moves_per_broker * light_moves_per_slot) {
+        // A partition is nearly empty if the throttle lets it pass in a millisecond.
+        if (limits.throttle > 0) light_bytes_ = std::min(light_bytes_, limits.throttle / 1'000);
+    }
+
+    /// An idle broker takes any move, even one with more new replicas than the limit.
+    bool has_room(const api::PartitionMove& move, const Partition& partition) {
+        return std::ranges::all_of(load_of(move, partition), [&](const auto& load) {
+            const std::int64_t used = used_[load.first];
+            return used == 0 || used + load.second <= capacity_;
+        });
+    }
+
+    void take(const api::PartitionMove& move, const Partition& partition) {
+        for (const auto& [broker, units] : load_of(move, partition)) used_[broker] += units;
+    }
+
+private:
+    using Load = std::map<std::int32_t, std::int64_t>;
+
+    Load load_of(const api::PartitionMove& move, const Partition& partition) const {
+        // A leader that has just started may not have reported its size yet, so the planned one counts too.
+        const bool is_light =
+            partition.size && std::max(*partition.size, move.bytes.value_or(0)) <= light_bytes_;
+        const std::int64_t units = is_light ? 1 : light_moves_per_slot;
+
+        Load load;
+        for (const std::int32_t broker : new_replicas_of(move)) {
+            load[broker] += units;
+            load[partition.leader] += units;
+        }
+        return load;
+    }
+
+    std::int64_t capacity_;
+    std::int64_t light_bytes_ = 50'000;
+    Load used_;
+};
+
+PlanExecution::PlanExecution(PlanRecord record)
+    : record_(std::move(record)), watches_(record_.plan.moves.size()) {
+    count_progress();
+}
+
+void PlanExecution::apply(const PlanControl& control) {
+    api::PlanProgress& progress = record_.status.progress;
+    progress.remaining_ms.reset();
+    progress.is_blocked = false;
+    progress.detail.clear();
+    samples_.clear();
+
+    // A cancellation is final, also if it was interrupted and is now resumed.
+    if (control.action == PlanControl::Action::cancel) progress.state = PlanState::cancelling;
+    if (progress.state == PlanState::cancelling) return;
+
+    progress.state = control.action == PlanControl::Action::pause ? PlanState::paused : PlanState::running;
+    progress.limits = control.limits.value_or(progress.limits);
+}
+
+PlanStep PlanExecution::advance(const ClusterObservation& cluster, std::int64_t now_ms) {
+    api::PlanProgress& progress = record_.status.progress;
+    if (api::has_ended(progress.state)) return {.is_last = true};
+
+    now_ms_ = now_ms;
+    requested_.clear();
+    progress.is_blocked = false;
+    progress.detail.clear();
+
+    PlanStep step;
+    for (std::size_t index = 0; index < watches_.size(); ++index) follow(index, cluster, step);
+
+    const api::Placement& placement = cluster.placement;
+    const bool has_moves_left = count(MoveState::done) + count(MoveState::skipped) < std::ssize(watches_);
+    if (progress.state == PlanState::cancelling || !record_.status.failure.empty()) {
+        cancel_moves(placement, step);
+    } else if (add_brokers(placement, step)) {
+        if (has_moves_left)
+            start_moves(placement, step);
+        else
+            remove_brokers(placement, step);
+    }
+
+    count_progress();
+    estimate_time_left();
+    return step;
+}
+
+// ---- following the moves
+
+void PlanExecution::follow(std::size_t index, const ClusterObservation& cluster, PlanStep& step) {
+    const api::PartitionMove& move = record_.plan.moves[index];
+    const MoveState& state = record_.status.moves[index];
+    if (state == MoveState::done || state == MoveState::skipped) return;
+
+    if (const Partition* partition = partition_of(cluster.placement, move)) {
+        if (state == MoveState::pending && move.from != move.to && has_target(*partition, move))
+            set_state(index, MoveState::copying);
+
+        // One observation can take a move through several states.
+        if (state == MoveState::copying) follow_copy(index, *partition, cluster);
+        if (state == MoveState::electing) follow_election(index, *partition, step);
+        if (state == MoveState::restoring) follow_restore(index, *partition, step);
+        if (state == MoveState::copying && !new_replicas_of(move).empty()) step.copying.push_back(move);
+    } else if (has_waited(index, settle_ms)) {
+        const bool is_recreated = cluster.placement.find_partition(move.key) != nullptr;
+        skip(index, fmt::format("The topic of {} was deleted{}.", move_name(move),
+                                is_recreated ? " and created again" : ""));
+    }
+}
+
+void PlanExecution::follow_copy(std::size_t index, const Partition& partition,
+                                const ClusterObservation& cluster) {
+    api::PartitionMove& move = record_.plan.moves[index];
+    if (!has_target(partition, move)) {
+        if (has_waited(index, settle_ms))
+            skip(index, fmt::format("The reassignment of {} was cancelled or replaced by another.",
+                                    move_name(move)));
+        return;
+    }
+
+    const std::vector<std::int32_t> added = new_replicas_of(move);
+    if (partition.size > 0)
+        move.bytes = saturated(static_cast<double>(*partition.size) * static_cast<double>(added.size()));
+
+    if (!partition.is_moving()) {
+        // Old metadata of a cancelled move that only adds replicas also has the target, but not in the ISR.
+        const auto is_in_sync = [&](std::int32_t id) { return api::contains(partition.isr, id); };
+        if (std::ranges::all_of(added, is_in_sync) || has_waited(index, settle_ms))
+            set_state(index, MoveState::electing);
+        return;
+    }
+
+    MoveWatch& watch = watches_[index];
+    watch.waits_since_ms.reset();
+    std::optional<api::StuckMove> stuck = obstacle_of(cluster.placement, partition);
+
+    std::optional<std::int64_t> missing;
+    if (const auto copied = cluster.copied.find(move.key); copied != cluster.copied.end()) {
+        watch.copied = copied->second;
+        if (move.bytes && !stuck) missing = saturated(static_cast<double>(*move.bytes) * (1 - watch.copied));
+    }
+    watch.catch_up.observe(missing, now_ms_);
+
+    const std::vector<std::int32_t> awaited = api::awaited_replicas(partition);
+    if (watch.catch_up.is_stalled() && !awaited.empty())
+        stuck = api::StuckMove{api::StuckCause::no_progress, awaited.front()};
+    if (stuck)
+        block(fmt::format("{} is stuck: {}. {}", move_name(move), api::stuck_text(*stuck),
+                          api::stuck_advice(*stuck)));
+}
+
+void PlanExecution::follow_election(std::size_t index, const Partition& partition, PlanStep& step) {
+    const api::PartitionMove& move = record_.plan.moves[index];
+    const std::int32_t preferred = move.to.front();
+    if (partition.leader == preferred) return set_state(index, MoveState::done);
+
+    const bool can_lead = partition.replicas == move.to && api::contains(partition.isr, preferred);
+    if (!has_waited(index, can_lead ? election_timeout_ms : settle_ms)) {
+        if (can_lead) step.elect.push_back(move.key);
+        return;
+    }
+
+    if (move.from == move.to)
+        return skip(index,
+                    fmt::format("Broker {} could not become the leader of {}.", preferred, move_name(move)));
+    ++record_.status.failed_elections;
+    set_state(index, MoveState::done);
+}
+
+/// A cancellation leaves the replicas that were to be removed last, which can change the preferred leader.
+void PlanExecution::follow_restore(std::size_t index, const Partition& partition, PlanStep& step) {
+    const api::PartitionMove& move = record_.plan.moves[index];
+    const bool is_settled = !partition.is_moving();
+    if ((is_settled && partition.replicas == move.from) || has_waited(index, settle_ms))
+        return set_state(index, MoveState::pending);
+
+    if (is_settled && std::ranges::is_permutation(partition.replicas, move.from))
+        step.restore.push_back(move);
+}
+
+// ---- the phases
+
+/// Returns true once all new brokers exist.
+bool PlanExecution::add_brokers(const api::Placement& placement, PlanStep& step) {
+    api::PlanProgress& progress = record_.status.progress;
+    if (progress.phase != PlanPhase::adding_brokers) return true;
+    if (progress.state != PlanState::running) return false;
+
+    for (const api::NewBroker& broker : record_.plan.added_brokers)
+        if (!placement.find_broker(broker.id)) step.add_brokers.push_back(broker);
+    if (!step.add_brokers.empty()) return false;
+
+    progress.phase = PlanPhase::moving_replicas;
+    return true;
+}
+
+void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step) {
+    api::PlanProgress& progress = record_.status.progress;
+    const bool only_elects = count(MoveState::pending) + count(MoveState::copying) == 0;
+    progress.phase = only_elects ? PlanPhase::electing_leaders : PlanPhase::moving_replicas;
+    if (progress.state != PlanState::running) return;
+
+    // A move that waits for a dead broker loads no broker, so it must not hold up the others.
+    Slots slots(progress.limits);
+    for (const api::PartitionMove& move : step.copying) {
+        const Partition& partition = *partition_of(placement, move);
+        if (!partition.is_moving() || !obstacle_of(placement, partition)) slots.take(move, partition);
+    }
+
+    for (std::size_t index = 0; index < watches_.size(); ++index) {
+        if (step.start.size() + step.elect.size() >= max_batch) break;
+        if (record_.status.moves[index] != MoveState::pending) continue;
+
+        const api::PartitionMove& move = record_.plan.moves[index];
+        const Partition* partition = partition_of(placement, move);
+        if (!partition || !slots.has_room(move, *partition) || !may_start(index, placement)) continue;
+
+        if (move.from == move.to) {
+            set_state(index, MoveState::electing);
+            follow_election(index, *partition, step);
+            continue;
+        }
+
+        slots.take(move, *partition);
+        requested_.push_back(index);
+        step.start.push_back(move);
+        if (!new_replicas_of(move).empty()) step.copying.push_back(move);
+    }
+}
+
+bool PlanExecution::may_start(std::size_t index, const api::Placement& placement) {
+    // The spread was checked with the whole plan. It cannot change, but a dead broker's AZ can be unknown.
+    auto refusal = api::check_move(placement, record_.plan.moves[index], api::SpreadCheck::skipped);
+    if (!refusal) return true;
+
+    // Metadata omits a dead broker that has no replica.
+    using Reason = api::PlanRefusal::Reason;
+    if (refusal->reason == Reason::unknown_broker && !placement.is_local)
+        refusal->reason = Reason::broker_offline;
+
+    if (refusal->is_temporary()) {
+        watches_[index].waits_since_ms.reset();
+        block(api::refusal_text(*refusal));
+    } else if (has_waited(index, settle_ms)) {
+        skip(index, api::refusal_text(*refusal));
+    }
+    return false;
+}
+
+void PlanExecution::cancel_moves(const api::Placement& placement, PlanStep& step) {
+    for (std::size_t index = 0; index < watches_.size() && step.cancel.size() < max_batch; ++index) {
+        if (record_.status.moves[index] != MoveState::copying) continue;
+
+        const api::PartitionMove& move = record_.plan.moves[index];
+        const Partition* partition = partition_of(placement, move);
+        if (!partition || !partition->is_moving() || !has_target(*partition, move)) continue;
+
+        requested_.push_back(index);
+        step.cancel.push_back(move.key);
+    }
+
+    // What held up a move does not hold up its cancellation.
+    record_.status.progress.is_blocked = false;
+    record_.status.progress.detail.clear();
+    step.is_last = count(MoveState::copying) + count(MoveState::restoring) + count(MoveState::electing) == 0;
+}
+
+void PlanExecution::remove_brokers(const api::Placement& placement, PlanStep& step) {
+    std::vector<std::int32_t> leaving = record_.plan.removed_brokers;
+    std::erase_if(leaving, [&](std::int32_t id) { return !placement.find_broker(id); });
+    if (leaving.empty()) {
+        note_refilled_brokers(placement);
+        step.is_last = true;
+        return;
+    }
+
+    api::PlanProgress& progress = record_.status.progress;
+    progress.phase = PlanPhase::removing_brokers;
+    if (progress.state != PlanState::running) return;
+
+    const std::set<std::int32_t> used = brokers_with_replicas(placement);
+    const auto empty = std::ranges::find_if(leaving, [&](std::int32_t id) { return !used.contains(id); });
+    if (empty != leaving.end())
+        step.remove_broker = *empty;
+    else
+        drain_again(placement, leaving);
+}
+
+/// Kafka places new partitions on a leaving broker too.
+void PlanExecution::drain_again(const api::Placement& placement, const std::vector<std::int32_t>& leaving) {
+    constexpr int max_extra_drains = 10;
+    const auto give_up = [&](std::string_view cause) {
+        const bool is_one = leaving.size() == 1;
+        fail(fmt::format("{} {} {} not removed. {}", is_one ? "Broker" : "Brokers", fmt::join(leaving, ", "),
+                         is_one ? "was" : "were", cause));
+    };
+
+    // A move that somebody has cancelled or replaced must not be forced on them again.
+    for (std::size_t index = 0; index < watches_.size(); ++index) {
+        const api::PartitionMove& move = record_.plan.moves[index];
+        const Partition* partition = partition_of(placement, move);
+        if (!partition || record_.status.moves[index] != MoveState::skipped) continue;
+        if (std::ranges::find_first_of(partition->replicas, leaving) != partition->replicas.end())
+            return give_up(fmt::format("{} still has a replica there.", move_name(move)));
+    }
+
+    const std::vector<api::PlacementChange> drain{
+        api::change::Drain{.brokers = leaving, .then_remove = true}};
+    const auto proposal = api::plan_changes(placement, drain);
+    if (!proposal && proposal.error().is_temporary()) return block(api::refusal_text(proposal.error()));
+    if (!proposal) return give_up(api::refusal_text(proposal.error()));
+    if (++extra_drains_ > max_extra_drains)
+        return give_up("New partitions keep being placed there. Try again when no topics are being created.");
+
+    std::ranges::copy(proposal->plan.moves, std::back_inserter(record_.plan.moves));
+    record_.status.moves.resize(record_.plan.moves.size(), MoveState::pending);
+    watches_.resize(record_.plan.moves.size());
+}
+
+/// The user may be about to shut down a broker that the plan has only drained.
+void PlanExecution::note_refilled_brokers(const api::Placement& placement) {
+    refill_note_.clear();
+    const std::set<std::int32_t> used = brokers_with_replicas(placement);
+    for (const api::NewBroker& broker : record_.emptied_brokers)
+        if (used.contains(broker.id)) refill_note_ += fmt::format("Broker {} is not empty. ", broker.id);
+    if (!refill_note_.empty()) refill_note_ += "Drain again before a shutdown.";
+}
+
+// ---- the results of a round
+
+void PlanExecution::on_started(const MoveRejections& rejections) {
+    for (const std::size_t index : std::exchange(requested_, {})) {
+        const api::PartitionMove& move = record_.plan.moves[index];
+        if (const auto rejection = rejections.find(move.key); rejection != rejections.end())
+            skip(index, fmt::format("The controller refused {}: {}.", move_name(move),
+                                    rejection->second.with_name()));
+        else
+            set_state(index, MoveState::copying);
+    }
+    count_progress();
+}
+
+void PlanExecution::on_cancelled(const MoveRejections& rejections) {
+    for (const std::size_t index : std::exchange(requested_, {})) {
+        const api::PartitionMove& move = record_.plan.moves[index];
+        const auto rejection = rejections.find(move.key);
+        if (rejection == rejections.end()) {
+            set_state(index, MoveState::restoring);
+        } else if (rejection->second.code != kafka::ErrorCode::no_reassignment_in_progress) {
+            block(fmt::format("{} cannot be rolled back yet: {}. Start the brokers of its old replicas.",
+                              move_name(move), rejection->second.with_name()));
+        }
+    }
+    count_progress();
+}
+
+void PlanExecution::on_round_failed(const std::string& cause) {
+    api::PlanProgress& progress = record_.status.progress;
+    if (api::has_ended(progress.state)) return;
+
+    progress.is_blocked = true;
+    progress.detail = cause;
+    progress.remaining_ms.reset();
+
+    // Time without observations says nothing about whether a surprise lasts.
+    for (MoveWatch& watch : watches_) watch.waits_since_ms.reset();
+}
+
+void PlanExecution::finish() {
+    const PlanStatus& status = record_.status;
+    api::PlanProgress& progress = record_.status.progress;
+    if (progress.state == PlanState::cancelling)
+        progress.state = PlanState::cancelled;
+    else if (!api::has_ended(progress.state))
+        progress.state =
+            status.failure.empty() && progress.moves_skipped == 0 ? PlanState::completed : PlanState::failed;
+
+    std::vector<std::string> notes{status.failure};
+    if (progress.moves_skipped > 0) {
+        notes.push_back(fmt::format(
+            "{} skipped. {} Make a new plan for what is left.",
+            progress.moves_skipped == 1 ? "1 move was" : fmt::format("{} moves were", progress.moves_skipped),
+            status.first_skip));
+    }
+    if (status.failed_elections > 0)
+        notes.emplace_back(
+            "Not every preferred leader could be elected. Elect them when their brokers are in sync.");
+    notes.push_back(refill_note_);
+    for (const std::int32_t broker : status.throttled.brokers) {
+        notes.push_back(
+            fmt::format("Broker {} is offline and keeps a throttle rate, which applies to no replica. "
+                        "When it is back, 'ripariumctl reassign cancel' removes the rate.",
+                        broker));
+    }
+
+    progress.has_leftover_throttle = !status.throttled.brokers.empty();
+    std::erase(notes, "");
+    progress.detail = fmt::format("{}", fmt::join(notes, " "));
+    progress.is_blocked = false;
+    progress.remaining_ms.reset();
+}
+
+// ---- bookkeeping
+
+void PlanExecution::set_state(std::size_t index, MoveState state) {
+    record_.status.moves[index] = state;
+    watches_[index] = {};
+}
+
+bool PlanExecution::has_waited(std::size_t index, std::int64_t duration_ms) {
+    std::optional<std::int64_t>& since_ms = watches_[index].waits_since_ms;
+    if (!since_ms) since_ms = now_ms_;
+    return now_ms_ - *since_ms >= duration_ms;
+}
+
+void PlanExecution::skip(std::size_t index, std::string cause) {
+    set_state(index, MoveState::skipped);
+    if (record_.status.first_skip.empty()) record_.status.first_skip = std::move(cause);
+}
+
+/// The first cause of a round is the one that is shown.
+void PlanExecution::block(std::string cause) {
+    api::PlanProgress& progress = record_.status.progress;
+    if (!std::exchange(progress.is_blocked, true)) progress.detail = std::move(cause);
+}
+
+std::int32_t PlanExecution::count(MoveState state) const {
+    return static_cast<std::int32_t>(std::ranges::count(record_.status.moves, state));
+}
+
+void PlanExecution::count_progress() {
+    api::PlanProgress& progress = record_.status.progress;
+    progress.moves = static_cast<std::int32_t>(watches_.size());
+    progress.moves_done = count(MoveState::done);
+    progress.moves_skipped = count(MoveState::skipped);
+    progress.moves_in_progress =
+        count(MoveState::copying) + count(MoveState::electing) + count(MoveState::restoring);
+
+    double total = 0;
+    double copied = 0;
+    bool is_total_known = true;
+    for (std::size_t index = 0; index < watches_.size(); ++index) {
+        const MoveState state = record_.status.moves[index];
+        if (state == MoveState::skipped) continue;
+
+        const std::optional<std::int64_t>& bytes = record_.plan.moves[index].bytes;
+        const auto size = static_cast<double>(bytes.value_or(0));
+        const bool is_copied = state == MoveState::done || state == MoveState::electing;
+        is_total_known = is_total_known && bytes;
+        total += size;
+        copied += is_copied ? size : size * watches_[index].copied;
+    }
+
+    progress.bytes = is_total_known ? std::optional(saturated(total)) : std::nullopt;
+    progress.bytes_copied = saturated(copied);
+}
+
+/// Uses the rate at which the remaining work has shrunk, so what producers add meanwhile is accounted for.
+void PlanExecution::estimate_time_left() {
+    constexpr std::int64_t min_window_ms = 2'000, max_window_ms = 30'000;
+
+    api::PlanProgress& progress = record_.status.progress;
+    progress.remaining_ms.reset();
+    if (progress.state != PlanState::running || progress.phase != PlanPhase::moving_replicas ||
+        progress.is_blocked)
+        return samples_.clear();
+
+    const WorkSample now{now_ms_, progress.bytes.value_or(0) - progress.bytes_copied,
+                         progress.moves - progress.moves_done - progress.moves_skipped};
+    samples_.push_back(now);
+    while (now_ms_ - samples_.front().time_ms > max_window_ms) samples_.pop_front();
+
+    const WorkSample& first = samples_.front();
+    const auto left = now.bytes_left > 0 ? &WorkSample::bytes_left : &WorkSample::moves_left;
+    const std::int64_t elapsed_ms = now.time_ms - first.time_ms;
+    if (elapsed_ms < min_window_ms || first.*left <= now.*left) return;
+
+    const double rate = static_cast<double>(first.*left - now.*left) / static_cast<double>(elapsed_ms);
+    progress.remaining_ms = saturated(static_cast<double>(now.*left) / rate);
+}
+
+} // namespace admin

@@ -1,0 +1,317 @@
+#include "session/admin/plans/plan_execution.h"
+
+#include "api/planner/plan_check.h"
+#include "api/rows/layout.h"
+#include "support/test_program.h"
+
+namespace plan_execution_test {
+
+using admin::PlanExecution;
+using api::PlanState;
+using Action = admin::PlanControl::Action;
+using Ids = std::vector<std::int32_t>;
+using Partition = api::Placement::Partition;
+
+constexpr std::int64_t gigabyte = 1'000'000'000;
+
+/// The preset ha6 with one topic on brokers 1, 2 and 3, and a controller that carries out each step.
+struct Rig {
+    explicit Rig(int partitions, std::optional<std::int64_t> size = gigabyte) {
+        placement.is_local = true;
+        *placement.layout = *api::preset("ha6");
+        for (const char* az : {"a", "b", "c", "a", "b", "c"})
+            placement.brokers.push_back(
+                {.id = static_cast<std::int32_t>(placement.brokers.size()) + 1, .az = az});
+
+        for (int index = 0; index < partitions; ++index)
+            plan.moves.push_back({.key = add_partition(size).key, .to = {4, 2, 3}});
+    }
+
+    Partition& add_partition(std::optional<std::int64_t> size) {
+        Partition& added = placement.partitions.emplace_back();
+        added.key = {"orders", static_cast<std::int32_t>(placement.partitions.size()) - 1};
+        added.leader = 1;
+        added.replicas = added.isr = {1, 2, 3};
+        added.min_insync_replicas = 2;
+        added.size = size;
+        return added;
+    }
+
+    Partition& partition(std::int32_t index) {
+        return placement.partitions.at(static_cast<std::size_t>(index));
+    }
+    const api::PlanProgress& progress() const { return execution->progress(); }
+
+    void start(std::int32_t moves_per_broker = 1) {
+        execution.emplace(admin::new_plan_record(placement, *api::check_plan(placement, plan),
+                                                 {.moves_per_broker = moves_per_broker}, 1));
+    }
+
+    void reassign(std::int32_t index, const Ids& to) {
+        Partition& it = partition(index);
+        it.adding = admin::new_replicas_of({.from = it.replicas, .to = to});
+        it.removing = admin::new_replicas_of({.from = to, .to = it.replicas});
+        it.replicas = to;
+        it.replicas.insert(it.replicas.end(), it.removing.begin(), it.removing.end());
+    }
+
+    static void settle(Partition& it, Ids dropped) {
+        std::erase_if(it.replicas, [&](std::int32_t id) { return api::contains(dropped, id); });
+        it.isr = it.replicas;
+        it.adding = it.removing = {};
+        if (!api::contains(it.replicas, it.leader)) it.leader = it.replicas.back();
+    }
+
+    void finish_copies() {
+        for (Partition& it : placement.partitions)
+            if (it.is_moving()) settle(it, it.removing);
+    }
+
+    admin::PlanStep round() {
+        const admin::PlanStep step = execution->advance({placement, copied}, now_ms += 1'000);
+        for (const auto& key : step.cancel) settle(partition(key.partition), partition(key.partition).adding);
+        for (const auto& move : step.restore) reassign(move.key.partition, move.from);
+        for (const auto& key : step.elect)
+            partition(key.partition).leader = partition(key.partition).replicas.front();
+        for (const auto& move : step.start) reassign(move.key.partition, move.to);
+        for (const auto& broker : step.add_brokers)
+            placement.brokers.push_back({.id = broker.id, .az = broker.az});
+        std::erase_if(placement.brokers, [&](const auto& broker) { return broker.id == step.remove_broker; });
+
+        if (!step.cancel.empty()) execution->on_cancelled({});
+        if (!step.start.empty()) execution->on_started({});
+        if (step.is_last) execution->finish();
+        return step;
+    }
+
+    /// Returns the number of rounds.
+    int run_to_end() {
+        int rounds = 1;
+        for (; rounds < 100 && !round().is_last; ++rounds) finish_copies();
+        return rounds;
+    }
+
+    api::Placement placement;
+    std::map<api::PartitionKey, double> copied;
+    api::ClusterPlan plan;
+    std::optional<PlanExecution> execution;
+    std::int64_t now_ms = 0;
+};
+
+class PlanExecutionTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void a_batch_is_limited_by_the_replicas_that_a_broker_copies() {
+        const struct {
+            std::optional<std::int64_t> size;
+            Ids to;
+            std::int32_t limit;
+            std::int64_t started;
+        } cases[] = {
+            {gigabyte, {4, 2, 3}, 5, 5}, {std::nullopt, {4, 2, 3}, 5, 5}, // Unknown is not empty.
+            {gigabyte, {4, 5, 3}, 5, 2}, // The leader sends two replicas for each.
+            {gigabyte, {4, 5, 6}, 1, 1}, // An idle broker takes any move.
+            {0, {4, 2, 3}, 5, 200},      {gigabyte, {2, 1, 3}, 1, 1'000}, // Nothing is copied.
+        };
+
+        for (const auto& it : cases) {
+            Rig rig(1'200, it.size);
+            for (api::PartitionMove& move : rig.plan.moves) move.to = it.to;
+            rig.start(it.limit);
+            QCOMPARE(std::ssize(rig.round().start), it.started);
+            VERIFY_EMPTY(rig.round().start);
+        }
+    }
+
+    void thousands_of_empty_partitions_take_few_rounds_and_get_their_preferred_leaders() {
+        Rig rig(3'000, 0);
+        rig.start(5);
+
+        QCOMPARE_LT(rig.run_to_end(), 20);
+        QCOMPARE(rig.progress().state, PlanState::completed);
+        QCOMPARE(std::ranges::count(rig.placement.partitions, 4, &Partition::leader), 3'000);
+    }
+
+    void a_move_that_became_impossible_is_skipped_and_fails_the_plan() {
+        const std::pair<void (*)(Rig&), const char*> cases[] = {
+            {[](Rig& rig) { rig.placement.partitions.pop_back(); }, "orders-2 was deleted."},
+            {[](Rig& rig) { rig.partition(2).topic_id = base::Uuid::metadata_topic(); }, "created again"},
+            {[](Rig& rig) { rig.reassign(2, {1, 5, 3}); }, "orders-2"},
+            {[](Rig& rig) { rig.reassign(0, {1, 5, 3}); }, "orders-0 was cancelled or replaced"},
+            {[](Rig& rig) { Rig::settle(rig.partition(0), {4}); }, "orders-0 was cancelled or replaced"},
+        };
+
+        for (const auto& [disturb, cause] : cases) {
+            Rig rig(3);
+            rig.start();
+            rig.round();
+            disturb(rig);
+            rig.run_to_end();
+
+            VERIFY_CONTAINS(rig.progress().detail, cause);
+            QCOMPARE(rig.progress().state, PlanState::failed);
+            QCOMPARE(rig.progress().moves_done, 2);
+        }
+    }
+
+    void old_metadata_neither_skips_a_move_nor_frees_its_slot() {
+        Rig rig(2);
+        rig.start();
+        const api::Placement before = rig.placement;
+        rig.round();
+
+        VERIFY_EMPTY(rig.execution->advance({before, {}}, rig.now_ms).start);
+        rig.run_to_end();
+        QCOMPARE(rig.progress().state, PlanState::completed);
+    }
+
+    void a_dead_target_waits_while_other_moves_go_on() {
+        Rig rig(3);
+        rig.plan.moves[2].to = {1, 5, 3};
+        rig.start();
+        rig.round();
+
+        rig.placement.brokers[3].is_live = false;
+        QCOMPARE(rig.round().start.at(0).key.partition, 2);
+        Rig::settle(rig.partition(2), {2});
+        for (int second = 0; second < 100; ++second) VERIFY_EMPTY(rig.round().start);
+        VERIFY_CONTAINS(rig.progress().detail, "orders-0 is stuck: broker 4 is offline");
+
+        rig.placement.brokers[3].is_live = true;
+        rig.run_to_end();
+        QCOMPARE(rig.progress().state, PlanState::completed);
+    }
+
+    void a_plan_continues_from_its_first_record_after_any_round() {
+        for (int rounds = 0; rounds < 8; ++rounds) {
+            Rig rig(3);
+            rig.start();
+            const std::string saved = admin::journal_text(rig.execution->record());
+            QCOMPARE(admin::journal_text(*admin::parse_plan_record(saved)), saved);
+
+            std::int64_t started = 0;
+            for (int round = 0; round < 20; ++round) {
+                if (round == rounds) rig.execution.emplace(*admin::parse_plan_record(saved));
+                if (round % 2 == 0) rig.finish_copies();
+                started += std::ssize(rig.round().start);
+            }
+
+            QCOMPARE(rig.progress().state, PlanState::completed);
+            QCOMPARE(started, 3);
+        }
+    }
+
+    void an_inconsistent_journal_is_refused() {
+        using Record = admin::PlanRecord;
+        const std::vector<void (*)(Record&)> damages{
+            [](Record& it) { it.status.moves.clear(); },
+            [](Record& it) { it.status.moves[0] = admin::MoveState{'x'}; },
+            [](Record& it) { it.plan.moves[0].to.clear(); },
+            [](Record& it) { it.status.progress.limits.moves_per_broker = 0; },
+        };
+
+        Rig rig(1);
+        rig.start();
+        for (const auto damage : damages) {
+            Record record = rig.execution->record();
+            damage(record);
+            QVERIFY(!admin::parse_plan_record(admin::journal_text(record)));
+        }
+        QVERIFY(!admin::parse_plan_record("{}"));
+    }
+
+    void a_paused_plan_starts_nothing_and_needs_no_throttle_once_idle() {
+        Rig rig(3);
+        rig.start();
+        rig.round();
+
+        rig.execution->apply({Action::pause});
+        QCOMPARE(std::ssize(rig.round().copying), 1);
+        rig.finish_copies();
+        VERIFY_EMPTY(rig.round().copying);
+
+        rig.execution->apply({Action::resume, api::PlanLimits{.moves_per_broker = 2}});
+        QCOMPARE(std::ssize(rig.round().start), 2);
+    }
+
+    void a_cancellation_restores_only_its_own_moves_and_a_revert_only_completed_ones() {
+        Rig rig(3);
+        rig.start(3);
+        rig.round();
+        Rig::settle(rig.partition(0), {1});
+        rig.reassign(2, {1, 5, 3});
+
+        rig.execution->apply({Action::cancel});
+        rig.execution->apply({Action::resume});
+        rig.run_to_end();
+        QCOMPARE(rig.progress().state, PlanState::cancelled);
+        QCOMPARE(rig.partition(1).replicas, (Ids{1, 2, 3}));
+        QCOMPARE(rig.partition(2).replicas, (Ids{1, 5, 3}));
+
+        const api::ClusterPlan revert = admin::revert_plan_of(rig.execution->record(), rig.placement);
+        QCOMPARE(std::ssize(revert.moves), 1);
+        QCOMPARE(revert.moves[0].to, (Ids{1, 2, 3}));
+    }
+
+    void the_time_left_follows_the_copy_until_it_stalls() {
+        Rig rig(2);
+        rig.start();
+        rig.round();
+        for (int second = 0; second < 4; ++second) {
+            rig.copied[{"orders", 0}] += 0.125;
+            rig.round();
+        }
+        QCOMPARE(rig.progress().bytes_copied, gigabyte / 2);
+        QCOMPARE(rig.progress().remaining_ms.value_or(0), 12'000);
+
+        rig.now_ms += api::CatchUpWatch::patience_ms;
+        rig.round();
+        QVERIFY(!rig.progress().remaining_ms);
+        VERIFY_CONTAINS(rig.progress().detail, "broker 4 is not catching up");
+    }
+
+    void brokers_are_added_first_and_removed_when_a_late_partition_has_left_too() {
+        Rig rig(1);
+        rig.plan.added_brokers = {{7, "a"}, {8, "b"}};
+        rig.plan.removed_brokers = {1};
+        rig.start();
+
+        const admin::PlanStep first = rig.round();
+        QCOMPARE(std::ssize(first.add_brokers), 2);
+        VERIFY_EMPTY(first.start);
+
+        rig.add_partition(0);
+        rig.run_to_end();
+        QCOMPARE(rig.progress().state, PlanState::completed);
+        QCOMPARE(rig.progress().moves_done, 2);
+        QVERIFY(!rig.placement.find_broker(1));
+    }
+
+    void a_broker_whose_move_was_rolled_back_is_kept() {
+        Rig rig(1);
+        rig.plan.removed_brokers = {1};
+        rig.start();
+        rig.round();
+        Rig::settle(rig.partition(0), {4});
+
+        rig.run_to_end();
+        VERIFY_STARTS_WITH(rig.progress().detail, "Broker 1 was not removed");
+        QVERIFY(rig.placement.find_broker(1));
+    }
+
+    void a_drained_broker_that_got_a_new_partition_is_reported() {
+        Rig rig(1);
+        rig.start();
+        rig.add_partition(0);
+
+        rig.run_to_end();
+        VERIFY_STARTS_WITH(rig.progress().detail, "Broker 1 is not empty");
+    }
+};
+
+} // namespace plan_execution_test
+
+using plan_execution_test::PlanExecutionTest;
+RIPARIUM_TEST(PlanExecutionTest)
+#include "plan_execution_test.moc"
