@@ -18,7 +18,7 @@ riparium_batches(riparium_ui 80 widgets)
 target_include_directories(riparium_ui PUBLIC "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/engine")
 target_link_libraries(riparium_ui
     PUBLIC riparium_aws_types riparium_metrics riparium_capture riparium_kafka_connect_api riparium_sql_api
-           riparium_platform riparium_widgets
+           riparium_planner riparium_platform riparium_widgets
     PRIVATE Qt6::Charts Qt6::Svg)
 
 # The user guide keeps its paths from the repository, so that its relative links also work in the Help window.

@@ -17,6 +17,11 @@ add_executable(riparium_decoding_bench EXCLUDE_FROM_ALL decoding.cpp)
 target_include_directories(riparium_decoding_bench PRIVATE "${CMAKE_SOURCE_DIR}")
 target_link_libraries(riparium_decoding_bench PRIVATE riparium_api riparium_serde)
 
+# The speed and the quality of reassignment plans; planner.py runs it.
+add_executable(riparium_planner_bench EXCLUDE_FROM_ALL planner.cpp)
+target_include_directories(riparium_planner_bench PRIVATE "${CMAKE_SOURCE_DIR}/tests")
+target_link_libraries(riparium_planner_bench PRIVATE riparium_planner)
+
 # The CPU cost of TLS handshakes and bulk encryption.
 add_executable(riparium_tls_bench EXCLUDE_FROM_ALL tls.cpp)
 target_link_libraries(riparium_tls_bench PRIVATE riparium_net)

@@ -11,11 +11,6 @@
 namespace api {
 namespace {
 
-bool is_alive_node(const RowStore& rows, const NodeRef& node) {
-    const NodeCondition it = diagnose_node(rows, node).condition;
-    return it == NodeCondition::none || it == NodeCondition::disk_full;
-}
-
 /// The nodes that remain after the loss.
 struct Survivors {
     std::set<std::int32_t> brokers;
@@ -56,8 +51,7 @@ Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result)
         }
     }
 
-    result.controllers_needed = static_cast<std::int32_t>(rows.controllers.size() / 2 + 1);
-    if (rows.controllers.empty()) result.controllers_needed = 0;
+    result.controllers_needed = controller_majority(rows.controllers.size());
     left.quorum = result.quorum();
     return left;
 }
@@ -120,14 +114,16 @@ PartitionOutcome outcome_of(const PartitionRow& row, const Survivors& left, cons
     }
     result.assumes_quorum = isr_hit && result.leader >= 0 && left.quorum == QuorumOutcome::unknown;
 
-    const bool is_under_min_isr = result.needed && result.in_sync < *result.needed;
+    const std::optional<bool> is_enough =
+        is_isr_enough(result.in_sync, row.replicas.size(), row.min_insync_replicas);
+    const bool is_under_min_isr = !is_enough.value_or(true);
     if (result.leader < 0)
         result.outcome = Outcome::offline;
     else if (isr_hit && !has_quorum)
         result.outcome = Outcome::stalled;
     else if (is_under_min_isr || replica_on_full_volume({.key = row.key, .isr = isr}, reach))
         result.outcome = Outcome::writes_refused;
-    else if (!result.needed && result.in_sync < std::ssize(row.replicas))
+    else if (!is_enough.has_value())
         result.outcome = Outcome::unknown;
     else if (leader_lost)
         result.outcome = Outcome::leader_moves;
@@ -137,6 +133,23 @@ PartitionOutcome outcome_of(const PartitionRow& row, const Survivors& left, cons
 }
 
 } // namespace
+
+bool is_alive_node(const RowStore& rows, const NodeRef& node) {
+    const NodeCondition it = diagnose_node(rows, node).condition;
+    return it == NodeCondition::none || it == NodeCondition::disk_full;
+}
+
+std::int32_t controller_majority(std::size_t controllers) {
+    return controllers == 0 ? 0 : static_cast<std::int32_t>(controllers / 2 + 1);
+}
+
+std::optional<bool> is_isr_enough(std::int64_t in_sync, std::size_t replicas,
+                                  std::optional<std::int32_t> min_isr) {
+    if (in_sync == 0) return false;
+    if (in_sync >= static_cast<std::int64_t>(replicas)) return true;
+    if (!min_isr) return std::nullopt;
+    return in_sync >= *min_isr;
+}
 
 QuorumOutcome WhatIf::quorum() const {
     if (controllers_needed == 0) return QuorumOutcome::unknown;

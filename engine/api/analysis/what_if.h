@@ -59,4 +59,13 @@ struct WhatIf {
 
 WhatIf what_if(const RowStore& rows, const Loss& loss);
 
+// ---- The rules that api/planner/plan_figures.h applies to every possible loss at once.
+
+bool is_alive_node(const RowStore& rows, const NodeRef& node);
+/// Returns 0 if the controllers are unknown.
+std::int32_t controller_majority(std::size_t controllers);
+/// Whether an ISR of this size takes writes with acks=all. Unset if that depends on an unknown `min_isr`.
+std::optional<bool> is_isr_enough(std::int64_t in_sync, std::size_t replicas,
+                                  std::optional<std::int32_t> min_isr);
+
 } // namespace api

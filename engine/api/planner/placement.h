@@ -10,12 +10,17 @@ namespace api {
 struct Placement {
     struct Broker {
         std::int32_t id = 0;
-        std::string az;      ///< Empty if it has no rack, or if that is unknown.
+        std::string az{};    ///< Empty if it has no rack, or if that is unknown.
         bool is_live = true; ///< It is online and reachable.
-        std::optional<std::int64_t> disk_used;
-        std::optional<std::int64_t> disk_size;
+        std::optional<std::int64_t> disk_used{};
+        std::optional<std::int64_t> disk_size{};
         bool is_disk_full = false;       ///< It takes no writes, whatever `disk_used` says.
         std::int64_t incoming_bytes = 0; ///< What reassignments in progress may still copy to it.
+
+        /// The used share of the disk with that many more bytes, where 1 is full.
+        std::optional<double> disk_usage(double more_bytes = 0) const;
+        /// Whether the disk stays within max_planned_disk_percent. True if it reports no size.
+        bool has_room_for(double bytes) const;
     };
 
     struct Controller {
@@ -36,21 +41,28 @@ struct Placement {
         std::optional<std::int32_t> min_insync_replicas;
         std::optional<std::int64_t> size; ///< The size of one replica on a broker's disk.
         double bytes_in_rate = 0;
+
+        bool is_moving() const { return !adding.empty() || !removing.empty(); }
     };
 
-    std::vector<Broker> brokers;       ///< Sorted by ID. Includes those that only an assignment names.
-    std::vector<Partition> partitions; ///< Sorted by key.
-    bool is_local = false;             ///< Brokers can be added and removed.
+    std::vector<Broker> brokers;         ///< Sorted by ID. Includes those that only an assignment names.
+    std::vector<Partition> partitions;   ///< Sorted by key.
+    bool is_local = false;               ///< Brokers can be added and removed.
     std::vector<Controller> controllers; ///< Empty if they are unknown.
     IndirectLayout layout;               ///< Only of a local cluster.
     bool has_rates = true;               ///< False if every `bytes_in_rate` is unknown.
+    bool created_by_msk = false;         ///< Its AZs are fixed.
 
+    bool is_live(std::int32_t id) const;
     /// These return null if there is none.
     const Broker* find_broker(std::int32_t id) const;
     const Partition* find_partition(const PartitionKey& key) const;
 };
 
 Placement placement_of(const RowStore& rows);
+
+/// Returns the brokers together with the added ones, which are live and empty, sorted by ID.
+std::vector<Placement::Broker> brokers_with(const Placement& placement, const std::vector<NewBroker>& added);
 
 /// Returns the placement once the plan has completed: new replicas are in sync, and the preferred leader of
 /// each moved partition leads if it can. Moves of unknown partitions are ignored.

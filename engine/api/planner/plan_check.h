@@ -31,4 +31,16 @@ std::optional<PlanRefusal> check_move(const Placement& placement, const Partitio
 std::optional<PlanRefusal> check_replica_move(const Placement& placement, const PartitionKey& key,
                                               std::int32_t from, std::int32_t to);
 
+// ---- The parts of check_plan() that the planner needs before it has a plan.
+
+/// Refuses an empty list, or one that names a broker twice.
+std::optional<PlanRefusal> check_replica_list(const PartitionKey& key, std::vector<std::int32_t> replicas);
+/// Refuses a partition that is offline or already moving.
+std::optional<PlanRefusal> check_movable(const Placement::Partition& partition);
+/// Checks the layout that results from the added and removed brokers, and ignores the moves.
+std::optional<PlanRefusal> check_brokers(const Placement& placement, const ClusterPlan& plan);
+/// Describes a disk that has no room for `bytes` more.
+PlanRefusal disk_refusal(const PartitionKey& key, const Placement::Broker& broker, double bytes,
+                         std::int64_t limit_percent);
+
 } // namespace api

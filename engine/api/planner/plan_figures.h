@@ -35,7 +35,7 @@ struct PlacementFigures {
     std::vector<BrokerFigures> brokers;   ///< Sorted by ID.
     std::optional<double> fullest_disk;   ///< The highest `disk_usage` of a live broker.
     std::optional<double> busiest_broker; ///< The highest `bytes_in_rate`.
-    std::int32_t most_replicas = 0;
+    std::int32_t most_replicas = 0;       ///< Of user topics only, as is `most_leaders`.
     std::int32_t most_leaders = 0;
     Survival broker_loss; ///< Of any one broker.
     Survival az_loss;     ///< Of any one AZ.
@@ -49,6 +49,9 @@ struct MoveCounts {
     std::int32_t replicas = 0;         ///< New replicas, which are copied.
     std::int32_t dropped_replicas = 0; ///< Replicas that are deleted without a replacement.
     std::int32_t leaders = 0;          ///< Partitions that get another leader or preferred leader.
+
+    /// Counts one move. REQUIRES: neither list is empty.
+    void add(const std::vector<std::int32_t>& from, const std::vector<std::int32_t>& to, bool changes_leader);
     bool operator==(const MoveCounts&) const = default;
 };
 

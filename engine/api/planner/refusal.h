@@ -24,6 +24,7 @@ struct PlanRefusal {
         assignment_changed, ///< Stale: `partition` has other replicas now.
         broker_exists,      ///< Stale: the ID of the new `broker` is taken.
 
+        // The reasons of this block are temporary.
         partition_offline,  ///< `partition` has no leader to copy from.
         partition_moving,   ///< `partition` is already being reassigned.
         broker_offline,     ///< `partition` would get a replica or its leader on the dead `broker`.
@@ -37,7 +38,8 @@ struct PlanRefusal {
         below_min_isr,         ///< `partition` would have `value` replicas, with a min ISR of `limit`.
         worse_az_spread,       ///< `partition` would have `value` of its `limit` replicas in the AZ `name`.
         disk_full,             ///< `partition` would fill `broker` to `value` percent; `limit` is allowed.
-        drops_healthy_replica, ///< `partition` would drop a good replica and keep the failing one on `broker`.
+        drops_healthy_replica, ///< `partition` would drop a good replica and keep the failing one on
+                               ///< `broker`.
 
         not_local,         ///< Only a local cluster can add and remove brokers.
         broker_not_empty,  ///< `broker` would be removed while it has a replica of `partition`.

@@ -8,6 +8,10 @@
 
 namespace api {
 
+/// The AZ in the row of a broker that has no rack, and of a dead one whose rack was never seen.
+inline constexpr const char* default_az = "default";
+inline constexpr const char* unknown_az = "unknown";
+
 /// The kinds of data that are read from an external cluster. Each is polled, and can fail, on its own.
 enum class DataKind {
     metadata, ///< Brokers, topics, leaders and ISRs.

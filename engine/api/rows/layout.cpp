@@ -18,7 +18,6 @@ struct Preset {
 constexpr std::array presets{Preset{"single", 1, 1}, Preset{"dev", 1, 3}, Preset{"ha", 3, 1},
                              Preset{"ha6", 3, 2}};
 
-constexpr std::int32_t max_broker_id = 99; // Controller IDs start at 101.
 constexpr std::int64_t min_storage = 1LL << 30;
 constexpr std::int64_t max_storage = 16LL << 40; // MSK allows 16384 GiB per broker.
 constexpr std::size_t max_name = 64;

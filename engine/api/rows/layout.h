@@ -30,6 +30,7 @@ struct AzLayout {
 
 inline constexpr std::size_t max_local_azs = 6;      ///< As in AWS's largest region.
 inline constexpr std::size_t max_local_brokers = 30; ///< MSK's default quota per cluster.
+inline constexpr std::int32_t max_broker_id = 99;    ///< Controller IDs start at 101.
 inline constexpr std::int64_t max_recovery_delay_ms = 60 * 60'000;
 
 struct ClusterLayout {

@@ -1,0 +1,135 @@
+#include "api/analysis/what_if.h"
+#include "engine/api/row_fixtures.h"
+#include "seeded_clusters.h"
+#include "support/test_program.h"
+
+using namespace api;
+using namespace seeded;
+
+class PlanFiguresTest : public QObject {
+    Q_OBJECT
+private slots:
+    void the_placement_knows_dead_brokers_and_moves_in_progress() {
+        RowStore rows = row_fixtures::three_azs();
+        rows.topics[{"t"}].id = base::Uuid::metadata_topic();
+        rows.brokers[{1}].volume_full = true;
+        row_fixtures::fault(rows, FaultKind::node_frozen, row_fixtures::broker(3));
+        row_fixtures::put(rows, "t", 0, {3, 0}, {3}, 3).size_unknown = true;
+        PartitionRow& moving = row_fixtures::put(rows, "t", 1, {1, 2}, {1}, 1);
+        moving.adding = {2};
+        moving.size = 7;
+
+        const Placement placement = placement_of(rows);
+        QVERIFY(!placement.find_broker(0)->is_live);
+        QVERIFY(!placement.is_live(3));
+        QVERIFY(placement.find_broker(1)->is_disk_full);
+        QCOMPARE(placement.find_broker(2)->incoming_bytes, 7);
+        QCOMPARE(placement.partitions[0].leader, -1);
+        QCOMPARE(placement.partitions[0].size, std::nullopt);
+        QCOMPARE(placement.partitions[0].topic_id, base::Uuid::metadata_topic());
+        QCOMPARE(figures_of(placement).fullest_disk, 0.12);
+    }
+
+    void figures_follow_the_plan() {
+        Cluster cluster("aaa", 100);
+        cluster.add("t", {1, 2}, 25).bytes_in_rate = 5;
+        cluster.add("t", {1}, 25).bytes_in_rate = 3;
+        cluster.add("__consumer_offsets", {1});
+
+        const PlacementFigures before = figures_of(cluster);
+        QCOMPARE(before.fullest_disk, 0.5);
+        QCOMPARE(before.busiest_broker, 8);
+        QCOMPARE(before.most_leaders, 2);
+        QCOMPARE(before.brokers[0].replica_bytes, 50);
+
+        const PlacementFigures after =
+            figures_of(placement_after(cluster, {.moves = {{.key = {"t", 0}, .to = {3, 2}}}}));
+        QCOMPARE(after.fullest_disk, 0.25);
+        QCOMPARE(after.brokers[2].disk_usage, 0.25);
+        QCOMPARE(after.busiest_broker, 5);
+    }
+
+    void unknown_stays_unknown() {
+        RowStore rows = row_fixtures::three_azs();
+        rows.cluster.external.emplace();
+        rows.brokers[{1}].disk_size = 0;
+        rows.brokers[{1}].az = default_az;
+        PartitionRow& row = row_fixtures::put(rows, "t", 0, {1, 2, 3}, {1, 2, 3}, 1);
+        row.size_unknown = true;
+
+        const PlacementFigures figures = figures_of(placement_of(rows));
+        QCOMPARE(figures.fullest_disk, std::nullopt);
+        QCOMPARE(figures.busiest_broker, std::nullopt);
+        QCOMPARE(figures.brokers[0].replica_bytes, std::nullopt);
+        QCOMPARE(figures.az_loss.verdict, Survival::Verdict::unknown);
+        QCOMPARE(figures.broker_loss.verdict, Survival::Verdict::yes);
+
+        row.min_insync_replicas.reset();
+        QCOMPARE(figures_of(placement_of(rows)).broker_loss.verdict, Survival::Verdict::unknown);
+    }
+
+    void survival_includes_the_quorum() {
+        Cluster cluster("abc");
+        cluster.controllers = {{101, "a"}, {102, "b"}, {103, ""}};
+        QCOMPARE(figures_of(cluster).az_loss.verdict, Survival::Verdict::unknown);
+        QCOMPARE(figures_of(cluster).broker_loss.verdict, Survival::Verdict::yes);
+
+        cluster.controllers = {{101, "a"}, {102, "d"}, {103, "d"}};
+        QCOMPARE(figures_of(cluster).az_loss.az, "d");
+
+        cluster.controllers = {{1, "a", false}, {2, "b"}, {103, "c"}};
+        QVERIFY(figures_of(cluster).broker_loss.loses_quorum);
+        QCOMPARE(figures_of(cluster).broker_loss.broker, 2);
+    }
+
+    void survival_agrees_with_what_if() {
+        for (std::uint64_t seed = 0; seed < 200; ++seed) {
+            base::Rng rng(seed);
+            RowStore rows = row_fixtures::three_azs();
+            ClusterPlan moves{.added_brokers = {{4, "a"}}};
+            for (std::int32_t index = 0; index < 3; ++index) {
+                row_fixtures::put(rows, "t", index, {1, 2, 3}, {1, 2}, 1, rng.chance(1, 2) ? 1 : 2);
+                Ids to{1, 2, 3, 4};
+                std::erase_if(to, [&](std::int32_t id) { return id > 1 && rng.chance(1, 3); });
+                moves.moves.push_back({.key = {"t", index}, .to = to});
+            }
+            rows = rows_after(rows, moves);
+            if (rng.chance(1, 4)) rows.brokers[{2}].state = NodeState::offline;
+
+            std::int64_t worst = 0;
+            for (const char* az : {"a", "b", "c"}) {
+                const WhatIf result = what_if(rows, {.az = az});
+                worst =
+                    std::max(worst, result.count(Outcome::offline) + result.count(Outcome::writes_refused));
+            }
+
+            const Survival survival = figures_of(placement_of(rows)).az_loss;
+            QCOMPARE(survival.failed_partitions, worst);
+            QCOMPARE(survival.verdict, worst > 0 ? Survival::Verdict::no : Survival::Verdict::yes);
+        }
+    }
+
+    void the_slowest_broker_determines_the_duration() {
+        Cluster cluster("abc");
+        cluster.add("t", {1}, 400 * mb).bytes_in_rate = 1e6;
+        const ClusterPlan raise = plan(cluster, {change::SetReplicationFactor{3}})->plan;
+
+        const PlanCost cost = cost_of(cluster, raise, {.throttle = 10 * mb});
+        QCOMPARE(cost.bytes, 800 * mb);
+        QCOMPARE(cost.duration_ms, 100'500);
+        QVERIFY(!cost.has_unchecked_disks);
+
+        for (const std::int64_t throttle : {0 * mb, 2 * mb}) {
+            QCOMPARE(cost_of(cluster, raise, {throttle}).duration_ms, std::nullopt);
+            QCOMPARE(cost_of(cluster, raise, {throttle}).is_throttle_too_low, throttle != 0);
+        }
+
+        cluster.partitions[0].size.reset();
+        cluster.broker(2).disk_size.reset();
+        QCOMPARE(cost_of(cluster, raise, {}).duration_ms, std::nullopt);
+        QVERIFY(cost_of(cluster, raise, {}).has_unchecked_disks);
+    }
+};
+
+RIPARIUM_TEST(PlanFiguresTest)
+#include "figures_test.moc"

@@ -1,0 +1,92 @@
+#include "plan_properties.h"
+#include "support/test_program.h"
+
+using namespace api;
+using namespace seeded;
+
+class PlannerPropertiesTest : public QObject {
+    Q_OBJECT
+private slots:
+    void a_balance_reaches_its_goals_and_a_second_one_is_empty() {
+        for (std::uint64_t seed = 0; seed < 400; ++seed) {
+            const support::checks::CaseScope scope("seed " + std::to_string(seed));
+            base::Rng rng(seed);
+            const Cluster cluster = random_cluster(rng);
+
+            const auto first = plan(cluster, {change::Balance{}});
+            QVERIFY(first);
+            QCOMPARE(broken_hard_rule(cluster, first->plan), "");
+            QCOMPARE(plan(Cluster(cluster), {change::Balance{}})->plan, first->plan);
+
+            const Placement after = placement_after(cluster, first->plan);
+            QCOMPARE(missed_goal(after), "");
+            QCOMPARE(plan(after, {change::Balance{}})->plan.moves.size(), 0);
+        }
+    }
+
+    void a_damaged_cluster_is_balanced_within_the_hard_rules() {
+        for (std::uint64_t seed = 0; seed < 400; ++seed) {
+            const support::checks::CaseScope scope("seed " + std::to_string(seed));
+            base::Rng rng(seed);
+            Cluster cluster = random_cluster(rng);
+            damage(cluster, rng);
+
+            const auto proposal = plan(cluster, {change::Balance{}});
+            QVERIFY(proposal);
+            QCOMPARE(broken_hard_rule(cluster, proposal->plan), "");
+        }
+    }
+
+    void a_series_of_changes_is_refused_or_obeys_the_hard_rules() {
+        int accepted = 0;
+        for (std::uint64_t seed = 0; seed < 1000; ++seed) {
+            const support::checks::CaseScope scope("seed " + std::to_string(seed));
+            base::Rng rng(seed);
+            Cluster cluster = random_cluster(rng);
+            damage(cluster, rng);
+
+            const auto& partition = cluster.partitions[rng.below(cluster.partitions.size())];
+            const std::vector<PlacementChange> choices{
+                change::Balance{{partition.key.topic}}, change::Drain{{random_broker(cluster, rng)}},
+                change::SetReplicationFactor{static_cast<std::int32_t>(1 + rng.below(4))},
+                change::MoveReplica{partition.key, partition.replicas.back(), random_broker(cluster, rng)},
+                change::SetReplicas{partition.key,
+                                    {random_broker(cluster, rng), random_broker(cluster, rng)}}};
+
+            const auto proposal = plan(cluster, {choices[rng.below(5)], choices[rng.below(5)]});
+            if (!proposal) continue;
+
+            ++accepted;
+            QCOMPARE(broken_hard_rule(cluster, proposal->plan), "");
+        }
+        QCOMPARE_GT(accepted, 300);
+    }
+
+    void a_drain_copies_only_the_replicas_of_its_broker() {
+        for (std::uint64_t seed = 0; seed < 10; ++seed) {
+            Cluster cluster = skewed_cluster({Skew::random, 12, 300, 24}, seed);
+            const ClusterPlan drain = plan(cluster, {change::Drain{{1}}})->plan;
+
+            QCOMPARE(std::llround(copied_bytes(cluster, drain)), *cluster.broker(1).disk_used);
+            QCOMPARE(figures_of(placement_after(cluster, drain)).brokers[0].replicas, 0);
+        }
+    }
+
+    void skewed_bytes_are_evened_out_cheaply_and_drift_starts_no_plan() {
+        for (const Skew skew : {Skew::new_brokers, Skew::random, Skew::heavy_broker}) {
+            for (std::uint64_t seed = 0; seed < 12; ++seed) {
+                const support::checks::CaseScope scope("seed " + std::to_string(seed));
+                const Cluster cluster = skewed_cluster({skew, 18, 900, seed % 2 == 0 ? 40 : 3}, seed);
+                const ClusterPlan balance = plan(cluster, {change::Balance{}})->plan;
+                const Placement after = placement_after(cluster, balance);
+
+                QCOMPARE_LE(worst_deviation(after), 0.1);
+                QCOMPARE_LE(copied_bytes(cluster, balance), 1.25 * lower_bound_bytes(cluster, 0.1));
+                QCOMPARE(plan(drifted(after, seed), {change::Balance{}})->plan.moves.size(), 0);
+            }
+        }
+    }
+};
+
+RIPARIUM_TEST(PlannerPropertiesTest)
+#include "properties_test.moc"
