@@ -37,6 +37,7 @@ const std::vector<Command>& commands() {
                                   config_commands,
                                   quota_commands,
                                   transaction_commands,
+                                  reassign_plan_commands,
                                   acl_commands,
                                   user_commands,
                                   node_commands,

@@ -87,6 +87,7 @@ Commands node_commands();
 Commands cluster_operation_commands();
 Commands produce_commands();
 Commands quota_commands();
+Commands reassign_plan_commands();
 Commands run_commands();
 Commands scenario_commands();
 Commands serve_commands();

@@ -89,6 +89,19 @@ class Tools(unittest.TestCase):
         self.tool('LeaderElectionCommand', '--election-type', 'preferred', '--topic', name, '--partition', '0')
         self.wait_until(lambda: self.tool('TopicCommand', '--describe', '--topic', name), r'Leader: 2\s+Replicas: 2,1')
 
+    def test_the_reassignment_tool_and_ripariumctl_read_each_other_s_plans(self):
+        name = self.topic('planned', replicas=1)
+        reassign = functools.partial(self.tool, 'reassign.ReassignPartitionsCommand')
+
+        ours = json.loads(self.server.ctl('reassign', 'plan', '--replication-factor', '3', '--topic', name, '-o', 'json'))
+        path = self.write('ours.json', {**ours, 'add_brokers': [], 'remove_brokers': []})
+        reassign('--reassignment-json-file', path, '--execute')
+        self.wait_until(lambda: reassign('--reassignment-json-file', path, '--verify'), f'{name}-0 is completed')
+
+        topics = self.write('topics.json', {'version': 1, 'topics': [{'topic': self.topic('generated')}]})
+        theirs = reassign('--generate', '--topics-to-move-json-file', topics, '--broker-list', '1,2,3').split()[-1]
+        self.server.ctl('what-if', '--plan', '-', stdin=theirs)
+
     def test_records_are_deleted_and_offsets_listed(self):
         name = self.topic('shortened', 2)
         offsets = {'version': 1, 'partitions': [{'topic': name, 'partition': 1, 'offset': 40}]}

@@ -1,0 +1,165 @@
+#include "app/ctl/plan_text.h"
+
+#include "api/planner/plan_figures.h"
+#include "api/planner/plan_file.h"
+#include "app/ctl/input_file.h"
+#include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <ranges>
+
+namespace ctl {
+namespace {
+
+constexpr std::ptrdiff_t max_listed_plan_moves = 20;
+
+std::string figure_size_text(std::optional<std::int64_t> size) {
+    return size ? size_text(static_cast<double>(*size)) : "unknown";
+}
+
+std::string figure_percent_text(std::optional<double> share) {
+    return share ? fmt::format("{:.0f}%", 100 * *share) : "unknown";
+}
+
+std::string figure_rate_text(std::optional<double> rate) {
+    return rate ? size_text(*rate) + "/s" : "unknown";
+}
+
+std::string survival_text(const api::Survival& survival) {
+    if (survival.verdict == api::Survival::Verdict::yes) return "yes";
+    if (survival.verdict == api::Survival::Verdict::unknown) return "unknown";
+
+    const std::string loss =
+        survival.broker ? fmt::format("broker {}", *survival.broker) : "AZ " + survival.az;
+    const std::string damage =
+        survival.loses_quorum ? "the quorum" : pluralize(survival.failed_partitions, "partition");
+    return fmt::format("no ({}: {})", loss, damage);
+}
+
+std::string planned_moves_table(const api::Placement& placement, std::vector<api::PartitionMove> moves) {
+    if (moves.empty()) return {};
+    std::ranges::stable_partition(moves, [&](const api::PartitionMove& move) {
+        return !placement.find_partition(move.key)->is_internal;
+    });
+
+    Table table{"PARTITION", "REPLICAS", "AFTER", "TO COPY"};
+    for (const api::PartitionMove& move : moves | std::views::take(max_listed_plan_moves)) {
+        const std::string after = move.to == move.from ? fmt::format("broker {} leads", move.to.front())
+                                                       : fmt::format("{}", fmt::join(move.to, ","));
+        table.row({fmt::format("{}-{}", move.key.topic, move.key.partition),
+                   fmt::format("{}", fmt::join(move.from, ",")), after, figure_size_text(move.bytes)});
+    }
+
+    const std::ptrdiff_t hidden = std::ssize(moves) - max_listed_plan_moves;
+    return table.text() + (hidden > 0 ? fmt::format("... and {} more\n\n", hidden) : "\n");
+}
+
+std::vector<std::string> broker_figure_cells(const api::BrokerFigures& broker) {
+    return {std::to_string(broker.id),
+            broker.az.empty() ? "-" : broker.az,
+            std::to_string(broker.replicas - broker.internal_replicas),
+            std::to_string(broker.leaders - broker.internal_leaders),
+            std::to_string(broker.internal_replicas),
+            figure_size_text(broker.replica_bytes),
+            figure_percent_text(broker.disk_usage)};
+}
+
+/// Also lists the brokers that the plan adds or removes.
+std::string planned_brokers_table(api::Placement placement, const api::ClusterPlan& plan) {
+    placement.brokers = api::brokers_with(placement, plan.added_brokers);
+    const auto before = api::figures_of(placement).brokers;
+    const auto after = api::figures_of(api::placement_after(placement, {.moves = plan.moves})).brokers;
+
+    Table table{"BROKER", "AZ", "REPLICAS", "LEADERS", "INTERNAL REPLICAS", "ON DISK", "DISK USED"};
+    for (std::size_t index = 0; index < before.size(); ++index) {
+        std::vector<std::string> cells = broker_figure_cells(before[index]);
+        const std::vector<std::string> later = broker_figure_cells(after[index]);
+        for (std::size_t column = 0; column < cells.size(); ++column)
+            if (cells[column] != later[column]) cells[column] += " -> " + later[column];
+
+        if (!placement.brokers[index].is_live) cells.front() += " (offline)";
+        table.row(std::move(cells));
+    }
+    return table.text();
+}
+
+std::string planned_figures_table(const api::Placement& placement, const api::ClusterPlan& plan) {
+    const api::PlacementFigures before = api::figures_of(placement);
+    const api::PlacementFigures after = api::figures_of(api::placement_after(placement, plan));
+
+    Table table{"CLUSTER", "NOW", "AFTER"};
+    table.row(
+        {"Fullest disk", figure_percent_text(before.fullest_disk), figure_percent_text(after.fullest_disk)});
+    table.row(
+        {"Busiest broker", figure_rate_text(before.busiest_broker), figure_rate_text(after.busiest_broker)});
+    table.row({"Most leaders", std::to_string(before.most_leaders), std::to_string(after.most_leaders)});
+    table.row(
+        {"Survives a broker failure", survival_text(before.broker_loss), survival_text(after.broker_loss)});
+    table.row({"Survives an AZ outage", survival_text(before.az_loss), survival_text(after.az_loss)});
+    return table.text();
+}
+
+std::string plan_estimate_text(std::int64_t ms) {
+    const std::int64_t minutes = (ms + 30'000) / 60'000;
+    if (ms < 60'000) return "less than a minute";
+    return "about " + (minutes < 120 ? pluralize(minutes, "minute") : pluralize((minutes + 30) / 60, "hour"));
+}
+
+std::string plan_cost_text(const api::PlanCost& cost, const api::PlanLimits& limits) {
+    std::string text = cost.bytes ? figure_size_text(cost.bytes) + " to copy" : "An unknown amount to copy";
+    if (limits.throttle > 0)
+        text += fmt::format(" at up to {}/s per broker", figure_size_text(limits.throttle));
+    else
+        text += " without a throttle";
+
+    if (cost.duration_ms) text += ", in " + plan_estimate_text(*cost.duration_ms);
+    text += ".\n";
+
+    if (cost.is_throttle_too_low)
+        text +=
+            "Warning: producers write faster than the throttle lets new replicas copy. Raise --throttle.\n";
+    if (cost.has_unchecked_disks)
+        text +=
+            "Warning: some brokers do not report their free disk space. Check that the new replicas fit.\n";
+    return text;
+}
+
+} // namespace
+
+std::string plan_text(const api::Placement& placement, const api::ClusterPlan& plan,
+                      const api::PlanLimits& limits) {
+    std::string text = planned_moves_table(placement, plan.moves);
+    text += planned_brokers_table(placement, plan) + '\n';
+    text += planned_figures_table(placement, plan) + '\n';
+
+    for (const api::NewBroker& broker : plan.added_brokers)
+        text += fmt::format("Adds broker {} in AZ {}.\n", broker.id, broker.az);
+    for (const std::int32_t id : plan.removed_brokers) text += fmt::format("Removes broker {}.\n", id);
+
+    const api::MoveCounts counts = api::count_moves(placement, plan);
+    text += fmt::format("Changes {}: {}, {}", pluralize(counts.partitions, "partition"),
+                        pluralize(counts.replicas, "new replica"), pluralize(counts.leaders, "new leader"));
+    if (counts.dropped_replicas > 0) text += ", " + pluralize(counts.dropped_replicas, "dropped replica");
+    text += ".\n";
+
+    return counts.replicas > 0 ? text + plan_cost_text(api::cost_of(placement, plan, limits), limits) : text;
+}
+
+std::optional<api::ClusterPlan> read_plan_file(const std::string& path) {
+    const auto text = read_input_file(path, api::max_plan_file_mib);
+    if (!text) {
+        report_failure(printable(fmt::format("Cannot read {}: {}", path, text.error().detail)));
+        return std::nullopt;
+    }
+
+    auto plan = api::parse_plan_file(*text);
+    if (plan) return std::move(*plan);
+
+    report_failure(
+        printable(fmt::format("{}: {}", path == "-" ? "Standard input" : path, plan.error().detail)));
+    return std::nullopt;
+}
+
+} // namespace ctl
