@@ -51,11 +51,14 @@ QString clusterSizeText(const ClusterContext& cluster) {
     parts << (row.external && row.external->uses_zookeeper ? u"ZooKeeper"_s : u"KRaft"_s);
 
     QString nodes = cluster.isRunning() && now.brokers_online < now.brokers
-                        ? StatusLine::tr("%1 of %2 brokers online").arg(now.brokers_online).arg(now.brokers)
+                        ? StatusLine::tr("%1 of %2 broker(s) online", nullptr, format::plural(now.brokers))
+                              .arg(now.brokers_online)
+                              .arg(now.brokers)
                         : StatusLine::tr("%n broker(s)", nullptr, brokers);
     if (cluster.isRunning() && now.controllers_alive < now.controllers) {
-        nodes +=
-            u", "_s + StatusLine::tr("%1 of %2 controllers").arg(now.controllers_alive).arg(now.controllers);
+        nodes += u", "_s + StatusLine::tr("%1 of %2 controller(s)", nullptr, format::plural(now.controllers))
+                               .arg(now.controllers_alive)
+                               .arg(now.controllers);
     } else if (controllers > 0) {
         nodes += u", "_s + StatusLine::tr("%n controller(s)", nullptr, controllers);
     }

@@ -81,11 +81,15 @@ ClientHealthText textOf(const api::ClientHealth& health) {
                     .arg(partitionCountText(health.amount))};
     case api::ClientCause::lag_stalled:
         return {ApplicationText::tr("Stalled"),
-                ApplicationText::tr("group %1 has stopped, %2 records behind").arg(group, amount),
+                ApplicationText::tr("group %1 has stopped, %2 record(s) behind", nullptr,
+                                    format::plural(health.amount))
+                    .arg(group, amount),
                 ApplicationText::tr("It commits nothing. Check whether the consumer is paused or blocked.")};
     case api::ClientCause::lag_growing:
         return {ApplicationText::tr("Lagging"),
-                ApplicationText::tr("the lag of group %1 is %2 records and growing").arg(group, amount),
+                ApplicationText::tr("the lag of group %1 is %2 record(s) and growing", nullptr,
+                                    format::plural(health.amount))
+                    .arg(group, amount),
                 ApplicationText::tr("Add consumers, up to one per partition, or process records faster.")};
     case api::ClientCause::retrying:
         return {ApplicationText::tr("Retrying"),

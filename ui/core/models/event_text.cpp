@@ -155,7 +155,9 @@ struct EventFormatter {
                 .arg(partitionName(event))
                 .arg(event.broker);
         }
-        return EventText::tr("%1 lost %2 acknowledged records: the new leader, broker %3, does not have them")
+        return EventText::tr(
+                   "%1 lost %2 acknowledged record(s): the new leader, broker %3, does not have them",
+                   nullptr, format::plural(event.records))
             .arg(partitionName(event), format::number(event.records))
             .arg(event.broker);
     }
@@ -615,7 +617,7 @@ QString topicContents(const api::TopicRow& topic) {
     if (topic.records_unknown)
         parts << EventText::tr("an unknown number of records");
     else
-        parts << (topic.records == 1 ? EventText::tr("1 record") : EventText::tr("%1 records").arg(count));
+        parts << EventText::tr("%1 record(s)", nullptr, format::plural(topic.records)).arg(count);
 
     if (!topic.size_unknown) parts << tieredSizeText(topic.size, topic.remote_size);
     return parts.join(QStringLiteral(", "));

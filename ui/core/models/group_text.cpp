@@ -113,8 +113,7 @@ QString rebalanceReason(const api::GroupRebalanced& event) {
     }
 
     if (reasons.isEmpty()) return GroupText::tr("topics have changed");
-    if (more > 0)
-        reasons << (more == 1 ? GroupText::tr("1 more change") : GroupText::tr("%1 more changes").arg(more));
+    if (more > 0) reasons << GroupText::tr("%1 more change(s)", nullptr, format::plural(more)).arg(more);
     return reasons.join(QStringLiteral("; "));
 }
 
@@ -146,7 +145,8 @@ QString outcomeText(const api::GroupOutcome& outcome) {
     if (outcome.coordinator_moves && outcome.coordinator < 0)
         parts << GroupText::tr("it has no coordinator: members can neither join nor commit");
     if (outcome.unread > 0) {
-        parts << GroupText::tr("%1 of %2 partitions cannot be read")
+        parts << GroupText::tr("%1 of %2 partition(s) cannot be read", nullptr,
+                               format::plural(outcome.partitions))
                      .arg(outcome.unread)
                      .arg(outcome.partitions);
     }
@@ -155,8 +155,9 @@ QString outcomeText(const api::GroupOutcome& outcome) {
         parts << GroupText::tr("%1 of its members also fail").arg(outcome.lost.size());
     if (outcome.coordinator_moves && outcome.coordinator >= 0)
         parts << GroupText::tr("broker %1 is its coordinator").arg(outcome.coordinator);
-    if (outcome.moved == 1) parts << GroupText::tr("1 partition changes leader");
-    if (outcome.moved > 1) parts << GroupText::tr("%1 partitions change leader").arg(outcome.moved);
+    if (outcome.moved > 0)
+        parts << GroupText::tr("%1 partition(s) change leader", nullptr, format::plural(outcome.moved))
+                     .arg(outcome.moved);
     return parts.join(QStringLiteral("; "));
 }
 

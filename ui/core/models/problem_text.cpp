@@ -156,20 +156,23 @@ void describeRemoteStoreProblem(const api::Problem& problem, ProblemText& out) {
 void describeQuorumProblem(const api::Problem& problem, ProblemText& out) {
     if (problem.kind == ProblemKind::no_active_controller) {
         out.title = Problems::tr("No controller is active");
-        out.detail =
-            problem.alive * 2 > problem.total
-                ? Problems::tr("%1 of %2 controllers are online and electing a leader")
-                      .arg(problem.alive)
-                      .arg(problem.total)
-                : Problems::tr(
-                      "%1 of %2 controllers are online. Leader elections and topic creation need a majority")
-                      .arg(problem.alive)
-                      .arg(problem.total);
+        out.detail = problem.alive * 2 > problem.total
+                         ? Problems::tr("%1 of %2 controller(s) are online and electing a leader", nullptr,
+                                        format::plural(problem.total))
+                               .arg(problem.alive)
+                               .arg(problem.total)
+                         : Problems::tr("%1 of %2 controller(s) are online. Leader elections and topic "
+                                        "creation need a majority",
+                                        nullptr, format::plural(problem.total))
+                               .arg(problem.alive)
+                               .arg(problem.total);
         return;
     }
 
     out.title = Problems::tr("Losing one more controller would break the quorum");
-    out.detail = Problems::tr("%1 of %2 controllers are online").arg(problem.alive).arg(problem.total);
+    out.detail = Problems::tr("%1 of %2 controller(s) are online", nullptr, format::plural(problem.total))
+                     .arg(problem.alive)
+                     .arg(problem.total);
 }
 
 void describePartitionProblem(const api::Problem& problem, qint64 nowMs, ProblemText& out) {
@@ -208,8 +211,10 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
         break;
     case ProblemKind::under_replicated:
         if (set.in_sync && set.replicas) {
-            out.title = (single ? Problems::tr("%1 has %2 of %3 replicas in sync")
-                                : Problems::tr("%1 have %2 of %3 replicas in sync"))
+            out.title = (single ? Problems::tr("%1 has %2 of %3 replica(s) in sync", nullptr,
+                                               format::plural(*set.replicas))
+                                : Problems::tr("%1 have %2 of %3 replica(s) in sync", nullptr,
+                                               format::plural(*set.replicas)))
                             .arg(which)
                             .arg(*set.in_sync)
                             .arg(*set.replicas);
@@ -238,7 +243,7 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
 }
 
 QString recordCountText(std::int64_t n) {
-    return n == 1 ? Problems::tr("1 record") : Problems::tr("%1 records").arg(format::number(n));
+    return Problems::tr("%1 record(s)", nullptr, format::plural(n)).arg(format::number(n));
 }
 
 void describeDataLoss(const api::Problem& problem, qint64 nowMs, ProblemText& out) {
@@ -530,9 +535,10 @@ QStringList predictionLines(const api::WhatIf& whatIf) {
                             .arg(cause);
     }
 
-    const QString count = Problems::tr("%1 controllers left, %2 needed")
-                              .arg(whatIf.controllers_left)
-                              .arg(whatIf.controllers_needed);
+    const QString count =
+        Problems::tr("%1 controller(s) left, %2 needed", nullptr, format::plural(whatIf.controllers_left))
+            .arg(whatIf.controllers_left)
+            .arg(whatIf.controllers_needed);
 
     lines << (whatIf.quorum() == api::QuorumOutcome::lost
                   ? Problems::tr("The metadata quorum is lost, so elections stop: %1").arg(count)

@@ -85,7 +85,7 @@ QString ReplicaChip::message() const {
     if (!leader || !online) words << role();
 
     if (kind() == Kind::catching_up && lag > 0)
-        words << Chips::tr("%1 records behind").arg(format::number(lag));
+        words << Chips::tr("%1 record(s) behind", nullptr, format::plural(lag)).arg(format::number(lag));
     if (kind() == Kind::catching_up && lag < 0) words << Chips::tr("has not fetched from the leader yet");
     if (kind() == Kind::catching_up && behindMs > 0)
         words << Chips::tr("for %1").arg(format::durationMs(behindMs));

@@ -1,4 +1,5 @@
 #include "ui/core/models/topic_rules.h"
+#include "ui/core/style/format.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -71,9 +72,13 @@ QString partitionsHint(int partitions, int brokers) {
             .arg(brokers);
     }
     if (brokers > 1 && partitions % brokers != 0)
-        return TopicRules::tr("Not a multiple of %1 brokers: some lead more than others.").arg(brokers);
+        return TopicRules::tr("Not a multiple of %1 broker(s): some lead more than others.", nullptr,
+                              format::plural(brokers))
+            .arg(brokers);
     if (partitions > 1000) return TopicRules::tr("This many partitions slow down startup and failover.");
-    return TopicRules::tr("At most %1 consumers of one group share the work.").arg(partitions);
+    return TopicRules::tr("At most %1 consumer(s) of one group share the work.", nullptr,
+                          format::plural(partitions))
+        .arg(partitions);
 }
 
 int defaultPartitions(std::size_t brokers) {

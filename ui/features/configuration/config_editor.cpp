@@ -283,16 +283,16 @@ QString ConfigEditor::warning() const {
 
     const int replicas = topic->second.replication_factor;
     if (qt(*wanted->second).toInt() <= replicas) return {};
-    return replicas == 1
-               ? tr("The topic has 1 replica, so writes with acks=all would be rejected.")
-               : tr("The topic has %1 replicas, so writes with acks=all would be rejected.").arg(replicas);
+    return tr("The topic has %1 replica(s), so writes with acks=all would be rejected.", nullptr,
+              format::plural(replicas))
+        .arg(replicas);
 }
 
 void ConfigEditor::review() {
     if (!saveDisabledReason().isEmpty()) return;
     const auto count = static_cast<qint64>(model_.changes().size());
     auto* dialog =
-        new DialogFrame(count == 1 ? tr("Save 1 change?") : tr("Save %1 changes?").arg(format::number(count)),
+        new DialogFrame(tr("Save %1 change(s)?", nullptr, format::plural(count)).arg(format::number(count)),
                         warning(), window());
     auto* lines = new LinesModel({{ConfigChangeColumn::key, tr("Key")},
                                   {ConfigChangeColumn::current, tr("Current")},
@@ -434,7 +434,7 @@ void ConfigEditor::refresh() {
     if (saving_)
         status = tr("Saving…");
     else if (count > 0)
-        status = count == 1 ? tr("1 change is not saved") : tr("%1 changes are not saved").arg(count);
+        status = tr("%1 change(s) are not saved", nullptr, format::plural(count)).arg(count);
     else if (undoChanges_)
         status = tr("Saved");
     else if (const qint64 loadedAt = property("loadedAtMs").toLongLong();

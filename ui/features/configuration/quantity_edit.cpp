@@ -44,8 +44,9 @@ QString QuantityEdit::hint() const {
                                            : tr("Type a size, such as 1 GiB or 500 MiB.");
     }
     if (*number < 0) return tr("no limit");
-    return kind_ == Quantity::duration ? tr("= %1 ms").arg(format::number(*number))
-                                       : tr("= %1 bytes").arg(format::number(*number));
+    return kind_ == Quantity::duration
+               ? tr("= %1 ms").arg(format::number(*number))
+               : tr("= %1 byte(s)", nullptr, format::plural(*number)).arg(format::number(*number));
 }
 
 } // namespace ui

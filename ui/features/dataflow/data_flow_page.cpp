@@ -193,7 +193,8 @@ void DataFlowPage::apply(const Update& next) {
     if (next.limited)
         notes << DataFlow::tr("The graph is too large to show in full. Use the filter, or focus on a node.");
     if (next.unusedTopics > 0) {
-        notes << DataFlow::tr("%1 topics without producers or consumers are hidden. The filter finds them.")
+        notes << DataFlow::tr("%1 topic(s) without producers or consumers are hidden. The filter finds them.",
+                              nullptr, format::plural(next.unusedTopics))
                      .arg(format::number(next.unusedTopics));
     }
     setOptionalText(limitations_, notes.join(u' ').trimmed());

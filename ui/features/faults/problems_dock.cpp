@@ -326,7 +326,9 @@ void ProblemsDock::refreshMaintenance() {
         text =
             tr("Keeping broker %1 down for another %2").arg(broker, format::durationMs(left / 1000 * 1000));
     }
-    maintenanceText_->setText(text + u" · "_s + tr("%1 of %2 brokers done").arg(now->done).arg(now->total));
+    maintenanceText_->setText(
+        text + u" · "_s +
+        tr("%1 of %2 broker(s) done", nullptr, format::plural(now->total)).arg(now->done).arg(now->total));
 }
 
 std::vector<ProblemEntry> ProblemsDock::entries() const {

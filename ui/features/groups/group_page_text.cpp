@@ -49,9 +49,8 @@ QString groupStateHelp(const std::string& state) {
 }
 
 QString memberCount(std::size_t members) {
-    return members == 1
-               ? GroupPageText::tr("1 member")
-               : GroupPageText::tr("%1 members").arg(format::number(static_cast<std::int64_t>(members)));
+    return GroupPageText::tr("%1 member(s)", nullptr, format::plural(members))
+        .arg(format::number(static_cast<std::int64_t>(members)));
 }
 
 QString groupEditDisabledReason(const ClusterContext& cluster, const api::Group& group) {
@@ -79,9 +78,8 @@ QString totalLagText(const api::LagSum& lag) {
     const auto records = lag.records();
     if (!records) return GroupPageText::tr("lag unknown");
 
-    const QString behind = records == 1
-                               ? GroupPageText::tr("1 record behind")
-                               : GroupPageText::tr("%1 records behind").arg(format::number(*records));
+    const QString behind = GroupPageText::tr("%1 record(s) behind", nullptr, format::plural(*records))
+                               .arg(format::number(*records));
     return lag.is_partial() ? GroupPageText::tr("at least %1").arg(behind) : behind;
 }
 

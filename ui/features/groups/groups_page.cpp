@@ -110,7 +110,7 @@ void GroupsPage::refresh() {
     list_->table().viewport()->update(); // The trend lines advance even without changes.
 
     const int groups = list_->count();
-    QStringList facts{groups == 1 ? tr("1 group") : tr("%1 groups").arg(format::number(groups)),
+    QStringList facts{tr("%1 group(s)", nullptr, format::plural(groups)).arg(format::number(groups)),
                       totalLagText(behind)};
     if (isListPartial_) facts << tr("Groups may be missing: a coordinator is offline.");
     summary_->setText(groups == 0 ? QString() : facts.join(u" · "_s));

@@ -46,8 +46,12 @@ QString trendText(const GroupLags::Line* line) {
     const int way = direction(*line, *change);
     const QString records = format::number(std::abs(*change));
     if (way == 0) return TrendDelegate::tr("Steady for %1").arg(span);
-    return way > 0 ? TrendDelegate::tr("Lag grew by about %1 records in %2").arg(records, span)
-                   : TrendDelegate::tr("Lag fell by about %1 records in %2").arg(records, span);
+    return way > 0 ? TrendDelegate::tr("Lag grew by about %1 record(s) in %2", nullptr,
+                                       format::plural(std::abs(*change)))
+                         .arg(records, span)
+                   : TrendDelegate::tr("Lag fell by about %1 record(s) in %2", nullptr,
+                                       format::plural(std::abs(*change)))
+                         .arg(records, span);
 }
 
 void TrendDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem& option,

@@ -64,14 +64,14 @@ void showContentTotals(StatStrip& strip, const Totals& t) {
     strip.set(topics, figure(shownCount(t.topics)), {}, style::Tone::normal, splitCountText(t.topics));
     strip.set(partitions, figure(shownCount(t.partitions)), {}, style::Tone::normal,
               splitCountText(t.partitions) + u'\n' + replicaCountText(t.replicas));
-    strip.set(
-        records,
-        t.known ? sumText(format::shortNumber(static_cast<double>(t.records)), t.areRecordsPartial)
-                : QString(format::none),
-        {}, style::Tone::normal,
-        ClusterTotals::tr("%1 records: high watermark minus log start offset, summed over partitions. An "
-                          "upper bound for compacted topics.")
-            .arg(figure(t.records)));
+    strip.set(records,
+              t.known ? sumText(format::shortNumber(static_cast<double>(t.records)), t.areRecordsPartial)
+                      : QString(format::none),
+              {}, style::Tone::normal,
+              ClusterTotals::tr("%1 record(s): high watermark minus log start offset, summed over "
+                                "partitions. An upper bound for compacted topics.",
+                                nullptr, format::plural(t.records))
+                  .arg(figure(t.records)));
 }
 
 style::Tone stateTone(api::ClusterState state) {

@@ -30,12 +30,13 @@ public:
         name_ = qt(row.name);
         setText(readableName(row.name));
 
-        rate_ = row.records_in_rate > 0 ? format::recordRate(row.records_in_rate)
-                : row.records_unknown   ? QString(format::none)
-                : row.records == 1
-                    ? TopTopics::tr("1 record")
-                    : (isUpperBound ? TopTopics::tr("at most %1 records") : TopTopics::tr("%1 records"))
-                          .arg(format::shortNumber(static_cast<double>(row.records)));
+        rate_ =
+            row.records_in_rate > 0 ? format::recordRate(row.records_in_rate)
+            : row.records_unknown
+                ? QString(format::none)
+                : (isUpperBound ? TopTopics::tr("at most %1 record(s)", nullptr, format::plural(row.records))
+                                : TopTopics::tr("%1 record(s)", nullptr, format::plural(row.records)))
+                      .arg(format::shortNumber(static_cast<double>(row.records)));
         barFraction_ = largest > 0 ? row.records_in_rate / largest : 0;
 
         setAccessibleName(text() + u", "_s + rate_);

@@ -40,8 +40,10 @@ QString findingAdviceText(const api::ClientFinding& it) {
                    "Produces with acks=%1, so records are lost if the leader fails. Set acks=all.")
             .arg(amount);
     case one_bootstrap_address:
-        return ClientsPage::tr("Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap "
-                               "server, it cannot start while that broker is down. List one in each AZ.")
+        return ClientsPage::tr(
+                   "Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, "
+                   "it cannot start while that broker is down. List one in each AZ.",
+                   nullptr, format::plural(it.amount))
             .arg(amount, subject);
     case old_protocol:
         return ClientsPage::tr("Uses %1 version %2, which predates Kafka 2.1. Update the client library.")
@@ -51,14 +53,16 @@ QString findingAdviceText(const api::ClientFinding& it) {
             tr("Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.")
                 .arg(format::bytes(it.amount));
     case rebalance_storm:
-        return ClientsPage::tr("Group %1 rebalanced %2 times in a minute. See Consumer groups for the cause, "
-                               "and check max.poll.interval.ms and group.instance.id.")
+        return ClientsPage::tr("Group %1 rebalanced %2 time(s) in a minute. See Consumer groups for the "
+                               "cause, and check max.poll.interval.ms and group.instance.id.",
+                               nullptr, format::plural(it.amount))
             .arg(subject, amount);
     case auto_commit_with_lag:
         break;
     }
-    return ClientsPage::tr("Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a "
-                           "crash can duplicate or skip records. Commit offsets after processing.")
+    return ClientsPage::tr("Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, "
+                           "a crash can duplicate or skip records. Commit offsets after processing.",
+                           nullptr, format::plural(it.amount))
         .arg(subject, amount);
 }
 

@@ -250,7 +250,8 @@ void LogSegmentsPage::showSegments() {
     QStringList notes;
     if (!files_.remote_error.empty() && !files_.batches.empty()) notes << qt(files_.remote_error);
     if (const auto& it = files_.compacted) {
-        notes << tr("Compaction at %1 left %2 of %3 records, %4 of %5.")
+        notes << tr("Compaction at %1 left %2 of %3 record(s), %4 of %5.", nullptr,
+                    format::plural(it->records_before))
                      .arg(segmentTimeCell(it->at_ms).text, format::number(it->records_after),
                           format::number(it->records_before), format::bytes(it->bytes_after),
                           format::bytes(it->bytes_before));

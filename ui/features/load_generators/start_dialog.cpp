@@ -100,7 +100,8 @@ QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
     form.addRule(size, [size] {
         constexpr int least = api::ProducerPlan::min_size;
         return size->value() > 0 && size->value() < least
-                   ? StartDialog::tr("The minimum record size is %1 bytes.").arg(least)
+                   ? StartDialog::tr("The minimum record size is %1 byte(s).", nullptr, format::plural(least))
+                         .arg(least)
                    : QString();
     });
 

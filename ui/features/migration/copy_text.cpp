@@ -50,7 +50,7 @@ LineCell copyProgressCell(const api::TopicCopyProgress& topic, api::CopyPhase ph
 
     const double fraction =
         topic.offsets_total > 0 ? CopyTotals{topic.offsets_done, topic.offsets_total}.fraction() : 1.0;
-    const QString offsets = CopyText::tr("%1 of %2 offsets")
+    const QString offsets = CopyText::tr("%1 of %2 offset(s)", nullptr, format::plural(topic.offsets_total))
                                 .arg(format::number(topic.offsets_done), format::number(topic.offsets_total));
     return {format::percent(fraction), fraction, offsets};
 }

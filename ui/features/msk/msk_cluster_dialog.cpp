@@ -118,10 +118,11 @@ void MskClusterDialog::loadOptions() {
         [this](const auto& response) {
             Choice::Items types;
             for (const auto& it : *response.instance_types) {
-                types.emplaceBack(tr("%1 · %2 vCPU, %3 GiB, %4 partitions")
-                                      .arg(qt(*it.name), format::number(*it.vcpus),
-                                           format::number(*it.memory_gib), format::number(*it.partitions)),
-                                  qt(*it.name));
+                types.emplaceBack(
+                    tr("%1 · %2 vCPU, %3 GiB, %4 partition(s)", nullptr, format::plural(*it.partitions))
+                        .arg(qt(*it.name), format::number(*it.vcpus), format::number(*it.memory_gib),
+                             format::number(*it.partitions)),
+                    qt(*it.name));
             }
 
             brokerType_->setItems(types);

@@ -256,10 +256,11 @@ QString PartitionsModel::toolTip(const api::PartitionRow& row, int column) const
         if (row.size_unknown || !isKnown(bridge_.cluster(), api::DataKind::log_sizes))
             return dataUnavailableReason(bridge_.cluster(), api::DataKind::log_sizes);
         if (row.remote) {
-            return tr("%1 bytes on the leader, %2 in the remote store")
+            return tr("%1 byte(s) on the leader, %2 in the remote store", nullptr, format::plural(row.size))
                 .arg(format::number(row.size), format::number(row.remote->size));
         }
-        return tr("%1 bytes on the leader").arg(format::number(row.size));
+        return tr("%1 byte(s) on the leader", nullptr, format::plural(row.size))
+            .arg(format::number(row.size));
     }
     return {};
 }

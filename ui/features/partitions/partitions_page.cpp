@@ -330,9 +330,10 @@ void PartitionsPage::refresh() {
     }
 
     if (all > 0) {
-        empty_->offer(u"search"_s, tr("No matching partitions"),
-                      tr("%1 partitions are filtered out.").arg(format::number(all)),
-                      tr("Show all partitions"), [this] { clearFilters(); });
+        empty_->offer(
+            u"search"_s, tr("No matching partitions"),
+            tr("%1 partition(s) are filtered out.", nullptr, format::plural(all)).arg(format::number(all)),
+            tr("Show all partitions"), [this] { clearFilters(); });
     } else if (!showUnavailable(*empty_, cluster_, u"partition"_s, tr("No partitions to show"),
                                 notRunningReason(cluster_))) {
         empty_->offer(u"partition"_s, tr("No partitions yet"), tr("A topic holds its records in partitions."),
@@ -382,7 +383,9 @@ void PartitionsPage::refreshGroups() {
         if (item->text() != text) item->setText(text);
 
         item->setData(Qt::UserRole, id);
-        item->setToolTip(tr("%1 of %2 partitions are not healthy").arg(group.bad).arg(group.all));
+        item->setToolTip(tr("%1 of %2 partition(s) are not healthy", nullptr, format::plural(group.all))
+                             .arg(group.bad)
+                             .arg(group.all));
         if (id == kept) groups_->setCurrentItem(item);
     }
 }

@@ -7,6 +7,7 @@
 
 #include "ui/core/models/column_id.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/style/format.h"
 #include "ui/features/planning/planning_actions.h"
 #include <algorithm>
 
@@ -81,13 +82,13 @@ void PartitionsTab::refresh() {
 
 void PartitionsTab::addPartitions() {
     const int now = model_.rowCount();
-    auto* dialog =
-        new DialogFrame(tr("Add partitions"),
-                        tr("%1 has %2 partitions. Keys may map to other partitions afterwards, and the "
-                           "count cannot be reduced.")
-                            .arg(topic_)
-                            .arg(now),
-                        window());
+    auto* dialog = new DialogFrame(tr("Add partitions"),
+                                   tr("%1 has %2 partition(s). Keys may map to other partitions afterwards, "
+                                      "and the count cannot be reduced.",
+                                      nullptr, format::plural(now))
+                                       .arg(topic_)
+                                       .arg(now),
+                                   window());
     const QSpinBox* total = dialog->form().addNumber(tr("New partition count"),
                                                      {now + 1, std::max(now + 1, maxPartitions)}, now + 1);
 

@@ -574,7 +574,9 @@ void ProduceDock::finish() {
 
     QStringList notes{lastResponse_->offset >= 0 ? format::duration(sinceSend_.nsecsElapsed() / 1000)
                                                  : tr("not acknowledged: acks is none")};
-    if (recordsSent_ > 1) notes << tr("%1 records sent").arg(format::number(recordsSent_));
+    if (recordsSent_ > 1)
+        notes << tr("%1 record(s) sent", nullptr, format::plural(recordsSent_))
+                     .arg(format::number(recordsSent_));
     if (stopped) notes << tr("stopped");
 
     showMessage(head, notes.join(u" · "_s));
@@ -592,7 +594,8 @@ void ProduceDock::fail(const api::Failed& failed, bool mayBeWritten) {
         notes << tr("The record may have been written. Check before you send it again.");
     else if (recordsToSend_ == 1)
         notes << tr("Nothing was written.");
-    if (recordsToSend_ > 1) notes << tr("%1 records were sent before").arg(format::number(done));
+    if (recordsToSend_ > 1)
+        notes << tr("%1 record(s) were sent before", nullptr, format::plural(done)).arg(format::number(done));
 
     recordsToSend_ = 0;
     showMessage(u"<span style=\"color:%1\">✕</span> %2"_s.arg(style::colors().bad.shape.name(),

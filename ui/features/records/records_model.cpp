@@ -246,7 +246,8 @@ QString RecordsModel::toolTip(const api::Record& record, int column) const {
                    ? QString()
                    : tr("No value. In a compacted topic that is a tombstone, which deletes its key.");
     case size:
-        return tr("%1 bytes before compression").arg(format::number(record.size));
+        return tr("%1 byte(s) before compression", nullptr, format::plural(record.size))
+            .arg(format::number(record.size));
     }
     return {};
 }

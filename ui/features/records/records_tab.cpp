@@ -525,10 +525,10 @@ void RecordsTab::refreshNotice() {
     const qint64 count = newRecords();
     if (count == 0 && !scanId_ && snapshot().startOffsets > scanSnapshot_.startOffsets)
         return statusLine_->setNotice(tr("Records were deleted: read again"), old);
-    statusLine_->setNotice(count == 0   ? QString()
-                           : count == 1 ? tr("1 new record")
-                                        : tr("%1 new records").arg(format::number(count)),
-                           tr("Written since the table was read. Click, or press F5, to read again"));
+    statusLine_->setNotice(
+        count == 0 ? QString()
+                   : tr("%1 new record(s)", nullptr, format::plural(count)).arg(format::number(count)),
+        tr("Written since the table was read. Click, or press F5, to read again"));
 }
 
 void RecordsTab::refreshPages() {
@@ -564,7 +564,7 @@ void RecordsTab::refreshEmpty() {
                     undecodableText(lastResponse_), {});
     } else if (isFiltered()) {
         empty_->set(u"search"_s, tr("No record matches %1").arg(scannedFilter_),
-                    tr("0 matches in %1 of %2 records.")
+                    tr("0 matches in %1 of %2 record(s).", nullptr, format::plural(lastResponse_.total))
                             .arg(format::number(lastResponse_.scanned), format::number(lastResponse_.total)) +
                         (request_.contains.empty()
                              ? QString()

@@ -16,7 +16,8 @@ using namespace Qt::StringLiterals;
 
 SendManyDialog::SendManyDialog(ClusterContext& cluster, const QString& topic, std::vector<api::Record> again,
                                QWidget* parent)
-    : DialogFrame(tr("Send %1 records again").arg(format::number(std::ssize(again))),
+    : DialogFrame(tr("Send %1 record(s) again", nullptr, format::plural(std::ssize(again)))
+                      .arg(format::number(std::ssize(again))),
                   tr("Keys, values, headers and the original order are kept."), parent),
       cluster_(cluster), recordsToResend_(std::move(again)) {
     if (!recordsToResend_.empty()) firstRecord_ = toProduceRecord(recordsToResend_.front(), {});
@@ -218,9 +219,8 @@ void SendManyDialog::showProgress() {
     progress_->setValue(static_cast<int>(job_->progress() * 1000));
     dismissButton()->setText(tr("Close"));
 
-    const QString written = job_->written() == 1
-                                ? tr("1 record was written.")
-                                : tr("%1 records were written.").arg(format::number(job_->written()));
+    const QString written = tr("%1 record(s) were written.", nullptr, format::plural(job_->written()))
+                                .arg(format::number(job_->written()));
     const bool failed = !job_->failure().isEmpty();
     result_->setText(failed ? job_->failure() + u'\n' + written : written);
     style::setTone(result_, failed ? style::Tone::bad : isSending() ? style::Tone::muted : style::Tone::ok);

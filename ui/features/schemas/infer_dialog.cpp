@@ -110,7 +110,8 @@ private:
             finish();
             SchemaEditor::start(
                 source_, parentWidget(), {subject, {type, *text, {}}},
-                tr("Inferred from %1 of %2 records. Review the types and the optional fields.")
+                tr("Inferred from %1 of %2 record(s). Review the types and the optional fields.", nullptr,
+                   format::plural(records_.size()))
                     .arg(used)
                     .arg(records_.size()));
         });

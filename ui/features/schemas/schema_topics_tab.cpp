@@ -4,6 +4,7 @@
 #include "serde/schema/framing.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
 #include "ui/features/schemas/schema_text.h"
 
 #include <QModelIndex>
@@ -147,11 +148,12 @@ void SchemaTopicsTab::refreshTable() {
 void SchemaTopicsTab::refreshStatus() {
     scanButton_->setText(pending_.empty() ? tr("Scan records") : tr("Stop"));
     enableUnless(scanButton_, consumeDisabledReason(cluster_));
-    status_->setText(
-        topicCount_ == 0
-            ? tr("No records have been read.")
-            : tr("Read the newest records of %1 of %2 topics.").arg(topicsRead_).arg(topicCount_) + u' ' +
-                  failure_);
+    status_->setText(topicCount_ == 0 ? tr("No records have been read.")
+                                      : tr("Read the newest records of %1 of %2 topic(s).", nullptr,
+                                           format::plural(topicCount_))
+                                                .arg(topicsRead_)
+                                                .arg(topicCount_) +
+                                            u' ' + failure_);
 }
 
 } // namespace ui

@@ -174,7 +174,8 @@ void SearchPage::showWarnings() {
         messages << tr("Other topics that could not be searched: %1").arg(result.failures.size() - maxNamed);
 
     if (std::ssize(result.hits) >= TopicSearch::maxHits) {
-        messages << tr("The search ended at %1 matches. Narrow the filter or select fewer topics.")
+        messages << tr("The search ended at %1 match(es). Narrow the filter or select fewer topics.", nullptr,
+                       format::plural(TopicSearch::maxHits))
                         .arg(format::number(TopicSearch::maxHits));
     } else if (!result.limited.isEmpty()) {
         messages << tr("There may be more matches in %1. Raise the limit per topic or narrow the filter.")

@@ -269,8 +269,8 @@ void AclsTab::readList(const QString& path) {
     if (acls->empty())
         return list_->banner().showMessage(Banner::Kind::warning, tr("No ACLs found in %1.").arg(path));
 
-    list_->submit(api::AddAcls{*acls},
-                  tr("Imported %1 ACLs.").arg(format::number(std::int64_t(acls->size()))));
+    list_->submit(api::AddAcls{*acls}, tr("Imported %1 ACL(s).", nullptr, format::plural(acls->size()))
+                                           .arg(format::number(std::int64_t(acls->size()))));
 }
 
 } // namespace ui

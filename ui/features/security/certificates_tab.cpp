@@ -68,12 +68,13 @@ QString validityText(const api::Certificate& certificate, qint64 nowMs) {
     if (nowMs < certificate.from_ms) return CertificatesTab::tr("not valid yet");
 
     if (nowMs >= certificate.until_ms) {
-        return days == 0 ? CertificatesTab::tr("expired today")
-                         : CertificatesTab::tr("expired %1 days ago").arg(days);
+        return days == 0
+                   ? CertificatesTab::tr("expired today")
+                   : CertificatesTab::tr("expired %1 day(s) ago", nullptr, format::plural(days)).arg(days);
     }
-    return days == 0   ? CertificatesTab::tr("expires today")
-           : days == 1 ? CertificatesTab::tr("for 1 more day")
-                       : CertificatesTab::tr("for %1 more days").arg(format::number(days));
+    return days == 0 ? CertificatesTab::tr("expires today")
+                     : CertificatesTab::tr("for %1 more day(s)", nullptr, format::plural(days))
+                           .arg(format::number(days));
 }
 
 CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)

@@ -247,7 +247,8 @@ void SqlCatalogTree::confirmDrop(const QString& name) {
 
     if (statements.size() > 1) {
         deletion.consequences += u' ' +
-                                 tr("Others depend on %1, so these %2 statements will run:")
+                                 tr("Others depend on %1, so these %2 statement(s) will run:", nullptr,
+                                    format::plural(statements.size()))
                                      .arg(name, format::number(statements.size())) +
                                  u"\n\n"_s + statements.mid(0, max_listed).join(u'\n');
         if (statements.size() > max_listed) deletion.consequences += u"\n…"_s;

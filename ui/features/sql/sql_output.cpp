@@ -171,7 +171,8 @@ void SqlOutput::refresh() {
     else
         parts << (rows.isOpen() ? tr("Live") : endMessage_);
     if (shown < model_->received())
-        parts << tr("The last %1 of %2 rows").arg(format::number(shown), format::number(model_->received()));
+        parts << tr("The last %1 of %2 row(s)", nullptr, format::plural(model_->received()))
+                     .arg(format::number(shown), format::number(model_->received()));
     else if (!model_->columns().empty())
         parts << tr("Rows: %1").arg(format::number(shown));
     parts << confirmation_;

@@ -232,7 +232,8 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
     if (isReload) lines_.clear();
     if (isReload) {
         full ? banner_->showMessage(Banner::Kind::info,
-                                    tr("Showing the newest %1 lines. Filters search the whole log.")
+                                    tr("Showing the newest %1 line(s). Filters search the whole log.",
+                                       nullptr, format::plural(pageSize))
                                         .arg(format::number(pageSize)))
              : banner_->hide();
     }

@@ -102,59 +102,86 @@ QString mergedMessage(const TimelineGroup& group) {
         Overloaded{
             [&](const api::LeaderChanged& it) {
                 if (it.to < 0) {
-                    return withReason(Timeline::tr("%1 partitions lost their leader").arg(n),
+                    return withReason(Timeline::tr("%1 partition(s) lost their leader", nullptr,
+                                                   format::plural(group.count))
+                                          .arg(n),
                                       reasonText(it.reason, it.from));
                 }
                 if (it.from < 0) {
-                    return withReason(
-                        Timeline::tr("%1 partitions are led by broker %2").arg(n, list(group.to)),
-                        reasonText(it.reason));
+                    return withReason(Timeline::tr("%1 partition(s) are led by broker %2", nullptr,
+                                                   format::plural(group.count))
+                                          .arg(n, list(group.to)),
+                                      reasonText(it.reason));
                 }
                 return withReason(
-                    Timeline::tr("%1 leaders moved %2 → %3").arg(n).arg(it.from).arg(list(group.to)),
+                    Timeline::tr("%1 leader(s) moved %2 → %3", nullptr, format::plural(group.count))
+                        .arg(n)
+                        .arg(it.from)
+                        .arg(list(group.to)),
                     reasonText(it.reason, it.from));
             },
             [&](const api::IsrChanged& it) {
-                const QString verb = isIsrExpansion(it) ? Timeline::tr("ISR of %1 partitions grew").arg(n)
-                                                        : Timeline::tr("ISR of %1 partitions shrank").arg(n);
+                const QString verb =
+                    isIsrExpansion(it)
+                        ? Timeline::tr("ISR of %1 partition(s) grew", nullptr, format::plural(group.count))
+                              .arg(n)
+                        : Timeline::tr("ISR of %1 partition(s) shrank", nullptr, format::plural(group.count))
+                              .arg(n);
                 const auto& sizes = group.partitionsBySize;
                 const QString size =
                     sizes.size() == 1 ? Timeline::tr("%1 to %2").arg(verb).arg(sizes.begin()->first) : verb;
                 return withReason(size, reasonText(it.reason));
             },
             [&](const api::ReplicaTruncated& it) {
-                return Timeline::tr("Broker %1 truncated %2 replicas to match their leaders")
+                return Timeline::tr("Broker %1 truncated %2 replica(s) to match their leaders", nullptr,
+                                    format::plural(group.count))
                     .arg(it.broker)
                     .arg(n);
             },
             [&](const api::RecordsLost& it) {
-                return Timeline::tr(
-                           "%1 partitions lost %2 acknowledged records: broker %3 became leader without them")
-                    .arg(n, format::number(group.records))
-                    .arg(it.broker);
+                return Timeline::
+                    tr("%1 partition(s) lost %2 acknowledged records: broker %3 became leader without them",
+                       nullptr, format::plural(group.count))
+                        .arg(n, format::number(group.records))
+                        .arg(it.broker);
             },
             [&](const api::ReassignmentChanged& it) {
                 switch (it.step) {
                 case api::ReassignmentStep::started:
-                    return Timeline::tr("Reassignment of %1 partitions started").arg(n);
+                    return Timeline::tr("Reassignment of %1 partition(s) started", nullptr,
+                                        format::plural(group.count))
+                        .arg(n);
                 case api::ReassignmentStep::completed:
-                    return Timeline::tr("Reassignment of %1 partitions completed").arg(n);
+                    return Timeline::tr("Reassignment of %1 partition(s) completed", nullptr,
+                                        format::plural(group.count))
+                        .arg(n);
                 case api::ReassignmentStep::cancelled:
-                    return Timeline::tr("Reassignment of %1 partitions was cancelled").arg(n);
+                    return Timeline::tr("Reassignment of %1 partition(s) was cancelled", nullptr,
+                                        format::plural(group.count))
+                        .arg(n);
                 }
                 return QString();
             },
             [&](const api::BrokerConfigChanged& it) {
-                return it.value ? Timeline::tr("%1 brokers: %2 is now %3").arg(n, qt(it.key), qt(*it.value))
-                                : Timeline::tr("%1 brokers: %2 is back to its default").arg(n, qt(it.key));
+                return it.value
+                           ? Timeline::tr("%1 broker(s): %2 is now %3", nullptr, format::plural(group.count))
+                                 .arg(n, qt(it.key), qt(*it.value))
+                           : Timeline::tr("%1 broker(s): %2 is back to its default", nullptr,
+                                          format::plural(group.count))
+                                 .arg(n, qt(it.key));
             },
             [&](const api::GroupCoordinatorLoaded& it) {
-                return Timeline::tr("Broker %1 became the coordinator of %2 groups")
+                return Timeline::tr("Broker %1 became the coordinator of %2 group(s)", nullptr,
+                                    format::plural(group.count))
                     .arg(it.coordinator)
                     .arg(n);
             },
-            [&](const api::TopicCreated&) { return Timeline::tr("%1 topics were created").arg(n); },
-            [&](const api::TopicDeleted&) { return Timeline::tr("%1 topics were deleted").arg(n); },
+            [&](const api::TopicCreated&) {
+                return Timeline::tr("%1 topic(s) were created", nullptr, format::plural(group.count)).arg(n);
+            },
+            [&](const api::TopicDeleted&) {
+                return Timeline::tr("%1 topic(s) were deleted", nullptr, format::plural(group.count)).arg(n);
+            },
             [&](const auto&) { return eventMessage(group.event); },
         },
         group.event.body);
@@ -227,15 +254,17 @@ QString TimelineGroup::message() const {
 
 QString TimelineGroup::object() const {
     if (const auto* refused = std::get_if<api::AccessRefused>(&event.body)) return deniedClientText(*refused);
-    if (count > 1 && !partitions.empty()) return Timeline::tr("%1 partitions").arg(format::number(count));
+    if (count > 1 && !partitions.empty())
+        return Timeline::tr("%1 partition(s)", nullptr, format::plural(count)).arg(format::number(count));
     if (!partitions.empty()) return partitionName(partitions.front());
 
     if (count > 1 && kind == TimelineKind::settings &&
         std::holds_alternative<api::BrokerConfigChanged>(event.body))
-        return Timeline::tr("%1 brokers").arg(format::number(count));
+        return Timeline::tr("%1 broker(s)", nullptr, format::plural(count)).arg(format::number(count));
     if (count > 1 && kind == TimelineKind::groups)
-        return Timeline::tr("%1 groups").arg(format::number(count));
-    if (count > 1) return Timeline::tr("%1 topics").arg(format::number(count));
+        return Timeline::tr("%1 group(s)", nullptr, format::plural(count)).arg(format::number(count));
+    if (count > 1)
+        return Timeline::tr("%1 topic(s)", nullptr, format::plural(count)).arg(format::number(count));
 
     return std::visit(
         [](const auto& it) -> QString {

@@ -5,6 +5,7 @@
 #include "ui/core/models/topic_rules.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
 #include "ui/features/configuration/config_rules.h"
 #include "ui/features/configuration/quantity_edit.h"
 #include "ui/features/storage/tiering_fields.h"
@@ -125,11 +126,13 @@ void CreateTopicDialog::addPartitions() {
     form().onChange([this, brokers] {
         form().setHint(partitions_, partitionsHint(partitions_->value(), static_cast<int>(brokers)));
         const int replicas = replication_->value();
-        form().setHint(
-            replication_,
-            replication_->maximum() == 1 ? tr("There is one broker: each partition has one replica.")
-            : replicas == 1              ? tr("One replica: a partition is offline while its broker is down.")
-                            : tr("Replicas on %1 brokers, spread across AZs where possible.").arg(replicas));
+        form().setHint(replication_, replication_->maximum() == 1
+                                         ? tr("There is one broker: each partition has one replica.")
+                                     : replicas == 1
+                                         ? tr("One replica: a partition is offline while its broker is down.")
+                                         : tr("Replicas on %1 broker(s), spread across AZs where possible.",
+                                              nullptr, format::plural(replicas))
+                                               .arg(replicas));
     });
 }
 

@@ -85,7 +85,8 @@ QWidget* promptDeleteRecords(ClusterContext& cluster, const api::TopicRow& topic
         form.setHint(
             offset,
             to > end ? DeleteTopicDialog::tr("The partition ends at offset %1.").arg(format::id(end))
-                     : DeleteTopicDialog::tr("%1 of %2 records of this partition are deleted.")
+                     : DeleteTopicDialog::tr("%1 of %2 record(s) of this partition are deleted.", nullptr,
+                                             format::plural(end - start))
                            .arg(format::number(std::max<qint64>(0, to - start)), format::number(end - start)),
             to > end);
     });

@@ -126,15 +126,13 @@ const api::TopicRow* TopicPane::row() const {
 }
 
 QString TopicPane::summaryText(const api::TopicRow& it) const {
-    QStringList parts{it.partitions == 1 ? tr("1 partition")
-                                         : tr("%1 partitions").arg(format::number(it.partitions))};
-    parts << (it.replication_factor == 1 ? tr("1 replica") : tr("%1 replicas").arg(it.replication_factor));
+    QStringList parts{
+        tr("%1 partition(s)", nullptr, format::plural(it.partitions)).arg(format::number(it.partitions))};
+    parts << tr("%1 replica(s)", nullptr, format::plural(it.replication_factor)).arg(it.replication_factor);
 
-    parts << (it.records == 1
-                  ? tr("1 record")
-                  : tr("%1 records")
-                        .arg(it.records < 100'000 ? format::number(it.records)
-                                                  : format::shortNumber(static_cast<double>(it.records))));
+    parts << tr("%1 record(s)", nullptr, format::plural(it.records))
+                 .arg(it.records < 100'000 ? format::number(it.records)
+                                           : format::shortNumber(static_cast<double>(it.records)));
     if (api::is_record_count_upper_bound(cluster_.bridge().rows(), it))
         parts.last() = tr("at most %1").arg(parts.last());
     if (it.records_unknown || !isKnown(cluster_.bridge().cluster(), api::DataKind::offsets))
@@ -167,8 +165,9 @@ void TopicPane::refresh() {
     }
     summaryLabel_->setText(summaryText(*it));
     summaryLabel_->setToolTip(
-        tr("%1 records at most: high watermark minus log start offset over all partitions; compaction and "
-           "transaction markers make the true number smaller.\n%2 bytes on disk, all replicas")
+        tr("%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and "
+           "transaction markers make the true number smaller.\n%2 bytes on disk, all replicas",
+           nullptr, format::plural(it->records))
             .arg(format::number(it->records), format::number(it->size)));
     if (it->records_unknown || it->size_unknown) summaryLabel_->setToolTip({});
 
@@ -181,9 +180,10 @@ void TopicPane::refresh() {
     tabs_->setTabText(configTab, unsaved > 0      ? tr("Configuration • %1 unsaved").arg(unsaved)
                                  : overridden > 0 ? tr("Configuration %1").arg(overridden)
                                                   : tr("Configuration"));
-    tabs_->setTabToolTip(configTab, overridden > 0
-                                        ? tr("%1 entries are overridden by this topic").arg(overridden)
-                                        : QString());
+    tabs_->setTabToolTip(configTab, overridden > 0 ? tr("%1 entries are overridden by this topic", nullptr,
+                                                        format::plural(overridden))
+                                                         .arg(overridden)
+                                                   : QString());
 }
 
 bool TopicPane::find() {

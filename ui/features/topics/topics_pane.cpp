@@ -104,10 +104,11 @@ QString TopicsPane::summary() const {
 
     if (topics == 0) return {};
     QString all =
-        QStringList{topics == 1 ? tr("1 topic") : tr("%1 topics").arg(format::number(topics)),
-                    partitions == 1 ? tr("1 partition") : tr("%1 partitions").arg(format::number(partitions)),
-                    textIfKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes,
-                                sumText(tieredSizeText(bytes, remoteBytes), isSizePartial))}
+        QStringList{
+            tr("%1 topic(s)", nullptr, format::plural(topics)).arg(format::number(topics)),
+            tr("%1 partition(s)", nullptr, format::plural(partitions)).arg(format::number(partitions)),
+            textIfKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes,
+                        sumText(tieredSizeText(bytes, remoteBytes), isSizePartial))}
             .join(u" · "_s);
     if (const qint64 hidden = model_.rowCount() - topics; hidden > 0)
         all += u" · "_s + tr("%1 internal hidden").arg(format::number(hidden));

@@ -141,8 +141,8 @@ void AnalysisReport::showPartitions() {
 
     std::vector<api::PartitionStatistics> shown = statistics_.partitions;
     const auto [least, most] = std::ranges::minmax(shown, {}, &api::PartitionStatistics::records);
-    QString subtitle =
-        tr("%1 to %2 records").arg(format::number(least.records), format::number(most.records));
+    QString subtitle = tr("%1 to %2 record(s)", nullptr, format::plural(most.records))
+                           .arg(format::number(least.records), format::number(most.records));
     if (shown.size() > maxBars) {
         subtitle += u" · "_s + tr("the largest %1 of %2").arg(maxBars).arg(format::number(std::ssize(shown)));
         std::ranges::stable_sort(shown, std::greater(), &api::PartitionStatistics::records);
@@ -186,7 +186,8 @@ void AnalysisReport::showHotKeys(const RecordDecoder& decoder) {
     const qint64 error = statistics_.hot_key_error;
     const QString atLeast = error > 0 ? u"≥ "_s : QString();
     const QString accuracy =
-        error > 0 ? tr("There are too many keys to count exactly. This one may have up to %1 more records.")
+        error > 0 ? tr("There are too many keys to count exactly. This one may have up to %1 more record(s).",
+                       nullptr, format::plural(error))
                         .arg(format::number(error))
                   : QString();
     std::vector<Line> lines;
@@ -212,7 +213,8 @@ void AnalysisReport::showHotKeys(const RecordDecoder& decoder) {
         hotKeys_->empty().offer(u"info"_s, tr("No record has a key"));
     } else {
         hotKeys_->empty().offer(u"info"_s, tr("No key stands out"),
-                                tr("None has more than %1 records.").arg(format::number(2 * error)));
+                                tr("None has more than %1 record(s).", nullptr, format::plural(2 * error))
+                                    .arg(format::number(2 * error)));
     }
 }
 

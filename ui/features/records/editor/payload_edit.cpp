@@ -318,7 +318,8 @@ void PayloadEdit::refresh() {
     const QString text = field_->toPlainText();
     if (form() == Form::hex) {
         const auto bytes = parseHex(text);
-        verdict = bytes ? tr("%1 bytes").arg(bytes->size()) : tr("invalid hex");
+        verdict = bytes ? tr("%1 byte(s)", nullptr, format::plural(bytes->size())).arg(bytes->size())
+                        : tr("invalid hex");
         tone = bytes ? style::Tone::muted : style::Tone::bad;
     } else if (form() == Form::schema && isValid()) {
         verdict = QStringLiteral("✓"); // The subject needs the rest of the row.
