@@ -68,4 +68,4 @@ private slots:
 
 RIPARIUM_TEST(ClientStripTest)
 #include "client_strip_test.moc"
-#include "ui/core/models/problem_text.h"
+#include "ui/core/models/application_text.h"

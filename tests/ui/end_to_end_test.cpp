@@ -177,4 +177,5 @@ private slots:
 };
 
 RIPARIUM_TEST(EndToEndTest)
+#include "api/analysis/progress.h"
 #include "end_to_end_test.moc"

@@ -294,4 +294,5 @@ private slots:
 };
 
 RIPARIUM_TEST(CanvasTest)
+#include "api/commands/topic_commands.h"
 #include "canvas_test.moc"

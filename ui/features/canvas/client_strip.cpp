@@ -3,7 +3,7 @@
 #include "api/analysis/progress.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/models/problem_text.h"
+#include "ui/core/models/application_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
