@@ -13,12 +13,6 @@
 #include <fmt/ranges.h>
 #include <thread>
 
-namespace api {
-// Scripts depend on these names, like on those of api/json_names.h.
-BOOST_DESCRIBE_ENUM(Practice, replication_factor, min_isr, az_spread, az_count, partitions_per_broker,
-                    replica_balance, leader_balance, disk_balance, disk_space, encryption)
-} // namespace api
-
 namespace ctl {
 namespace {
 
@@ -307,8 +301,13 @@ HealthReport read_health(const Invocation& call, BlockingSession& cluster,
     return report;
 }
 
-std::string health_report_text(const HealthReport& report) {
-    std::string out;
+std::string with_health_report(std::string status, const HealthReport& report) {
+    // The verdict in the first line is only about the brokers and their data.
+    const auto problems = std::ranges::count(report.applications, false, api::is_notice) +
+                          std::ranges::count_if(report.practices.findings, &api::PracticeFinding::is_problem);
+    std::string out = std::move(status);
+    if (problems > 0) out.insert(out.find('\n'), fmt::format("  ({} below)", pluralize(problems, "problem")));
+
     for (const api::Problem& problem : report.applications)
         out += printable(application_problem_text(problem)) + '\n';
     if (!report.applications_error.empty())

@@ -25,7 +25,8 @@ struct HealthReport {
 HealthReport read_health(const Invocation& call, BlockingSession& cluster,
                          std::optional<std::int32_t> recommended_partitions);
 
-std::string health_report_text(const HealthReport& report);
+/// Adds the report to the result of status_text().
+std::string with_health_report(std::string status, const HealthReport& report);
 void add_health_json(boost::json::object& status, const HealthReport& report);
 
 /// Returns "a, b, c and 7 more".

@@ -2,7 +2,9 @@
 #include "support/window_fixture.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/history.h"
+#include "ui/core/bridge/replay.h"
 #include "ui/features/canvas/az_canvas.h"
+#include "ui/features/faults/problems_dock.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/menus.h"
 
@@ -273,5 +275,3 @@ private slots:
 
 RIPARIUM_TEST(BrokenClusterTest)
 #include "broken_cluster_test.moc"
-#include "ui/core/bridge/replay.h"
-#include "ui/features/faults/problems_dock.h"

@@ -106,7 +106,7 @@ int cluster_status(const Invocation& call) {
         add_health_json(status, report);
         printed = print_json(status);
     } else {
-        printed = print(status_text(cluster.rows(), lists_partitions, now_ms) + health_report_text(report));
+        printed = print(with_health_report(status_text(cluster.rows(), lists_partitions, now_ms), report));
     }
 
     if (!call.has("--check") || report.failures.empty()) return printed;

@@ -25,6 +25,9 @@ Verdict verdict_of(const Problem& problem) {
     case ProblemKind::records_lost:
         return Verdict::records_lost;
     case ProblemKind::group_stalled:
+        // A consumer that is still a member may only be paused.
+        return std::ranges::count(problem.groups, 0, &StalledGroup::members) > 0 ? Verdict::client_failing
+                                                                                 : Verdict::healthy;
     case ProblemKind::service_unavailable:
     case ProblemKind::service_jobs_failing:
     case ProblemKind::access_warning:

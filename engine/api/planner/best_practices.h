@@ -4,6 +4,8 @@
 
 #include "api/planner/placement.h"
 
+#include <boost/describe/enum.hpp>
+
 namespace api {
 
 /// The comments describe a finding, and its members `found` and `limit`.
@@ -19,6 +21,9 @@ enum class Practice {
     disk_space,            ///< Never a finding: problems_of() reports it. It can be unchecked.
     encryption,            ///< The connection to a production cluster does not use TLS.
 };
+// Scripts depend on these names, like on those of api/json_names.h.
+BOOST_DESCRIBE_ENUM(Practice, replication_factor, min_isr, az_spread, az_count, partitions_per_broker,
+                    replica_balance, leader_balance, disk_balance, disk_space, encryption)
 
 enum class PracticeFix {
     set_replication_factor, ///< Of `topics`, to `target`.

@@ -375,6 +375,8 @@ void ProblemsDock::refresh() {
 
     QString counts = problems > 0 ? tr("%n problem(s)", nullptr, problems) : tr("No problems");
     if (notices > 0) counts += u" · "_s + tr("%n notice(s)", nullptr, notices);
+    if (const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size())
+        counts += u" · "_s + tr("%1 in ALARM").arg(alarms);
     title_->setText(counts);
 
     list_->set(std::move(all), isHeld());
