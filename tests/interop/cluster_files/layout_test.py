@@ -4,6 +4,7 @@ import pathlib
 import shutil
 import unittest
 
+from harness import aws
 from harness.control import status
 from harness.server import Folder, Server, ripariumctl
 from harness.waiting import attempts
@@ -86,6 +87,15 @@ class Layout(unittest.TestCase):
         with Server(self.document) as server:
             self.produce(server)
             self.assertEqual(status(self.data)['topics'][0]['replication_factor'], 3)
+
+    def test_a_cluster_of_the_msk_api_keeps_its_azs(self):
+        with aws.Account(str(self.folder / 'account')) as account:
+            account.create('shop', Provisioned=aws.provisioned())
+            data = account.data_dir('shop')
+            self.assertIn('Amazon MSK cannot', ripariumctl('broker', 'add', 'd', '--new-az', '-d', data, code=1))
+            ripariumctl('broker', 'remove', 1, '--yes', '-d', data, code=1)
+
+        self.assertIn('UpdateBrokerCount', ripariumctl('cluster', 'edit', data, '--add-az', 'd', code=1))
 
     def test_a_stopped_encrypted_cluster_changes_only_its_empty_brokers(self):
         self.write_document(a=[1], b=[2])
