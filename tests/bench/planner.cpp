@@ -46,8 +46,7 @@ void save(const api::Placement& placement, const std::string& path) {
 } // namespace
 
 int main(int argc, char** argv) {
-    fmt::print("{:24} seconds  before   after  copied_GB  x_bound  x_bound_to_mean  second_plan\n",
-               "cluster");
+    fmt::print("{:24} seconds  before   after  copied_GB  x_bound  second_plan\n", "cluster");
 
     std::uint64_t seed = 0;
     for (const auto& [name, shape] : cases) {
@@ -62,9 +61,8 @@ int main(int argc, char** argv) {
         const auto second = seeded::plan(seeded::drifted(after, seed), {api::change::Balance{}});
         const double copied = seeded::copied_bytes(cluster, plan);
 
-        fmt::print("{:24} {:7.2f} {:6.1f}% {:6.1f}% {:10.0f} {:8.2f} {:16.2f} {:12}\n", name, time.count(),
+        fmt::print("{:24} {:7.2f} {:6.1f}% {:6.1f}% {:10.0f} {:8.2f} {:12}\n", name, time.count(),
                    100 * seeded::worst_deviation(cluster), 100 * seeded::worst_deviation(after), copied / 1e9,
-                   copied / seeded::lower_bound_bytes(cluster, 0.1),
-                   copied / seeded::lower_bound_bytes(cluster, 0), second->plan.moves.size());
+                   copied / seeded::lower_bound_bytes(cluster, shape.skew), second->plan.moves.size());
     }
 }

@@ -3,8 +3,9 @@
 
 Build the target riparium_planner_bench first, and use an idle machine. The columns are:
   before, after    the largest distance of a broker's bytes from its AZ's mean
-  x_bound          the bytes copied, over the lower bound for even topics and a distance of 10 % (seeded_clusters.h)
-  x_bound_to_mean  the same for a distance of 0
+  x_bound          the bytes copied, over the lower bound for even topics and a distance of 10 % (seeded_clusters.h);
+                   it keeps each replica in its AZ, so with six AZs it is only an estimate
+  kafka_GB         the bytes that the plan of --generate copies
   second_plan      the moves of another balance, after sizes and rates have drifted
 """
 import pathlib

@@ -25,12 +25,12 @@ struct Tolerance {
 /// By Resource. A deviation starts a plan at its trigger, and the plan reduces it to the target.
 constexpr std::array<Tolerance, resource_count> load_triggers{{{0.10, 1e6}, {0.50, 2e6}, {0.20, 1}}};
 constexpr std::array<Tolerance, resource_count> load_targets{{{0.08, 5e4}, {0.20, 5e5}, {0.10, 0.5}}};
-constexpr Tolerance exact_count{0, 0.5};
+constexpr Tolerance exact_count{0, 0};
 
 constexpr std::array free_price{0.0};
 constexpr std::array negligible_price{0.01};
 constexpr std::array count_prices{0.0, 0.1, 0.3, 1.0};
-constexpr std::array all_prices{0.0, 1.05, 1.5, 1.9, 2.5, 4.0, 8.0, 20.0};
+constexpr std::array all_prices{0.0, 1.05, 1.25, 1.4, 1.7, 2.5, 4.0, 8.0, 20.0};
 
 /// Prices count an average replica as at least this large, so that nearly empty ones are cheap to move.
 constexpr double min_priced_bytes = 1e6;
@@ -41,6 +41,8 @@ constexpr double min_gap_share = 0.002;
 constexpr int max_sweeps = 6;
 constexpr std::size_t max_fruitless_for_broker = 8'000;
 constexpr std::size_t max_fruitless_in_a_row = 60'000;
+/// Closing less of a gap counts as in vain.
+constexpr double min_fruitful_share = 0.05;
 
 /// The usable brokers of an AZ or of the cluster.
 struct Pool {
@@ -111,7 +113,7 @@ public:
             max_price_ = price * bytes_per_unit;
             is_stuck_.assign(model_.brokers.size(), false);
             fruitless_in_a_row_ = 0;
-            is_last_price_ = price == prices.back();
+            tries_every_broker_ = resource_ == disk_bytes && price == all_prices.back();
 
             for (int count = 0; count < max_sweeps && sweep(); ++count) has_moved = true;
         }
@@ -162,13 +164,18 @@ private:
 
         const bool is_count = resource_ == user_replicas;
         const double smallest = is_count ? 0 : min_gap_share * source.mean(resource_);
-        const double min_equalizing = is_count ? 0.51 : tolerance_.around(source.mean(resource_)) / 4;
 
         // A step that helps both brokers is worth twice as much, so it ends when one has had enough.
         const double surplus = excess_of(route.from);
         const double deficit = -excess_of(route.to);
         const double shared = std::min(surplus, deficit);
         const double wanted = std::min(equalizing, shared > smallest ? shared : std::max(surplus, deficit));
+
+        // A huge partition can put all other brokers below the mean. They then only need to be near each
+        // other.
+        const bool are_on_same_side = surplus * deficit < 0;
+        const double closeness = tolerance_.around(source.mean(resource_)) / (are_on_same_side ? 1 : 4);
+        const double min_equalizing = is_count ? 0.51 : closeness;
 
         if (wanted <= smallest || equalizing < min_equalizing) return std::nullopt;
         return Gap{is_count ? std::ceil(wanted) : wanted, equalizing};
@@ -183,11 +190,10 @@ private:
 
         bool has_moved = false;
         for (const Index broker : worst_first) {
-            if (fruitless_in_a_row_ > max_fruitless_in_a_row && !is_last_price_) break;
+            if (fruitless_in_a_row_ > max_fruitless_in_a_row && !tries_every_broker_) break;
             if (excess_of(broker) == 0 || is_stuck_[broker]) continue;
 
-            is_stuck_[broker] = !trade_with_partners(broker);
-            has_moved |= !is_stuck_[broker];
+            has_moved |= trade_with_partners(broker);
         }
         return has_moved;
     }
@@ -200,20 +206,28 @@ private:
         });
 
         bool has_moved = false;
+        bool is_fruitful = false;
         std::size_t fruitless = 0;
         for (const Index partner : partners) {
             if (excess_of(broker) == 0 || fruitless > max_fruitless_for_broker) break;
 
             const Route route = gives ? Route{broker, partner} : Route{partner, broker};
-            if (!gap_of(route)) continue;
+            const std::optional<Gap> gap = gap_of(route);
+            if (!gap) continue;
 
-            if (close_gap(route))
-                has_moved = true;
+            const double before = load_of(broker);
+            close_gap(route);
+
+            const double shifted = std::abs(load_of(broker) - before);
+            has_moved |= shifted > 0;
+            if (shifted >= min_fruitful_share * gap->wanted)
+                is_fruitful = true;
             else
                 fruitless += model_.brokers[route.from].partitions.size();
         }
 
-        fruitless_in_a_row_ = has_moved ? 0 : fruitless_in_a_row_ + fruitless;
+        is_stuck_[broker] = !is_fruitful;
+        fruitless_in_a_row_ = is_fruitful ? 0 : fruitless_in_a_row_ + fruitless;
         return has_moved;
     }
 
@@ -263,15 +277,14 @@ private:
         return offers;
     }
 
-    bool close_gap(Route route) {
+    void close_gap(Route route) {
         const Partitions candidates = candidates_for(route);
-        if (candidates.empty()) return false;
+        if (candidates.empty()) return;
 
         std::vector<Offer> offers = offers_for(route.reversed());
         const bool helps_both = excess_of(route.from) > 0 && excess_of(route.to) < 0;
         std::optional<Gap> gap = gap_of(route);
 
-        bool has_moved = false;
         for (Partition* given : candidates) {
             const std::optional<Step> step = best_step(*given, offers, route, *gap);
             if (!step) continue;
@@ -281,12 +294,10 @@ private:
                 move(*step->returned, route.reversed());
                 std::erase_if(offers, [&](const Offer& offer) { return offer.partition == step->returned; });
             }
-            has_moved = true;
 
             gap = gap_of(route);
             if (!gap || (helps_both && excess_of(route.from) * excess_of(route.to) == 0)) break;
         }
-        return has_moved;
     }
 
     /// Returns the cheapest allowed step that moves `given`, unless it is above the current price.
@@ -319,11 +330,12 @@ private:
             }
         };
 
-        if (keeps_topic_even(given, route)) {
-            consider(nullptr);
-            consider_offers(no_index);
-        }
         consider_offers(given.topic);
+        if (!keeps_topic_even(given, route)) return best;
+
+        // An exchange is preferred to a plain move that makes the total counts uneven.
+        consider_offers(no_index);
+        if (!best || keeps_balance(user_replicas, given.load[user_replicas], route)) consider(nullptr);
         return best;
     }
 
@@ -344,7 +356,7 @@ private:
         return model_.has_room(*step.returned, route.from);
     }
 
-    /// Whether moving `amount` of a more important resource pushes no broker or AZ beyond its target.
+    /// Whether moving `amount` of the resource pushes no broker or AZ beyond its target.
     bool keeps_balance(Index resource, double amount, Route route) const {
         if (amount < 0) return keeps_balance(resource, -amount, route.reversed());
         if (amount == 0) return true;
@@ -379,7 +391,7 @@ private:
     const Resource resource_;
     const Tolerance tolerance_;
     double max_price_ = 0; ///< In bytes for each unit of the resource.
-    bool is_last_price_ = false;
+    bool tries_every_broker_ = false;
     std::vector<bool> is_stuck_; ///< By broker: it has no step at this price.
     std::size_t fruitless_in_a_row_ = 0;
 };

@@ -231,8 +231,14 @@ private:
         const bool is_repaired = repair_placement(full_brokers);
 
         if (is_repaired || std::ranges::any_of(before, &Deviation::is_excessive)) {
-            for (int round = 0; round < max_balance_rounds && even_out_load(model_, Copies::may_add); ++round)
-                repair_placement(full_brokers);
+            for (int round = 0; round < max_balance_rounds; ++round) {
+                const std::vector<Deviation> start = load_deviations(model_);
+                if (!even_out_load(model_, Copies::may_add)) break;
+
+                const bool needed_repair = repair_placement(full_brokers);
+                if (round > 0 && !needed_repair && !is_clear_improvement(start, load_deviations(model_)))
+                    break;
+            }
         }
 
         for (const auto& [index, partition] : full_brokers) {

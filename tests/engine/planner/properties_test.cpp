@@ -81,7 +81,7 @@ private slots:
                 const Placement after = placement_after(cluster, balance);
 
                 QCOMPARE_LE(worst_deviation(after), 0.1);
-                QCOMPARE_LE(copied_bytes(cluster, balance), 1.25 * lower_bound_bytes(cluster, 0.1));
+                QCOMPARE_LE(copied_bytes(cluster, balance), 1.25 * lower_bound_bytes(cluster, skew));
                 QCOMPARE(plan(drifted(after, seed), {change::Balance{}})->plan.moves.size(), 0);
             }
         }

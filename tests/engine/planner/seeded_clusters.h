@@ -188,44 +188,76 @@ inline double bytes_for_even_counts(AzContent::SizesByBroker topic, std::size_t 
     return bytes;
 }
 
-/// The fewest bytes that shift `amount` from the brokers `full` to the others, if every topic must end even.
-/// Only a few replicas of a topic can simply leave. For each further one, another must come back.
-inline double bytes_to_shift(const AzContent& az, const Ids& full, double amount) {
-    std::vector<std::pair<double, double>> steps; // The bytes copied for each byte shifted, and the bytes shifted.
-    for (const auto& [name, topic] : az.topics) {
-        std::vector<double> inside;
-        std::vector<double> outside;
-        for (const auto& [id, sizes] : topic) std::ranges::copy(sizes, std::back_inserter(has(full, id) ? inside : outside));
-        std::ranges::sort(inside, std::greater());
-        std::ranges::sort(outside);
+/// A Lagrangian relaxation: each replica goes where it is cheapest, and the limits on a broker's bytes and
+/// on a topic's counts become prices. Any prices give a lower bound; each round adjusts them for a higher
+/// one.
+class PricedBound {
+public:
+    PricedBound(const AzContent& az, double tolerance)
+        : az_(az), tolerance_(tolerance), byte_prices_(az.bytes.size()) {}
 
-        const auto quota = (std::ssize(inside) + std::ssize(outside)) / std::ssize(az.bytes);
-        const auto room_outside = (quota + 1) * (std::ssize(az.bytes) - std::ssize(full)) - std::ssize(outside);
-        auto plain_moves = std::min(std::ssize(inside) - quota * std::ssize(full), room_outside);
+    double next_round(double step) {
+        loads_.assign(byte_prices_.size(), 0);
+        double bound = 0;
+        for (const auto& [name, topic] : az_.topics) bound += place(topic, count_prices_[name], step);
 
-        auto smallest = outside.begin();
-        for (const double size : inside) {
-            const bool is_plain = plain_moves-- > 0;
-            if (!is_plain && smallest == outside.end()) break;
-
-            const double returned = is_plain ? 0 : *smallest++;
-            if (size > returned) steps.emplace_back((size + returned) / (size - returned), size - returned);
+        for (std::size_t broker = 0; broker < loads_.size(); ++broker) {
+            double& price = byte_prices_[broker];
+            const double limit = az_.mean * (price > 0 ? 1 + tolerance_ : 1 - tolerance_);
+            bound -= price * limit;
+            price += step * std::clamp((loads_[broker] - limit) / az_.mean, -1.0, 1.0);
         }
+        return bound;
     }
 
-    std::ranges::sort(steps);
-    double bytes = 0;
-    for (const auto& [price, shifted] : steps) {
-        bytes += price * std::clamp(amount, 0.0, shifted);
-        amount -= shifted;
+private:
+    double place(const AzContent::SizesByBroker& topic, std::vector<double>& prices, double step) {
+        prices.resize(loads_.size());
+        std::vector<double> counts(loads_.size());
+        double bound = 0;
+        double bytes = 0;
+
+        for (const auto& [id, sizes] : topic) {
+            const auto home = static_cast<std::size_t>(std::distance(az_.bytes.begin(), az_.bytes.find(id)));
+            for (const double size : sizes) {
+                std::pair best(size * byte_prices_[home] + prices[home], home);
+                for (std::size_t broker = 0; broker < prices.size(); ++broker) {
+                    const double cost = size + size * byte_prices_[broker] + prices[broker];
+                    if (cost < best.first) best = {cost, broker};
+                }
+
+                bound += best.first;
+                bytes += size;
+                loads_[best.second] += size;
+                ++counts[best.second];
+            }
+        }
+
+        const double replicas = std::reduce(counts.begin(), counts.end());
+        const double quota = std::floor(replicas / static_cast<double>(counts.size()));
+        for (std::size_t broker = 0; broker < prices.size(); ++broker) {
+            const double limit = prices[broker] > 0 ? quota + 1 : quota;
+            bound -= prices[broker] * limit;
+            prices[broker] += step * bytes / replicas * std::min((counts[broker] - limit) / (quota + 1), 1.0);
+        }
+        return bound;
     }
-    return bytes;
-}
+
+    const AzContent& az_;
+    const double tolerance_;
+    std::vector<double> byte_prices_;
+    std::map<std::string, std::vector<double>> count_prices_;
+    std::vector<double> loads_;
+};
 
 /// No plan copies less if it keeps each replica in its AZ, evens out each topic, and brings every broker
-/// within `tolerance` of its AZ's mean. The bound splits partitions freely, so the best real plan can need
+/// within 10 % of its AZ's mean. The bound splits partitions freely, so the best real plan can need
 /// more.
-inline double lower_bound_bytes(const api::Placement& placement, double tolerance) {
+inline double lower_bound_bytes(const api::Placement& placement, Skew skew) {
+    constexpr double tolerance = 0.1;
+    // The slower bound is higher only where counts are already even, so that replicas must be exchanged.
+    const int rounds = skew == Skew::heavy_broker ? 120 : 0;
+
     double bound = 0;
     for (const auto& [name, az] : content_by_az(placement)) {
         std::map<std::int32_t, double> forced;
@@ -240,14 +272,11 @@ inline double lower_bound_bytes(const api::Placement& placement, double toleranc
             taken += std::max(0.0, (1 - tolerance) * az.mean - bytes + forced[id]);
         }
 
-        Ids full;
-        double surplus = 0;
-        for (const auto& [id, bytes] : az.bytes) {
-            if (bytes <= (1 + tolerance) * az.mean) continue;
-            full.push_back(id);
-            surplus += bytes - (1 + tolerance) * az.mean;
-        }
-        bound += std::max({for_counts, given, taken, bytes_to_shift(az, full, surplus)});
+        double best = std::max({for_counts, given, taken});
+        PricedBound priced(az, tolerance);
+        for (int round = 0; round < rounds; ++round)
+            best = std::max(best, priced.next_round(0.3 * std::pow(0.97, round)));
+        bound += best;
     }
     return bound;
 }
