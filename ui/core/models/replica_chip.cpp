@@ -18,7 +18,7 @@ struct Chips {
 constexpr QChar star{0x2605};
 constexpr QChar cross{0x2715};
 constexpr QChar minus{0x2212};
-constexpr QChar unknown{0x2026};
+constexpr QChar unknownLag{0x2026};
 
 bool contains(const std::vector<std::int32_t>& ids, std::int32_t id) {
     return std::find(ids.begin(), ids.end(), id) != ids.end();
@@ -27,7 +27,7 @@ bool contains(const std::vector<std::int32_t>& ids, std::int32_t id) {
 QString lagText(qint64 lag, qint64 behindMs) {
     const QString behind =
         behindMs >= 1000 ? u" · "_s + format::durationMs(behindMs / 1000 * 1000) : QString();
-    return (lag < 0 ? QString(unknown) : minus + format::number(lag)) + behind;
+    return (lag < 0 ? QString(unknownLag) : minus + format::number(lag)) + behind;
 }
 
 } // namespace
@@ -72,7 +72,7 @@ QString ReplicaChip::shortText() const {
     if (kind() == Kind::offline) out += cross;
     out += QString::number(broker);
     if (kind() == Kind::catching_up)
-        out += u' ' + (lag < 0 ? QString(unknown) : minus + format::shortNumber(static_cast<double>(lag)));
+        out += u' ' + (lag < 0 ? QString(unknownLag) : minus + format::shortNumber(static_cast<double>(lag)));
     return out;
 }
 

@@ -54,7 +54,7 @@ bool markChangedColumns(const api::PartitionRow& a, const api::PartitionRow& b, 
     return any;
 }
 
-bool isNumber(int column) {
+bool isFigureColumn(int column) {
     return column >= PartitionsModel::epoch && column <= PartitionsModel::size;
 }
 
@@ -299,8 +299,8 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const {
         if (index.column() != state) return {};
         return pillValue(stateColors(stateOf(row)));
     case Qt::TextAlignmentRole:
-        return QVariant::fromValue(
-            Qt::Alignment((isNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
+        return QVariant::fromValue(Qt::Alignment(
+            (isFigureColumn(index.column()) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
     case Qt::AccessibleTextRole:
         if (index.column() == replicas) return toolTip(row, replicas);
         return text(row, index.column());
@@ -321,7 +321,7 @@ QVariant PartitionsModel::headerData(int section, Qt::Orientation orientation, i
 
     if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(
-            Qt::Alignment((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
+            Qt::Alignment((isFigureColumn(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
     }
     if (role == Qt::ToolTipRole && section == epoch) return tr("Leader epoch");
     if (role == Qt::ToolTipRole && section == replicas) {
