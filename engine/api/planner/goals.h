@@ -50,6 +50,12 @@ std::vector<Deviation> load_deviations(const Model& model);
 /// Whether an excessive deviation has become clearly smaller.
 bool is_clear_improvement(const std::vector<Deviation>& before, const std::vector<Deviation>& after);
 
+// ---- packing.cpp
+
+/// Rearranges the AZ's largest replicas so that each broker's bytes are within `tolerance` of `mean`. Changes
+/// nothing unless it finds a way.
+bool repack_az(Model& model, Index az, double mean, double tolerance);
+
 // ---- leader_goals.cpp: these only reorder replicas.
 
 /// Evens out the preferred leaders of each topic, then of all user topics and of all internal ones.

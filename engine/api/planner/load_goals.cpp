@@ -8,6 +8,7 @@
 #include "api/planner/goals.h"
 
 #include <cmath>
+#include <set>
 #include <span>
 #include <tuple>
 
@@ -396,6 +397,26 @@ private:
     std::size_t fruitless_in_a_row_ = 0;
 };
 
+bool repack_uneven_azs(Model& model) {
+    const Pools pools(model);
+    std::set<Index> tried;
+
+    bool has_moved = false;
+    for (const Index index : model.usable_brokers()) {
+        const Broker& broker = model.brokers[index];
+        const double mean = pools.azs[broker.az].mean(disk_bytes);
+        const double target = load_targets[disk_bytes].around(mean);
+        const double trigger = load_triggers[disk_bytes].around(mean);
+        if (std::abs(broker.load[disk_bytes] - mean) <= trigger || !tried.insert(broker.az).second) continue;
+
+        has_moved |=
+            std::ranges::any_of(std::array{target, (target + trigger) / 2, trigger}, [&](double tolerance) {
+                return repack_az(model, broker.az, mean, tolerance);
+            });
+    }
+    return has_moved;
+}
+
 } // namespace
 
 bool even_out_load(Model& model, Copies copies) {
@@ -415,6 +436,7 @@ bool even_out_load(Model& model, Copies copies) {
     // Counts go first although they matter least: the small replicas that they move also help the bytes.
     level(user_replicas, load_targets[user_replicas], count_prices);
     level(disk_bytes, load_targets[disk_bytes], all_prices);
+    if (copies == Copies::may_add) has_moved |= repack_uneven_azs(model);
     level(write_rate, load_targets[write_rate], all_prices);
     level(user_replicas, exact_count, negligible_price);
     return has_moved;

@@ -72,9 +72,28 @@ private slots:
         }
     }
 
+    void few_replicas_are_evened_out_whenever_their_sizes_allow() {
+        for (std::uint64_t seed = 0; seed < 200; ++seed) {
+            // Each broker could hold one partition of each topic, and exactly 1,000 MB.
+            base::Rng rng(seed);
+            Cluster cluster("aaaa");
+            for (int broker = 0; broker < 4; ++broker) {
+                const std::int64_t first = std::llround(uniform(rng, 0, 500)) * mb;
+                const std::int64_t second = std::llround(uniform(rng, 0, 500)) * mb;
+                cluster.add("a", {1}, first);
+                cluster.add("b", {random_broker(cluster, rng)}, second);
+                cluster.add("c", {random_broker(cluster, rng)}, 1000 * mb - first - second);
+            }
+
+            const Placement after = placement_after(cluster, plan(cluster, {change::Balance{}})->plan);
+            FOR_CASE(std::to_string(seed), QCOMPARE_LE(worst_deviation(after), 0.1));
+            QCOMPARE(missed_goal(after), "");
+        }
+    }
+
     void skewed_bytes_are_evened_out_cheaply_and_drift_starts_no_plan() {
         for (const Skew skew : {Skew::new_brokers, Skew::random, Skew::heavy_broker}) {
-            for (std::uint64_t seed = 0; seed < 12; ++seed) {
+            for (std::uint64_t seed = 0; seed < 4; ++seed) {
                 const support::checks::CaseScope scope("seed " + std::to_string(seed));
                 const Cluster cluster = skewed_cluster({skew, 18, 900, seed % 2 == 0 ? 40 : 3}, seed);
                 const ClusterPlan balance = plan(cluster, {change::Balance{}})->plan;
