@@ -117,12 +117,14 @@ std::string plan_cost_text(const api::PlanCost& cost, const api::PlanLimits& lim
     if (cost.duration_ms) text += ", in " + plan_estimate_text(*cost.duration_ms);
     text += ".\n";
 
-    if (cost.is_throttle_too_low)
+    if (cost.is_throttle_too_low) {
         text +=
             "Warning: producers write faster than the throttle lets new replicas copy. Raise --throttle.\n";
-    if (cost.has_unchecked_disks)
+    }
+    if (cost.has_unchecked_disks) {
         text +=
             "Warning: some brokers do not report their free disk space. Check that the new replicas fit.\n";
+    }
     return text;
 }
 

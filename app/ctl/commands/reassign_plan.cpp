@@ -194,16 +194,18 @@ int print_prediction_json(const api::Loss& loss, const api::WhatIf& prediction) 
 
 api::SplitCount count_outcomes(const api::WhatIf& prediction, std::initializer_list<api::Outcome> outcomes) {
     api::SplitCount count;
-    for (const api::PartitionOutcome& partition : prediction.partitions)
+    for (const api::PartitionOutcome& partition : prediction.partitions) {
         if (std::ranges::count(outcomes, partition.outcome) > 0)
             count.add(api::is_internal_topic(partition.key.topic));
+    }
     return count;
 }
 
 std::string predicted_quorum_text(const api::WhatIf& prediction) {
-    if (prediction.quorum() == api::QuorumOutcome::unknown)
+    if (prediction.quorum() == api::QuorumOutcome::unknown) {
         return "unknown, because the controllers or their racks are not reported; the rest assumes it "
                "survives";
+    }
     return fmt::format("{} ({} left, {} needed)", quorum_outcome_key(prediction.quorum()),
                        pluralize(prediction.controllers_left, "controller"), prediction.controllers_needed);
 }

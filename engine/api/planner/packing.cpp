@@ -94,9 +94,10 @@ private:
 
         const Item& item = items_[next];
         try_broker(next, item.from, copied);
-        for (const Index to : brokers_)
+        for (const Index to : brokers_) {
             if (!item.partition->is_on(to) && model_.has_room(*item.partition, to))
                 try_broker(next, to, copied);
+        }
     }
 
     void try_broker(Index next, Index to, double copied) {

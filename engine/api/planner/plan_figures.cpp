@@ -26,9 +26,10 @@ public:
             loss_by_broker_.push_back(broker.is_live ? loss_of(broker.id, broker.az) : no_loss);
         }
 
-        if (kind == LossKind::az)
+        if (kind == LossKind::az) {
             for (const Placement::Controller& controller : placement.controllers)
                 loss_of(controller.id, controller.az);
+        }
     }
 
     Survival run() {

@@ -108,9 +108,10 @@ base::Result<PartitionMove> parse_plan_entry(const base::Json& value, std::size_
         const base::JsonArray& log_dirs = base::array_at(entry, "log_dirs");
         if (log_dirs.size() != move.to.size())
             return refuse(R"("log_dirs" must have one entry for each replica.)");
-        if (!std::ranges::all_of(log_dirs, [](const base::Json& directory) { return directory == "any"; }))
+        if (!std::ranges::all_of(log_dirs, [](const base::Json& directory) { return directory == "any"; })) {
             return refuse(
                 R"(a plan cannot choose log directories. Remove "log_dirs", or set each to "any".)");
+        }
     }
     return move;
 }

@@ -427,9 +427,10 @@ private:
         for (const Partition& partition : model_.partitions) {
             const Previous& previous = previous_of(partition);
             const bool changes_leader = leader_of(partition) != previous.leader;
-            if (changes_leader || partition.replicas != previous.replicas)
+            if (changes_leader || partition.replicas != previous.replicas) {
                 counts.add(model_.ids_of(previous.replicas), model_.ids_of(partition.replicas),
                            changes_leader);
+            }
         }
         return counts;
     }
