@@ -31,6 +31,136 @@
             <numerusform>%n replicas are assigned to broker %1, which is not in the cluster file and has no folder. Restore its folder, or reassign them.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 lost %2 acknowledged record(s): the new leader, broker %3, does not have them</source>
+        <translation>
+            <numerusform>%1 lost %2 acknowledged record: the new leader, broker %3, does not have them</numerusform>
+            <numerusform>%1 lost %2 acknowledged records: the new leader, broker %3, does not have them</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>GroupText</name>
+    <message numerus="yes">
+        <source>%1 more change(s)</source>
+        <translation>
+            <numerusform>%1 more change</numerusform>
+            <numerusform>%1 more changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 partition(s) cannot be read</source>
+        <translation>
+            <numerusform>%1 of %2 partition cannot be read</numerusform>
+            <numerusform>%1 of %2 partitions cannot be read</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s) change leader</source>
+        <translation>
+            <numerusform>%1 partition changes leader</numerusform>
+            <numerusform>%1 partitions change leader</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TopicRules</name>
+    <message numerus="yes">
+        <source>Not a multiple of %1 broker(s): some lead more than others.</source>
+        <translation>
+            <numerusform>Not a multiple of %1 broker: some lead more than others.</numerusform>
+            <numerusform>Not a multiple of %1 brokers: some lead more than others.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At most %1 consumer(s) of one group share the work.</source>
+        <translation>
+            <numerusform>At most %1 consumer of one group does the work.</numerusform>
+            <numerusform>At most %1 consumers of one group share the work.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::AclsTab</name>
+    <message numerus="yes">
+        <source>Imported %1 ACL(s).</source>
+        <translation>
+            <numerusform>Imported %1 ACL.</numerusform>
+            <numerusform>Imported %1 ACLs.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::AddBrokersDialog</name>
+    <message numerus="yes">
+        <source>The cluster will have %n broker(s).</source>
+        <translation>
+            <numerusform>The cluster will have %n broker.</numerusform>
+            <numerusform>The cluster will have %n brokers.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::AnalysisReport</name>
+    <message numerus="yes">
+        <source>%1 to %2 record(s)</source>
+        <translation>
+            <numerusform>%1 to %2 record</numerusform>
+            <numerusform>%1 to %2 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are too many keys to count exactly. This one may have up to %1 more record(s).</source>
+        <translation>
+            <numerusform>There are too many keys to count exactly. This one may have up to %1 more record.</numerusform>
+            <numerusform>There are too many keys to count exactly. This one may have up to %1 more records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>None has more than %1 record(s).</source>
+        <translation>
+            <numerusform>None has more than %1 record.</numerusform>
+            <numerusform>None has more than %1 records.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationText</name>
+    <message numerus="yes">
+        <source>group %1 has stopped, %2 record(s) behind</source>
+        <translation>
+            <numerusform>group %1 has stopped, %2 record behind</numerusform>
+            <numerusform>group %1 has stopped, %2 records behind</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the lag of group %1 is %2 record(s) and growing</source>
+        <translation>
+            <numerusform>the lag of group %1 is %2 record and growing</numerusform>
+            <numerusform>the lag of group %1 is %2 records and growing</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group(s) without members, more than a day behind</source>
+        <translation>
+            <numerusform>%n group without members, more than a day behind</numerusform>
+            <numerusform>%n groups without members, more than a day behind</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group(s) stalled</source>
+        <translation>
+            <numerusform>%n group stalled</numerusform>
+            <numerusform>%n groups stalled</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ApplyDialog</name>
@@ -66,13 +196,58 @@
 <context>
     <name>ui::BrokerCard</name>
     <message numerus="yes">
-        <source>%1 at %2
-%n connection(s)</source>
+        <source>List the %n replica(s) of the topic on this broker</source>
         <translation>
-            <numerusform>%1 at %2
-%n connection</numerusform>
-            <numerusform>%1 at %2
-%n connections</numerusform>
+            <numerusform>List the %n replica of the topic on this broker</numerusform>
+            <numerusform>List the %n replicas of the topic on this broker</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::BrokerCardText</name>
+    <message numerus="yes">
+        <source>%1 leader(s)</source>
+        <translation>
+            <numerusform>%1 leader</numerusform>
+            <numerusform>%1 leaders</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasText</name>
+    <message numerus="yes">
+        <source>%n stuck move(s)</source>
+        <translation>
+            <numerusform>%n stuck move</numerusform>
+            <numerusform>%n stuck moves</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>copying %n replica(s)</source>
+        <translation>
+            <numerusform>copying %n replica</numerusform>
+            <numerusform>copying %n replicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s) leaving</source>
+        <translation>
+            <numerusform>%n replica leaving</numerusform>
+            <numerusform>%n replicas leaving</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
         </translation>
     </message>
 </context>
@@ -87,7 +262,48 @@
     </message>
 </context>
 <context>
-    <name>ui::ClientList</name>
+    <name>ui::CertificatesTab</name>
+    <message numerus="yes">
+        <source>expired %1 day(s) ago</source>
+        <translation>
+            <numerusform>expired %1 day ago</numerusform>
+            <numerusform>expired %1 days ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>for %1 more day(s)</source>
+        <translation>
+            <numerusform>for %1 more day</numerusform>
+            <numerusform>for %1 more days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ChartOverlays</name>
+    <message numerus="yes">
+        <source>and %n more event(s)</source>
+        <translation>
+            <numerusform>and %n more event</numerusform>
+            <numerusform>and %n more events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ClientStrip</name>
+    <message numerus="yes">
+        <source>%1 record(s) failed</source>
+        <translation>
+            <numerusform>%1 record failed</numerusform>
+            <numerusform>%1 records failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) missing</source>
+        <translation>
+            <numerusform>%1 record missing</numerusform>
+            <numerusform>%1 records missing</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%n connection(s)</source>
         <translation>
@@ -96,10 +312,34 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>and %n more</source>
+        <source>%n more</source>
         <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ClientsPage</name>
+    <message numerus="yes">
+        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
+        <translation>
+            <numerusform>Bootstrapped %1 time in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
+            <numerusform>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Group %1 rebalanced %2 time(s) in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</source>
+        <translation>
+            <numerusform>Group %1 rebalanced %2 time in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
+            <numerusform>Group %1 rebalanced %2 times in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
+        <translation>
+            <numerusform>Commits every 5 s while group %1 lags by %2 record. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
+            <numerusform>Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
         </translation>
     </message>
 </context>
@@ -137,6 +377,40 @@
         <translation>
             <numerusform>%n AZ</numerusform>
             <numerusform>%n AZs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ClusterTotals</name>
+    <message numerus="yes">
+        <source>%1 record(s): high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</source>
+        <translation>
+            <numerusform>%1 record: high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</numerusform>
+            <numerusform>%1 records: high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConfigEditor</name>
+    <message numerus="yes">
+        <source>The topic has %1 replica(s), so writes with acks=all would be rejected.</source>
+        <translation>
+            <numerusform>The topic has %1 replica, so writes with acks=all would be rejected.</numerusform>
+            <numerusform>The topic has %1 replicas, so writes with acks=all would be rejected.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Save %1 change(s)?</source>
+        <translation>
+            <numerusform>Save %1 change?</numerusform>
+            <numerusform>Save %1 changes?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 change(s) are not saved</source>
+        <translation>
+            <numerusform>%1 change is not saved</numerusform>
+            <numerusform>%1 changes are not saved</numerusform>
         </translation>
     </message>
 </context>
@@ -317,6 +591,13 @@
             <numerusform>This copies %Ln topics into the cluster, with any selected offsets, ACLs and schemas.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>This deletes the committed offsets in %Ln topic(s), so the group can skip or repeat records.</source>
+        <translation>
+            <numerusform>This deletes the committed offsets in %Ln topic, so the group can skip or repeat records.</numerusform>
+            <numerusform>This deletes the committed offsets in %Ln topics, so the group can skip or repeat records.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ConnectorsPage</name>
@@ -365,6 +646,13 @@
             <numerusform>%n ACLs</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %2 offset(s)</source>
+        <translation>
+            <numerusform>%1 of %2 offset</numerusform>
+            <numerusform>%1 of %2 offsets</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::CopyTopicsStep</name>
@@ -373,6 +661,43 @@
         <translation>
             <numerusform>%n topic, %1 records, %2</numerusform>
             <numerusform>%n topics, %1 records, %2</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::CountText</name>
+    <message numerus="yes">
+        <source>%1 leader(s)</source>
+        <translation>
+            <numerusform>%1 leader</numerusform>
+            <numerusform>%1 leaders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 replica(s)</source>
+        <translation>
+            <numerusform>%1 replica</numerusform>
+            <numerusform>%1 replicas</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::CreateTopicDialog</name>
+    <message numerus="yes">
+        <source>Replicas on %1 broker(s), spread across AZs where possible.</source>
+        <translation>
+            <numerusform>Replicas on %1 broker, spread across AZs where possible.</numerusform>
+            <numerusform>Replicas on %1 brokers, spread across AZs where possible.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::DashboardsPage</name>
+    <message numerus="yes">
+        <source>Top %n broker(s)</source>
+        <translation>
+            <numerusform>Top %n broker</numerusform>
+            <numerusform>Top %n brokers</numerusform>
         </translation>
     </message>
 </context>
@@ -413,6 +738,80 @@
             <numerusform>%n tasks</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 topic(s) without producers or consumers are hidden. The filter finds them.</source>
+        <translation>
+            <numerusform>%1 topic without producers or consumers is hidden. The filter finds it.</numerusform>
+            <numerusform>%1 topics without producers or consumers are hidden. The filter finds them.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::DeleteOffsetsDialog</name>
+    <message numerus="yes">
+        <source>%1 (%n partition(s))</source>
+        <translation>
+            <numerusform>%1 (%n partition)</numerusform>
+            <numerusform>%1 (%n partitions)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::DeleteTopicDialog</name>
+    <message numerus="yes">
+        <source>%1 of %2 record(s) of this partition are deleted.</source>
+        <translation>
+            <numerusform>%1 of %2 record of this partition is deleted.</numerusform>
+            <numerusform>%1 of %2 records of this partition are deleted.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::DraftCard</name>
+    <message numerus="yes">
+        <source>%n replica(s)</source>
+        <translation>
+            <numerusform>%n replica</numerusform>
+            <numerusform>%n replicas</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::DraftControls</name>
+    <message numerus="yes">
+        <source>%n availability zone(s)</source>
+        <translation>
+            <numerusform>%n availability zone</numerusform>
+            <numerusform>%n availability zones</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::GroupPageText</name>
+    <message numerus="yes">
+        <source>%1 member(s)</source>
+        <translation>
+            <numerusform>%1 member</numerusform>
+            <numerusform>%1 members</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) behind</source>
+        <translation>
+            <numerusform>%1 record behind</numerusform>
+            <numerusform>%1 records behind</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::GroupsPage</name>
+    <message numerus="yes">
+        <source>%1 group(s)</source>
+        <translation>
+            <numerusform>%1 group</numerusform>
+            <numerusform>%1 groups</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::GuideWindow</name>
@@ -425,34 +824,57 @@
     </message>
 </context>
 <context>
-    <name>ui::HomePage</name>
+    <name>ui::InferDialog</name>
     <message numerus="yes">
-        <source>%n more failing</source>
+        <source>Inferred from %1 of %2 record(s). Review the types and the optional fields.</source>
         <translation>
-            <numerusform>%n more failing</numerusform>
-            <numerusform>%n more failing</numerusform>
+            <numerusform>Inferred from %1 of %2 record. Review the types and the optional fields.</numerusform>
+            <numerusform>Inferred from %1 of %2 records. Review the types and the optional fields.</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>ui::LoadGeneratorChips</name>
+    <name>ui::LayoutDraft</name>
     <message numerus="yes">
-        <source>%n more</source>
+        <source>%n AZ(s)</source>
         <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
+            <numerusform>%n AZ</numerusform>
+            <numerusform>%n AZs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::LogSegmentsPage</name>
+    <message numerus="yes">
+        <source>Compaction at %1 left %2 of %3 record(s), %4 of %5.</source>
+        <translation>
+            <numerusform>Compaction at %1 left %2 of %3 record, %4 of %5.</numerusform>
+            <numerusform>Compaction at %1 left %2 of %3 records, %4 of %5.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::LogsPage</name>
+    <message numerus="yes">
+        <source>Showing the newest %1 line(s). Filters search the whole log.</source>
+        <translation>
+            <numerusform>Showing the newest %1 line. Filters search the whole log.</numerusform>
+            <numerusform>Showing the newest %1 lines. Filters search the whole log.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::MskClusterDialog</name>
+    <message numerus="yes">
+        <source>%1 · %2 vCPU, %3 GiB, %4 partition(s)</source>
+        <translation>
+            <numerusform>%1 · %2 vCPU, %3 GiB, %4 partition</numerusform>
+            <numerusform>%1 · %2 vCPU, %3 GiB, %4 partitions</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
-    <message numerus="yes">
-        <source>%n availability zone(s)</source>
-        <translation>
-            <numerusform>%n availability zone</numerusform>
-            <numerusform>%n availability zones</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n AZ(s)</source>
         <translation>
@@ -469,12 +891,416 @@
     </message>
 </context>
 <context>
+    <name>ui::OngoingMovesLink</name>
+    <message numerus="yes">
+        <source>%Ln partition(s) moving</source>
+        <translation>
+            <numerusform>%Ln partition moving</numerusform>
+            <numerusform>%Ln partitions moving</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Operations</name>
+    <message numerus="yes">
+        <source>for %1 minute(s)</source>
+        <translation>
+            <numerusform>for %1 minute</numerusform>
+            <numerusform>for %1 minutes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::OverviewToolbar</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PartitionText</name>
+    <message numerus="yes">
+        <source>%1 internal partition(s)</source>
+        <translation>
+            <numerusform>%1 internal partition</numerusform>
+            <numerusform>%1 internal partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PartitionsModel</name>
+    <message numerus="yes">
+        <source>%1 byte(s) on the leader, %2 in the remote store</source>
+        <translation>
+            <numerusform>%1 byte on the leader, %2 in the remote store</numerusform>
+            <numerusform>%1 bytes on the leader, %2 in the remote store</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 byte(s) on the leader</source>
+        <translation>
+            <numerusform>%1 byte on the leader</numerusform>
+            <numerusform>%1 bytes on the leader</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PartitionsPage</name>
+    <message numerus="yes">
+        <source>%1 in %2 topic(s)</source>
+        <translation>
+            <numerusform>%1 in %2 topic</numerusform>
+            <numerusform>%1 in %2 topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s) are filtered out.</source>
+        <translation>
+            <numerusform>%1 partition is filtered out.</numerusform>
+            <numerusform>%1 partitions are filtered out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 partition(s) are not healthy</source>
+        <translation>
+            <numerusform>%1 of %2 partition is not healthy</numerusform>
+            <numerusform>%1 of %2 partitions are not healthy</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PartitionsTab</name>
+    <message numerus="yes">
+        <source>%1 has %2 partition(s). Keys may map to other partitions afterwards, and the count cannot be reduced.</source>
+        <translation>
+            <numerusform>%1 has %2 partition. Keys may map to other partitions afterwards, and the count cannot be reduced.</numerusform>
+            <numerusform>%1 has %2 partitions. Keys may map to other partitions afterwards, and the count cannot be reduced.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PayloadEdit</name>
+    <message numerus="yes">
+        <source>%1 byte(s)</source>
+        <translation>
+            <numerusform>%1 byte</numerusform>
+            <numerusform>%1 bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanApply</name>
+    <message numerus="yes">
+        <source>Closing %1 discards %n planned change(s) that you have not applied.</source>
+        <translation>
+            <numerusform>Closing %1 discards %n planned change that you have not applied.</numerusform>
+            <numerusform>Closing %1 discards %n planned changes that you have not applied.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanGoalDialog</name>
+    <message numerus="yes">
+        <source>This includes %n change(s) that you have already planned.</source>
+        <translation>
+            <numerusform>This includes %n change that you have already planned.</numerusform>
+            <numerusform>This includes %n changes that you have already planned.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanPanel</name>
+    <message numerus="yes">
+        <source>No replica of your topics is on broker(s) %1. Kafka does not move existing partitions to a new broker.</source>
+        <translation>
+            <numerusform>No replica of your topics is on broker %1. Kafka does not move existing partitions to a new broker.</numerusform>
+            <numerusform>No replica of your topics is on brokers %1. Kafka does not move existing partitions to a new broker.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanProgressView</name>
+    <message numerus="yes">
+        <source>Per broker: %1, %n move(s) at a time</source>
+        <translation>
+            <numerusform>Per broker: %1, %n move at a time</numerusform>
+            <numerusform>Per broker: %1, %n moves at a time</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanStatusButton</name>
+    <message numerus="yes">
+        <source>%n planned change(s)</source>
+        <translation>
+            <numerusform>%n planned change</numerusform>
+            <numerusform>%n planned changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unused broker(s)</source>
+        <translation>
+            <numerusform>%n unused broker</numerusform>
+            <numerusform>%n unused brokers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanText</name>
+    <message numerus="yes">
+        <source>%Ln topic(s)</source>
+        <translation>
+            <numerusform>%Ln topic</numerusform>
+            <numerusform>%Ln topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Drain and remove broker(s) %1</source>
+        <translation>
+            <numerusform>Drain and remove broker %1</numerusform>
+            <numerusform>Drain and remove brokers %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Drain broker(s) %1</source>
+        <translation>
+            <numerusform>Drain broker %1</numerusform>
+            <numerusform>Drain brokers %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Add %n broker(s)</source>
+        <translation>
+            <numerusform>Add %n broker</numerusform>
+            <numerusform>Add %n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>broker(s) %1 in AZ %2</source>
+        <translation>
+            <numerusform>broker %1 in AZ %2</numerusform>
+            <numerusform>brokers %1 in AZ %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replica(s) to copy</source>
+        <translation>
+            <numerusform>%Ln replica to copy</numerusform>
+            <numerusform>%Ln replicas to copy</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replica(s) to delete</source>
+        <translation>
+            <numerusform>%Ln replica to delete</numerusform>
+            <numerusform>%Ln replicas to delete</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new leader(s)</source>
+        <translation>
+            <numerusform>%Ln new leader</numerusform>
+            <numerusform>%Ln new leaders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 would have %2 of its %n replica(s) in AZ %3. It needs a broker in another AZ.</source>
+        <translation>
+            <numerusform>%1 would have %2 of its %n replica in AZ %3. It needs a broker in another AZ.</numerusform>
+            <numerusform>%1 would have %2 of its %n replicas in AZ %3. It needs a broker in another AZ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Removes broker(s) %1, which cannot be reverted.</source>
+        <translation>
+            <numerusform>Removes broker %1, which cannot be reverted.</numerusform>
+            <numerusform>Removes brokers %1, which cannot be reverted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln partition(s) left out. %1</source>
+        <translation>
+            <numerusform>%Ln partition left out. %1</numerusform>
+            <numerusform>%Ln partitions left out. %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Without %1, writes with acks=all fail in %Ln partition(s).</source>
+        <translation>
+            <numerusform>Without %1, writes with acks=all fail in %Ln partition.</numerusform>
+            <numerusform>Without %1, writes with acks=all fail in %Ln partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln partition(s) done</source>
+        <translation>
+            <numerusform>%1 of %Ln partition done</numerusform>
+            <numerusform>%1 of %Ln partitions done</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln partition(s) skipped</source>
+        <translation>
+            <numerusform>%Ln partition skipped</numerusform>
+            <numerusform>%Ln partitions skipped</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanningActions</name>
+    <message numerus="yes">
+        <source>Drain %n broker(s)</source>
+        <translation>
+            <numerusform>Drain %n broker</numerusform>
+            <numerusform>Drain %n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Drain and remove %n broker(s)</source>
+        <translation>
+            <numerusform>Drain and remove %n broker</numerusform>
+            <numerusform>Drain and remove %n brokers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Practices</name>
+    <message numerus="yes">
+        <source>The replication factor is %1 in %n topic(s)</source>
+        <translation>
+            <numerusform>The replication factor is %1 in %n topic</numerusform>
+            <numerusform>The replication factor is %1 in %n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Min ISR is not below the replication factor in %n topic(s)</source>
+        <translation>
+            <numerusform>Min ISR is not below the replication factor in %n topic</numerusform>
+            <numerusform>Min ISR is not below the replication factor in %n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>All replicas of a partition are in one AZ in %n topic(s)</source>
+        <translation>
+            <numerusform>All replicas of a partition are in one AZ in %n topic</numerusform>
+            <numerusform>All replicas of a partition are in one AZ in %n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The brokers are in only %n AZ(s)</source>
+        <translation>
+            <numerusform>The brokers are in only %n AZ</numerusform>
+            <numerusform>The brokers are in only %n AZs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Plan %n more broker(s)</source>
+        <translation>
+            <numerusform>Plan %n more broker</numerusform>
+            <numerusform>Plan %n more brokers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Problems</name>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s) are online and electing a leader</source>
+        <translation>
+            <numerusform>%1 of %2 controller is online and electing a leader</numerusform>
+            <numerusform>%1 of %2 controllers are online and electing a leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s) are online. Leader elections and topic creation need a majority</source>
+        <translation>
+            <numerusform>%1 of %2 controller is online. Leader elections and topic creation need a majority</numerusform>
+            <numerusform>%1 of %2 controllers are online. Leader elections and topic creation need a majority</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s) are online</source>
+        <translation>
+            <numerusform>%1 of %2 controller is online</numerusform>
+            <numerusform>%1 of %2 controllers are online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %2 of %3 replica(s) in sync</source>
+        <translation>
+            <numerusform>%1 has %2 of %3 replica in sync</numerusform>
+            <numerusform>%1 has %2 of %3 replicas in sync</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 have %2 of %3 replica(s) in sync</source>
+        <translation>
+            <numerusform>%1 have %2 of %3 replica in sync</numerusform>
+            <numerusform>%1 have %2 of %3 replicas in sync</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 controller(s) left, %2 needed</source>
+        <translation>
+            <numerusform>%1 controller left, %2 needed</numerusform>
+            <numerusform>%1 controllers left, %2 needed</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsDock</name>
     <message numerus="yes">
-        <source>%n found, most urgent first</source>
+        <source>%1 of %2 broker(s) done</source>
         <translation>
-            <numerusform>%n found, most urgent first</numerusform>
-            <numerusform>%n found, most urgent first</numerusform>
+            <numerusform>%1 of %2 broker done</numerusform>
+            <numerusform>%1 of %2 brokers done</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notice(s)</source>
+        <translation>
+            <numerusform>%n notice</numerusform>
+            <numerusform>%n notices</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProduceDock</name>
+    <message numerus="yes">
+        <source>%1 record(s) sent</source>
+        <translation>
+            <numerusform>%1 record sent</numerusform>
+            <numerusform>%1 records sent</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) were sent before</source>
+        <translation>
+            <numerusform>%1 record was sent before</numerusform>
+            <numerusform>%1 records were sent before</numerusform>
         </translation>
     </message>
 </context>
@@ -485,6 +1311,206 @@
         <translation>
             <numerusform>%n partition</numerusform>
             <numerusform>%n partitions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::QuantityEdit</name>
+    <message numerus="yes">
+        <source>= %1 byte(s)</source>
+        <translation>
+            <numerusform>= %1 byte</numerusform>
+            <numerusform>= %1 bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReassignmentProblems</name>
+    <message numerus="yes">
+        <source>%Ln reassignment(s) are stuck</source>
+        <translation>
+            <numerusform>%Ln reassignment is stuck</numerusform>
+            <numerusform>%Ln reassignments are stuck</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::RecordsModel</name>
+    <message numerus="yes">
+        <source>%1 byte(s) before compression</source>
+        <translation>
+            <numerusform>%1 byte before compression</numerusform>
+            <numerusform>%1 bytes before compression</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::RecordsTab</name>
+    <message numerus="yes">
+        <source>%1 new record(s)</source>
+        <translation>
+            <numerusform>%1 new record</numerusform>
+            <numerusform>%1 new records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>0 matches in %1 of %2 record(s).</source>
+        <translation>
+            <numerusform>0 matches in %1 of %2 record.</numerusform>
+            <numerusform>0 matches in %1 of %2 records.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplayText</name>
+    <message numerus="yes">
+        <source>%1 caught up and joined the ISR of %n partition(s)</source>
+        <translation>
+            <numerusform>%1 caught up and joined the ISR of %n partition</numerusform>
+            <numerusform>%1 caught up and joined the ISR of %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n partition offline</numerusform>
+            <numerusform>%n partitions offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n election(s)</source>
+        <translation>
+            <numerusform>%n election</numerusform>
+            <numerusform>%n elections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) lost power</source>
+        <translation>
+            <numerusform>%n node lost power</numerusform>
+            <numerusform>%n nodes lost power</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) were killed</source>
+        <translation>
+            <numerusform>%n node was killed</numerusform>
+            <numerusform>%n nodes were killed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more fault(s))</source>
+        <translation>
+            <numerusform>%1 (and %n more fault)</numerusform>
+            <numerusform>%1 (and %n more faults)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) went offline</source>
+        <translation>
+            <numerusform>%n partition went offline</numerusform>
+            <numerusform>%n partitions went offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) got a new leader</source>
+        <translation>
+            <numerusform>%n partition got a new leader</numerusform>
+            <numerusform>%n partitions got a new leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ISR(s) shrank</source>
+        <translation>
+            <numerusform>%n ISR shrank</numerusform>
+            <numerusform>%n ISRs shrank</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, so the controller fenced %n broker(s)</source>
+        <translation>
+            <numerusform>%1, so the controller fenced %n broker</numerusform>
+            <numerusform>%1, so the controller fenced %n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 left the ISR of %n partition(s)</source>
+        <translation>
+            <numerusform>%1 left the ISR of %n partition</numerusform>
+            <numerusform>%1 left the ISR of %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reassignment(s) started</source>
+        <translation>
+            <numerusform>%n reassignment started</numerusform>
+            <numerusform>%n reassignments started</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reassignment(s) completed</source>
+        <translation>
+            <numerusform>%n reassignment completed</numerusform>
+            <numerusform>%n reassignments completed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reassignment(s) were cancelled</source>
+        <translation>
+            <numerusform>%n reassignment was cancelled</numerusform>
+            <numerusform>%n reassignments were cancelled</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n fault(s) were undone</source>
+        <translation>
+            <numerusform>%n fault was undone</numerusform>
+            <numerusform>%n faults were undone</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) were removed</source>
+        <translation>
+            <numerusform>%n broker was removed</numerusform>
+            <numerusform>%n brokers were removed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) lost acknowledged records, which the new leader did not have</source>
+        <translation>
+            <numerusform>%n partition lost acknowledged records, which the new leader did not have</numerusform>
+            <numerusform>%n partitions lost acknowledged records, which the new leader did not have</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s) were created</source>
+        <translation>
+            <numerusform>%n topic was created</numerusform>
+            <numerusform>%n topics were created</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s) were deleted</source>
+        <translation>
+            <numerusform>%n topic was deleted</numerusform>
+            <numerusform>%n topics were deleted</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplicaChip</name>
+    <message numerus="yes">
+        <source>%1 record(s) behind</source>
+        <translation>
+            <numerusform>%1 record behind</numerusform>
+            <numerusform>%1 records behind</numerusform>
         </translation>
     </message>
 </context>
@@ -534,12 +1560,79 @@
     </message>
 </context>
 <context>
+    <name>ui::SchemaTopicsTab</name>
+    <message numerus="yes">
+        <source>Read the newest records of %1 of %2 topic(s).</source>
+        <translation>
+            <numerusform>Read the newest records of %1 of %2 topic.</numerusform>
+            <numerusform>Read the newest records of %1 of %2 topics.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SearchPage</name>
+    <message numerus="yes">
+        <source>The search ended at %1 match(es). Narrow the filter or select fewer topics.</source>
+        <translation>
+            <numerusform>The search ended at %1 match. Narrow the filter or select fewer topics.</numerusform>
+            <numerusform>The search ended at %1 matches. Narrow the filter or select fewer topics.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SendManyDialog</name>
+    <message numerus="yes">
+        <source>Send %1 record(s) again</source>
+        <translation>
+            <numerusform>Send %1 record again</numerusform>
+            <numerusform>Send %1 records again</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) were written.</source>
+        <translation>
+            <numerusform>%1 record was written.</numerusform>
+            <numerusform>%1 records were written.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SqlCatalogTree</name>
+    <message numerus="yes">
+        <source>Others depend on %1, so these %2 statement(s) will run:</source>
+        <translation>
+            <numerusform>Others depend on %1, so this %2 statement will run:</numerusform>
+            <numerusform>Others depend on %1, so these %2 statements will run:</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SqlOutput</name>
+    <message numerus="yes">
+        <source>The last %1 of %2 row(s)</source>
+        <translation>
+            <numerusform>The last %1 of %2 row</numerusform>
+            <numerusform>The last %1 of %2 rows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::SqlScriptPanel</name>
     <message numerus="yes">
         <source>Run %n statement(s) that cannot be undone?</source>
         <translation>
             <numerusform>Run %n statement that cannot be undone?</numerusform>
             <numerusform>Run %n statements that cannot be undone?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::StartDialog</name>
+    <message numerus="yes">
+        <source>The minimum record size is %1 byte(s).</source>
+        <translation>
+            <numerusform>The minimum record size is %1 byte.</numerusform>
+            <numerusform>The minimum record size is %1 bytes.</numerusform>
         </translation>
     </message>
 </context>
@@ -564,6 +1657,268 @@
         <translation>
             <numerusform>%n problem</numerusform>
             <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 of %2 broker online</numerusform>
+            <numerusform>%1 of %2 brokers online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 of %2 controller</numerusform>
+            <numerusform>%1 of %2 controllers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Timeline</name>
+    <message numerus="yes">
+        <source>%1 partition(s) lost their leader</source>
+        <translation>
+            <numerusform>%1 partition lost its leader</numerusform>
+            <numerusform>%1 partitions lost their leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s) are led by broker %2</source>
+        <translation>
+            <numerusform>%1 partition is led by broker %2</numerusform>
+            <numerusform>%1 partitions are led by broker %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 leader(s) moved %2 → %3</source>
+        <translation>
+            <numerusform>%1 leader moved %2 → %3</numerusform>
+            <numerusform>%1 leaders moved %2 → %3</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>ISR of %1 partition(s) grew</source>
+        <translation>
+            <numerusform>ISR of %1 partition grew</numerusform>
+            <numerusform>ISR of %1 partitions grew</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>ISR of %1 partition(s) shrank</source>
+        <translation>
+            <numerusform>ISR of %1 partition shrank</numerusform>
+            <numerusform>ISR of %1 partitions shrank</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 truncated %2 replica(s) to match their leaders</source>
+        <translation>
+            <numerusform>Broker %1 truncated %2 replica to match its leader</numerusform>
+            <numerusform>Broker %1 truncated %2 replicas to match their leaders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s) lost %2 acknowledged records: broker %3 became leader without them</source>
+        <translation>
+            <numerusform>%1 partition lost %2 acknowledged records: broker %3 became leader without them</numerusform>
+            <numerusform>%1 partitions lost %2 acknowledged records: broker %3 became leader without them</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassignment of %1 partition(s) started</source>
+        <translation>
+            <numerusform>Reassignment of %1 partition started</numerusform>
+            <numerusform>Reassignment of %1 partitions started</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassignment of %1 partition(s) completed</source>
+        <translation>
+            <numerusform>Reassignment of %1 partition completed</numerusform>
+            <numerusform>Reassignment of %1 partitions completed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassignment of %1 partition(s) was cancelled</source>
+        <translation>
+            <numerusform>Reassignment of %1 partition was cancelled</numerusform>
+            <numerusform>Reassignment of %1 partitions was cancelled</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 broker(s): %2 is now %3</source>
+        <translation>
+            <numerusform>%1 broker: %2 is now %3</numerusform>
+            <numerusform>%1 brokers: %2 is now %3</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 broker(s): %2 is back to its default</source>
+        <translation>
+            <numerusform>%1 broker: %2 is back to its default</numerusform>
+            <numerusform>%1 brokers: %2 is back to its default</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 became the coordinator of %2 group(s)</source>
+        <translation>
+            <numerusform>Broker %1 became the coordinator of %2 group</numerusform>
+            <numerusform>Broker %1 became the coordinator of %2 groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s) were created</source>
+        <translation>
+            <numerusform>%1 topic was created</numerusform>
+            <numerusform>%1 topics were created</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s) were deleted</source>
+        <translation>
+            <numerusform>%1 topic was deleted</numerusform>
+            <numerusform>%1 topics were deleted</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 broker(s)</source>
+        <translation>
+            <numerusform>%1 broker</numerusform>
+            <numerusform>%1 brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 group(s)</source>
+        <translation>
+            <numerusform>%1 group</numerusform>
+            <numerusform>%1 groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 topic</numerusform>
+            <numerusform>%1 topics</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopTopics</name>
+    <message numerus="yes">
+        <source>at most %1 record(s)</source>
+        <translation>
+            <numerusform>at most %1 record</numerusform>
+            <numerusform>at most %1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopicPane</name>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 replica(s)</source>
+        <translation>
+            <numerusform>%1 replica</numerusform>
+            <numerusform>%1 replicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
+%2 bytes on disk, all replicas</source>
+        <translation>
+            <numerusform>%1 record at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
+%2 bytes on disk, all replicas</numerusform>
+            <numerusform>%1 records at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
+%2 bytes on disk, all replicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 entries are overridden by this topic</source>
+        <translation>
+            <numerusform>%1 entry is overridden by this topic</numerusform>
+            <numerusform>%1 entries are overridden by this topic</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopicsModel</name>
+    <message numerus="yes">
+        <source>%n group(s)</source>
+        <translation>
+            <numerusform>%n group</numerusform>
+            <numerusform>%n groups</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopicsPane</name>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 topic</numerusform>
+            <numerusform>%1 topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TransactionsPage</name>
+    <message numerus="yes">
+        <source>%1 record(s) blocked</source>
+        <translation>
+            <numerusform>%1 record blocked</numerusform>
+            <numerusform>%1 records blocked</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TrendDelegate</name>
+    <message numerus="yes">
+        <source>Lag grew by about %1 record(s) in %2</source>
+        <translation>
+            <numerusform>Lag grew by about %1 record in %2</numerusform>
+            <numerusform>Lag grew by about %1 records in %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Lag fell by about %1 record(s) in %2</source>
+        <translation>
+            <numerusform>Lag fell by about %1 record in %2</numerusform>
+            <numerusform>Lag fell by about %1 records in %2</numerusform>
         </translation>
     </message>
 </context>

@@ -111,6 +111,45 @@
         <source>Readers idle</source>
         <translation>Luồng đọc rảnh</translation>
     </message>
+    <message>
+        <source>Records in by topic</source>
+        <translation>Bản ghi vào theo topic</translation>
+    </message>
+    <message>
+        <source>Bytes in, estimated</source>
+        <translation>Byte vào, ước tính</translation>
+    </message>
+    <message>
+        <source>Partitions under min ISR</source>
+        <translation>Partition dưới min ISR</translation>
+    </message>
+    <message>
+        <source>Brokers online</source>
+        <translation>Broker trực tuyến</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>Replica</translation>
+    </message>
+    <message>
+        <source>Size on disk by topic</source>
+        <translation>Kích thước trên đĩa theo topic</translation>
+    </message>
+</context>
+<context>
+    <name>ChartContent</name>
+    <message>
+        <source>Removed brokers</source>
+        <translation>Broker đã gỡ</translation>
+    </message>
+    <message>
+        <source>AZ %1</source>
+        <translation>AZ %1</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tất cả</translation>
+    </message>
 </context>
 <context>
     <name>ConfigRules</name>
@@ -237,6 +276,18 @@
     <message>
         <source>The built-in default.</source>
         <translation>Giá trị mặc định có sẵn.</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
+    <message>
+        <source>Set for this group.</source>
+        <translation>Được đặt cho group này.</translation>
+    </message>
+    <message>
+        <source>The logger’s current level. A change lasts until the broker restarts.</source>
+        <translation>Mức hiện tại của logger. Thay đổi có hiệu lực đến khi broker khởi động lại.</translation>
     </message>
 </context>
 <context>
@@ -506,14 +557,6 @@
         <translation>đĩa của nó đã đầy</translation>
     </message>
     <message>
-        <source>1 record</source>
-        <translation>1 bản ghi</translation>
-    </message>
-    <message>
-        <source>%1 records</source>
-        <translation>%1 bản ghi</translation>
-    </message>
-    <message>
         <source>Broker %1 is fenced: it cannot write, or its heartbeats do not reach the controller</source>
         <translation>Broker %1 bị fence: không ghi được, hoặc heartbeat không đến được controller</translation>
     </message>
@@ -532,10 +575,6 @@
     <message>
         <source>%1 lost an acknowledged record: the new leader, broker %2, does not have it</source>
         <translation>%1 mất một bản ghi đã xác nhận: leader mới là broker %2 không có bản ghi này</translation>
-    </message>
-    <message>
-        <source>%1 lost %2 acknowledged records: the new leader, broker %3, does not have them</source>
-        <translation>%1 mất %2 bản ghi đã xác nhận: leader mới là broker %3 không có các bản ghi này</translation>
     </message>
     <message>
         <source>%1 is being reassigned to brokers %2</source>
@@ -698,10 +737,6 @@
         <translation>Khôi phục kho từ xa</translation>
     </message>
     <message>
-        <source>%1 + %2 remote</source>
-        <translation>%1 + %2 từ xa</translation>
-    </message>
-    <message>
         <source>Automatic recovery: broker %1 has failed, and is replaced after %2</source>
         <translation>Tự động phục hồi: broker %1 đã hỏng và sẽ được thay sau %2</translation>
     </message>
@@ -728,6 +763,26 @@
     <message>
         <source>an unknown number of records</source>
         <translation>số bản ghi chưa rõ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lost %2 acknowledged record(s): the new leader, broker %3, does not have them</source>
+        <translation>
+            <numerusform>%1 mất %2 bản ghi đã xác nhận: leader mới là broker %3 không có các bản ghi này</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 on disk + %2 remote</source>
+        <translation>%1 trên đĩa + %2 từ xa</translation>
+    </message>
+    <message>
+        <source>%1 on disk</source>
+        <translation>%1 trên đĩa</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 bản ghi</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -757,20 +812,8 @@
         <translation>topic đã thay đổi</translation>
     </message>
     <message>
-        <source>1 more change</source>
-        <translation>thêm 1 thay đổi</translation>
-    </message>
-    <message>
-        <source>%1 more changes</source>
-        <translation>thêm %1 thay đổi</translation>
-    </message>
-    <message>
         <source>it has no coordinator: members can neither join nor commit</source>
         <translation>nó không có coordinator: thành viên không thể tham gia hay commit</translation>
-    </message>
-    <message>
-        <source>%1 of %2 partitions cannot be read</source>
-        <translation>%1 trong %2 partition không đọc được</translation>
     </message>
     <message>
         <source>broker %1 is its coordinator</source>
@@ -840,13 +883,23 @@
         <source>%1 of its members also fail</source>
         <translation>%1 thành viên của nó cũng hỏng</translation>
     </message>
-    <message>
-        <source>1 partition changes leader</source>
-        <translation>1 partition đổi leader</translation>
+    <message numerus="yes">
+        <source>%1 more change(s)</source>
+        <translation>
+            <numerusform>thêm %1 thay đổi</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 partitions change leader</source>
-        <translation>%1 partition đổi leader</translation>
+    <message numerus="yes">
+        <source>%1 of %2 partition(s) cannot be read</source>
+        <translation>
+            <numerusform>%1 trong %2 partition không đọc được</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s) change leader</source>
+        <translation>
+            <numerusform>%1 partition đổi leader</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1033,14 +1086,6 @@
         <translation>Tên bắt đầu bằng “__” thường là topic nội bộ.</translation>
     </message>
     <message>
-        <source>Not a multiple of %1 brokers: some lead more than others.</source>
-        <translation>Không phải bội số của %1 broker: vài broker làm leader nhiều hơn.</translation>
-    </message>
-    <message>
-        <source>At most %1 consumers of one group share the work.</source>
-        <translation>Nhiều nhất %1 consumer của một group chia nhau công việc.</translation>
-    </message>
-    <message>
         <source>A topic with this name already exists.</source>
         <translation>Đã có topic mang tên này.</translation>
     </message>
@@ -1055,6 +1100,18 @@
     <message>
         <source>This many partitions slow down startup and failover.</source>
         <translation>Quá nhiều partition làm chậm khởi động và chuyển đổi dự phòng.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not a multiple of %1 broker(s): some lead more than others.</source>
+        <translation>
+            <numerusform>Không phải bội số của %1 broker: vài broker làm leader nhiều hơn.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At most %1 consumer(s) of one group share the work.</source>
+        <translation>
+            <numerusform>Nhiều nhất %1 consumer của một group chia nhau công việc.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1157,6 +1214,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Principal (127.0.0.1)</source>
         <translation>Principal (127.0.0.1)</translation>
+    </message>
+    <message>
+        <source>Unknown: the resource has no ACL, and the brokers hide allow.everyone.if.no.acl.found.</source>
+        <translation>Không rõ: tài nguyên không có ACL và các broker ẩn allow.everyone.if.no.acl.found.</translation>
+    </message>
+    <message>
+        <source>A super user is allowed anyway, and the brokers hide super.users.</source>
+        <translation>Super user vẫn được phép, và các broker ẩn super.users.</translation>
     </message>
 </context>
 <context>
@@ -1407,6 +1472,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>rate not set</source>
         <translation>chưa có đơn giá</translation>
     </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Đã dừng</translation>
+    </message>
+    <message>
+        <source>The MSK API reports HEALING, because a cluster on AWS cannot be stopped.</source>
+        <translation>API của MSK báo HEALING, vì cluster trên AWS không thể dừng.</translation>
+    </message>
 </context>
 <context>
     <name>ui::AclPreview</name>
@@ -1578,16 +1651,63 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Không tìm thấy ACL trong %1.</translation>
     </message>
     <message>
-        <source>Imported %1 ACLs.</source>
-        <translation>Đã nhập %1 ACL.</translation>
-    </message>
-    <message>
         <source>The brokers&apos; setting allow.everyone.if.no.acl.found decides who can use a resource that has no ACL.</source>
         <translation>Thiết lập allow.everyone.if.no.acl.found của broker quyết định ai được dùng tài nguyên không có ACL.</translation>
     </message>
     <message>
         <source>The matrix omits some principals or resources. Use the filter or the List view.</source>
         <translation>Ma trận bỏ qua một số principal hoặc tài nguyên. Hãy dùng bộ lọc hoặc dạng Danh sách.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %1 ACL(s).</source>
+        <translation>
+            <numerusform>Đã nhập %1 ACL.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::AddBrokersDialog</name>
+    <message>
+        <source>Add brokers</source>
+        <translation>Thêm broker</translation>
+    </message>
+    <message>
+        <source>The brokers start when you apply the planned changes. Amazon MSK adds the same number to each AZ.</source>
+        <translation>Các broker khởi động khi bạn áp dụng các thay đổi dự kiến. Amazon MSK thêm số broker như nhau vào mỗi AZ.</translation>
+    </message>
+    <message>
+        <source>In AZ %1</source>
+        <translation>Ở AZ %1</translation>
+    </message>
+    <message>
+        <source>In a new AZ</source>
+        <translation>Ở một AZ mới</translation>
+    </message>
+    <message>
+        <source>Name of the new AZ</source>
+        <translation>Tên của AZ mới</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
+        <source>This cluster was created through the MSK API, which cannot add an AZ.</source>
+        <translation>Cluster này được tạo qua API của MSK, vốn không thêm được AZ.</translation>
+    </message>
+    <message>
+        <source>Amazon MSK cannot add an AZ to a cluster.</source>
+        <translation>Amazon MSK không thể thêm AZ vào cluster.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster will have %n broker(s).</source>
+        <translation>
+            <numerusform>Cluster sẽ có %n broker.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add at least one broker.</source>
+        <translation>Hãy thêm ít nhất một broker.</translation>
     </message>
 </context>
 <context>
@@ -1930,10 +2050,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Tỷ lệ</translation>
     </message>
     <message>
-        <source>The size is that of the keys and values, before compression</source>
-        <translation>Kích thước tính theo khóa và giá trị, trước khi nén</translation>
-    </message>
-    <message>
         <source>estimate</source>
         <translation>ước tính</translation>
     </message>
@@ -1978,10 +2094,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>byte, lệch dưới 0,2 %</translation>
     </message>
     <message>
-        <source>There are too many keys to count exactly. This one may have up to %1 more records.</source>
-        <translation>Có quá nhiều khóa để đếm chính xác. Khóa này có thể có thêm tối đa %1 bản ghi.</translation>
-    </message>
-    <message>
         <source>(empty)</source>
         <translation>(rỗng)</translation>
     </message>
@@ -2010,10 +2122,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Không khóa nào nổi bật</translation>
     </message>
     <message>
-        <source>None has more than %1 records.</source>
-        <translation>Không khóa nào có hơn %1 bản ghi.</translation>
-    </message>
-    <message>
         <source>% of records</source>
         <translation>% số bản ghi</translation>
     </message>
@@ -2034,8 +2142,30 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Null</translation>
     </message>
     <message>
-        <source>%1 to %2 records</source>
-        <translation>%1 đến %2 bản ghi</translation>
+        <source>(%1 of data)</source>
+        <translation>(%1 dữ liệu)</translation>
+    </message>
+    <message>
+        <source>The size of one copy of the keys and values, before compression. The size on disk also counts every replica, the headers and the batch overhead.</source>
+        <translation>Kích thước của khóa và giá trị, tính một lần, trước khi nén. Kích thước trên đĩa còn tính mọi replica, header và phần phụ của batch.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 to %2 record(s)</source>
+        <translation>
+            <numerusform>%1 đến %2 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are too many keys to count exactly. This one may have up to %1 more record(s).</source>
+        <translation>
+            <numerusform>Có quá nhiều khóa để đếm chính xác. Khóa này có thể có thêm tối đa %1 bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>None has more than %1 record(s).</source>
+        <translation>
+            <numerusform>Không khóa nào có hơn %1 bản ghi.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2111,6 +2241,201 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Analyze this topic</source>
         <translation>Phân tích topic này</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationText</name>
+    <message>
+        <source>Missing topic</source>
+        <translation>Thiếu topic</translation>
+    </message>
+    <message>
+        <source>topic %1 does not exist</source>
+        <translation>topic %1 không tồn tại</translation>
+    </message>
+    <message>
+        <source>The client does not ask for automatic creation. Create the topic, or correct its name.</source>
+        <translation>Client không yêu cầu tạo tự động. Hãy tạo topic hoặc sửa tên.</translation>
+    </message>
+    <message>
+        <source>Automatic creation is off (auto.create.topics.enable). Create the topic, or correct its name.</source>
+        <translation>Tạo tự động đang tắt (auto.create.topics.enable). Hãy tạo topic hoặc sửa tên.</translation>
+    </message>
+    <message>
+        <source>(no client.id)</source>
+        <translation>(không có client.id)</translation>
+    </message>
+    <message>
+        <source>Denied</source>
+        <translation>Bị từ chối</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Lỗi</translation>
+    </message>
+    <message>
+        <source>requests for topic %1 fail with %2</source>
+        <translation>yêu cầu tới topic %1 thất bại với %2</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>Không phản hồi</translation>
+    </message>
+    <message>
+        <source>its requests go to broker %1, which is unreachable</source>
+        <translation>yêu cầu của nó được gửi tới broker %1, vốn không liên lạc được</translation>
+    </message>
+    <message>
+        <source>its requests go to broker %1, whose AZ %2 is cut off</source>
+        <translation>yêu cầu của nó được gửi tới broker %1, thuộc AZ %2 đang bị cắt rời</translation>
+    </message>
+    <message>
+        <source>It finds the new leaders when its requests time out. To shorten that, lower request.timeout.ms, or socket.timeout.ms in librdkafka.</source>
+        <translation>Nó sẽ tìm thấy leader mới khi các yêu cầu hết thời gian chờ. Để rút ngắn, hãy giảm request.timeout.ms, hoặc socket.timeout.ms trong librdkafka.</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond, because AZ %2 is cut off</source>
+        <translation>topic %1 không phản hồi, vì AZ %2 bị cắt rời</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond, because broker %2 is unreachable</source>
+        <translation>topic %1 không phản hồi, vì không liên lạc được với broker %2</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond</source>
+        <translation>topic %1 không phản hồi</translation>
+    </message>
+    <message>
+        <source>Requests to %1 time out until their brokers return or other replicas take over.</source>
+        <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc replica khác tiếp quản.</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Bị kẹt</translation>
+    </message>
+    <message numerus="yes">
+        <source>group %1 has stopped, %2 record(s) behind</source>
+        <translation>
+            <numerusform>group %1 đã dừng, còn trễ %2 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It commits nothing. Check whether the consumer is paused or blocked.</source>
+        <translation>Nó không commit gì. Hãy kiểm tra consumer có bị tạm dừng hoặc bị chặn không.</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>Đang trễ</translation>
+    </message>
+    <message numerus="yes">
+        <source>the lag of group %1 is %2 record(s) and growing</source>
+        <translation>
+            <numerusform>độ trễ của group %1 là %2 bản ghi và đang tăng</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add consumers, up to one per partition, or process records faster.</source>
+        <translation>Hãy thêm consumer, tối đa một cho mỗi partition, hoặc xử lý bản ghi nhanh hơn.</translation>
+    </message>
+    <message>
+        <source>Retrying</source>
+        <translation>Đang thử lại</translation>
+    </message>
+    <message>
+        <source>its requests keep reaching brokers that are not the leader</source>
+        <translation>yêu cầu của nó liên tục đến các broker không phải leader</translation>
+    </message>
+    <message>
+        <source>Look for repeated leader changes in the Timeline.</source>
+        <translation>Hãy tìm các lần đổi leader lặp lại trong Dòng thời gian.</translation>
+    </message>
+    <message>
+        <source>Throttled</source>
+        <translation>Bị hãm</translation>
+    </message>
+    <message>
+        <source>a quota delays its requests by %1</source>
+        <translation>quota làm yêu cầu của nó chậm %1</translation>
+    </message>
+    <message>
+        <source>Raise the quota, or lower the client&apos;s rate.</source>
+        <translation>Hãy tăng quota, hoặc giảm tốc độ của client.</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Khỏe mạnh</translation>
+    </message>
+    <message>
+        <source>Disconnected</source>
+        <translation>Đã ngắt kết nối</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1 tại %2</translation>
+    </message>
+    <message>
+        <source>Client %1 has exited: %2</source>
+        <translation>Client %1 đã thoát: %2</translation>
+    </message>
+    <message>
+        <source>Client %1 is failing: %2</source>
+        <translation>Client %1 đang lỗi: %2</translation>
+    </message>
+    <message>
+        <source>Client %1 is degraded: %2</source>
+        <translation>Client %1 bị suy giảm: %2</translation>
+    </message>
+    <message>
+        <source>More unhealthy clients: %1</source>
+        <translation>Client không ổn khác: %1</translation>
+    </message>
+    <message>
+        <source>Create topic…</source>
+        <translation>Tạo topic…</translation>
+    </message>
+    <message>
+        <source>Show client</source>
+        <translation>Xem client</translation>
+    </message>
+    <message>
+        <source>Show denied requests</source>
+        <translation>Hiện yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Show group</source>
+        <translation>Xem group</translation>
+    </message>
+    <message>
+        <source>Show groups</source>
+        <translation>Xem các group</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group(s) without members, more than a day behind</source>
+        <translation>
+            <numerusform>%n group không có thành viên, chậm hơn một ngày</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 · Delete the groups that are no longer used.</source>
+        <translation>%1 · Hãy xóa các group không còn dùng.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group(s) stalled</source>
+        <translation>
+            <numerusform>%n group bị đình trệ</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Group %1 has stalled, with a lag of %2</source>
+        <translation>Group %1 bị đình trệ, với độ trễ %2</translation>
+    </message>
+    <message>
+        <source>It has no members, and records keep arriving. Start its consumer, or delete the group.</source>
+        <translation>Group không có thành viên và bản ghi vẫn tiếp tục đến. Hãy chạy consumer hoặc xóa group.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 và %2 mục khác</translation>
     </message>
 </context>
 <context>
@@ -2469,32 +2794,6 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Availability zones and their brokers</source>
         <translation>Các vùng sẵn sàng và broker của chúng</translation>
     </message>
-    <message>
-        <source>cut off %1:%2</source>
-        <translation>bị cắt %1:%2</translation>
-    </message>
-    <message>
-        <source>cut off</source>
-        <translation>bị cắt</translation>
-    </message>
-    <message>
-        <source>+ Broker</source>
-        <translation>+ Broker</translation>
-    </message>
-    <message>
-        <source>Add a broker to AZ %1</source>
-        <translation>Thêm broker vào AZ %1</translation>
-    </message>
-    <message>
-        <source>Actions for AZ %1</source>
-        <translation>Thao tác cho AZ %1</translation>
-    </message>
-    <message>
-        <source>Kafka does not report
-a controller&apos;s rack</source>
-        <translation>Kafka không cho biết
-rack của controller</translation>
-    </message>
 </context>
 <context>
     <name>ui::AzColumn</name>
@@ -2509,6 +2808,14 @@ rack của controller</translation>
     <message>
         <source>No rack</source>
         <translation>Không có rack</translation>
+    </message>
+    <message>
+        <source>Add a broker to AZ %1</source>
+        <translation>Thêm broker vào AZ %1</translation>
+    </message>
+    <message>
+        <source>Actions for AZ %1</source>
+        <translation>Thao tác cho AZ %1</translation>
     </message>
 </context>
 <context>
@@ -2637,13 +2944,38 @@ rack của controller</translation>
         <source>Broker %1</source>
         <translation>Broker %1</translation>
     </message>
+    <message>
+        <source>selected</source>
+        <translation>đã chọn</translation>
+    </message>
+    <message>
+        <source>in %1, out %2</source>
+        <translation>vào %1, ra %2</translation>
+    </message>
+    <message>
+        <source>planned: %1</source>
+        <translation>dự kiến: %1</translation>
+    </message>
     <message numerus="yes">
-        <source>%1 at %2
-%n connection(s)</source>
+        <source>List the %n replica(s) of the topic on this broker</source>
         <translation>
-            <numerusform>%1 tại %2
-%n kết nối</numerusform>
+            <numerusform>Liệt kê %n replica của topic trên broker này</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Drag it to another broker, or right-click for its actions.</source>
+        <translation>Kéo sang broker khác, hoặc nhấp chuột phải để xem các thao tác.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::BrokerCardText</name>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>%1 in</source>
+        <translation>%1 vào</translation>
     </message>
     <message>
         <source>in</source>
@@ -2654,76 +2986,26 @@ rack của controller</translation>
         <translation>ra</translation>
     </message>
     <message>
-        <source>leads %1</source>
-        <translation>dẫn đầu %1</translation>
+        <source>■ %1 leading</source>
+        <translation>■ %1 leader</translation>
     </message>
     <message>
-        <source>replicas %1</source>
-        <translation>replica %1</translation>
+        <source>□ %1 in sync</source>
+        <translation>□ %1 đồng bộ</translation>
     </message>
     <message>
-        <source>disk %1 of %2</source>
-        <translation>đĩa %1 trên %2</translation>
+        <source>▨ %1 catching up</source>
+        <translation>▨ %1 đang bắt kịp</translation>
     </message>
     <message>
-        <source>frozen</source>
-        <translation>đóng băng</translation>
+        <source>☒ %1 offline</source>
+        <translation>☒ %1 ngoại tuyến</translation>
     </message>
-    <message>
-        <source>in %1, out %2, leads %3, replicas %4, %5 catching up, disk %6 of %7</source>
-        <translation>vào %1, ra %2, dẫn %3, replica %4, %5 đang đuổi theo, đĩa %6 trên %7</translation>
-    </message>
-    <message>
-        <source>disk %1</source>
-        <translation>đĩa %1</translation>
-    </message>
-    <message>
-        <source>lead</source>
-        <translation>dẫn</translation>
-    </message>
-    <message>
-        <source>in sync</source>
-        <translation>đồng bộ</translation>
-    </message>
-    <message>
-        <source>catching up</source>
-        <translation>đang đuổi theo</translation>
-    </message>
-    <message>
-        <source>offline</source>
-        <translation>ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>không liên lạc được</translation>
-    </message>
-    <message>
-        <source>disk full</source>
-        <translation>đĩa đầy</translation>
-    </message>
-    <message>
-        <source>Enter shows its partitions. The Menu key shows its actions.</source>
-        <translation>Enter hiện các partition. Phím Menu hiện các thao tác.</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation>%1 tại %2</translation>
-    </message>
-    <message>
-        <source>volume full</source>
-        <translation>ổ đĩa đầy</translation>
-    </message>
-    <message>
-        <source>refilling</source>
-        <translation>đang chép lại</translation>
-    </message>
-    <message>
-        <source>replacing</source>
-        <translation>đang thay</translation>
-    </message>
-    <message>
-        <source>awaits replacement</source>
-        <translation>chờ thay thế</translation>
+    <message numerus="yes">
+        <source>%1 leader(s)</source>
+        <translation>
+            <numerusform>%1 leader</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2745,10 +3027,6 @@ rack của controller</translation>
         <translation>Hãy chọn một broker hoặc controller trước.</translation>
     </message>
     <message>
-        <source>Add a broker to an AZ</source>
-        <translation>Thêm broker vào một AZ</translation>
-    </message>
-    <message>
         <source>Start the cluster first.</source>
         <translation>Hãy khởi động cluster trước.</translation>
     </message>
@@ -2765,10 +3043,6 @@ rack của controller</translation>
         <translation>Partition, cấu hình và rút replica (phím Menu)</translation>
     </message>
     <message>
-        <source>Add a broker</source>
-        <translation>Thêm broker</translation>
-    </message>
-    <message>
         <source>Filter nodes</source>
         <translation>Lọc node</translation>
     </message>
@@ -2779,6 +3053,197 @@ rack của controller</translation>
     <message>
         <source>No nodes to show</source>
         <translation>Không có node để hiển thị</translation>
+    </message>
+    <message>
+        <source>Add brokers…</source>
+        <translation>Thêm broker…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasActions</name>
+    <message>
+        <source>Go live to make changes</source>
+        <translation>Về hiện tại để thay đổi</translation>
+    </message>
+    <message>
+        <source>What if %1?</source>
+        <translation>Giả sử %1?</translation>
+    </message>
+    <message>
+        <source>Select its brokers</source>
+        <translation>Chọn các broker của AZ này</translation>
+    </message>
+    <message>
+        <source>Show partition</source>
+        <translation>Xem partition</translation>
+    </message>
+    <message>
+        <source>Show client</source>
+        <translation>Xem client</translation>
+    </message>
+    <message>
+        <source>Planned changes</source>
+        <translation>Thay đổi dự kiến</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasInput</name>
+    <message>
+        <source>Filter replicas</source>
+        <translation>Lọc replica</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasText</name>
+    <message>
+        <source>cut off</source>
+        <translation>bị cắt</translation>
+    </message>
+    <message>
+        <source>cut off %1:%2</source>
+        <translation>bị cắt %1:%2</translation>
+    </message>
+    <message>
+        <source>refilling</source>
+        <translation>đang chép lại</translation>
+    </message>
+    <message>
+        <source>catching up</source>
+        <translation>đang đuổi theo</translation>
+    </message>
+    <message>
+        <source>replacing</source>
+        <translation>đang thay</translation>
+    </message>
+    <message>
+        <source>awaits replacement</source>
+        <translation>chờ thay thế</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>đóng băng</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>không liên lạc được</translation>
+    </message>
+    <message>
+        <source>disk %1 of %2</source>
+        <translation>đĩa %1 trên %2</translation>
+    </message>
+    <message>
+        <source>disk %1</source>
+        <translation>đĩa %1</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>đĩa đầy</translation>
+    </message>
+    <message>
+        <source>volume full</source>
+        <translation>ổ đĩa đầy</translation>
+    </message>
+    <message>
+        <source>planned</source>
+        <translation>dự kiến</translation>
+    </message>
+    <message>
+        <source>to be removed</source>
+        <translation>sẽ bị gỡ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n stuck move(s)</source>
+        <translation>
+            <numerusform>%n lượt chuyển bị kẹt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>copying %n replica(s)</source>
+        <translation>
+            <numerusform>đang chép %n replica</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>copying %1</source>
+        <translation>đang chép %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s) leaving</source>
+        <translation>
+            <numerusform>%n replica đang rời đi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 catching up</source>
+        <translation>%1 đang bắt kịp</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The topic did not exist yet.</source>
+        <translation>Lúc đó topic chưa tồn tại.</translation>
+    </message>
+    <message>
+        <source>The topic does not exist.</source>
+        <translation>Topic không tồn tại.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 not in sync</source>
+        <translation>%1 chưa đồng bộ</translation>
+    </message>
+    <message>
+        <source>%1 moving</source>
+        <translation>%1 đang chuyển</translation>
+    </message>
+    <message>
+        <source>all in sync</source>
+        <translation>tất cả đã đồng bộ</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>leader</translation>
+    </message>
+    <message>
+        <source>in sync</source>
+        <translation>đồng bộ</translation>
+    </message>
+    <message>
+        <source>offline</source>
+        <translation>ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>planned to arrive</source>
+        <translation>dự kiến chuyển đến</translation>
+    </message>
+    <message>
+        <source>planned to leave</source>
+        <translation>dự kiến chuyển đi</translation>
+    </message>
+    <message>
+        <source>being added</source>
+        <translation>đang được thêm</translation>
+    </message>
+    <message>
+        <source>being removed</source>
+        <translation>đang được gỡ</translation>
+    </message>
+    <message>
+        <source>%1 copied</source>
+        <translation>đã chép %1</translation>
+    </message>
+    <message>
+        <source>planned to lead</source>
+        <translation>dự kiến làm leader</translation>
     </message>
 </context>
 <context>
@@ -2837,20 +3302,8 @@ rack của controller</translation>
         <translation>hết hạn hôm nay</translation>
     </message>
     <message>
-        <source>expired %1 days ago</source>
-        <translation>hết hạn %1 ngày trước</translation>
-    </message>
-    <message>
         <source>expires today</source>
         <translation>sẽ hết hạn hôm nay</translation>
-    </message>
-    <message>
-        <source>for 1 more day</source>
-        <translation>còn 1 ngày</translation>
-    </message>
-    <message>
-        <source>for %1 more days</source>
-        <translation>còn %1 ngày</translation>
     </message>
     <message>
         <source>Certificates</source>
@@ -3112,6 +3565,18 @@ rack của controller</translation>
         <source>Choose both files.</source>
         <translation>Hãy chọn cả hai tệp.</translation>
     </message>
+    <message numerus="yes">
+        <source>expired %1 day(s) ago</source>
+        <translation>
+            <numerusform>hết hạn %1 ngày trước</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>for %1 more day(s)</source>
+        <translation>
+            <numerusform>còn %1 ngày</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ChangeTable</name>
@@ -3161,14 +3626,125 @@ rack của controller</translation>
     </message>
 </context>
 <context>
+    <name>ui::ChartContent</name>
+    <message>
+        <source>Sum of each AZ</source>
+        <translation>Tổng của mỗi AZ</translation>
+    </message>
+    <message>
+        <source>Highest broker of each AZ</source>
+        <translation>Broker cao nhất của mỗi AZ</translation>
+    </message>
+    <message>
+        <source>Lowest broker of each AZ</source>
+        <translation>Broker thấp nhất của mỗi AZ</translation>
+    </message>
+    <message>
+        <source>Lowest %1 of %2</source>
+        <translation>%1 thấp nhất trong %2</translation>
+    </message>
+    <message>
+        <source>Highest %1 of %2</source>
+        <translation>%1 cao nhất trong %2</translation>
+    </message>
+    <message>
+        <source>Includes internal topics</source>
+        <translation>Gồm cả topic nội bộ</translation>
+    </message>
+    <message>
+        <source>All replicas</source>
+        <translation>Mọi replica</translation>
+    </message>
+    <message>
+        <source>Includes your browsing</source>
+        <translation>Gồm cả phần bạn xem</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ChartGrid</name>
+    <message>
+        <source>Chart menu</source>
+        <translation>Menu biểu đồ</translation>
+    </message>
+    <message>
+        <source>Drag to resize (Ctrl+Shift+arrow keys)</source>
+        <translation>Kéo để đổi cỡ (Ctrl+Shift+phím mũi tên)</translation>
+    </message>
+    <message>
+        <source>Show all charts (Esc)</source>
+        <translation>Hiện mọi biểu đồ (Esc)</translation>
+    </message>
+    <message>
+        <source>Maximise (Enter)</source>
+        <translation>Phóng to (Enter)</translation>
+    </message>
+    <message>
+        <source>To the left</source>
+        <translation>Sang trái</translation>
+    </message>
+    <message>
+        <source>To the right</source>
+        <translation>Sang phải</translation>
+    </message>
+    <message>
+        <source>Upward</source>
+        <translation>Lên trên</translation>
+    </message>
+    <message>
+        <source>Downward</source>
+        <translation>Xuống dưới</translation>
+    </message>
+    <message>
+        <source>Wider</source>
+        <translation>Rộng hơn</translation>
+    </message>
+    <message>
+        <source>Narrower</source>
+        <translation>Hẹp hơn</translation>
+    </message>
+    <message>
+        <source>Taller</source>
+        <translation>Cao hơn</translation>
+    </message>
+    <message>
+        <source>Shorter</source>
+        <translation>Thấp hơn</translation>
+    </message>
+    <message>
+        <source>Show all charts</source>
+        <translation>Hiện mọi biểu đồ</translation>
+    </message>
+    <message>
+        <source>Maximise</source>
+        <translation>Phóng to</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Di chuyển</translation>
+    </message>
+    <message>
+        <source>Resize</source>
+        <translation>Đổi cỡ</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ChartOverlays</name>
+    <message numerus="yes">
+        <source>and %n more event(s)</source>
+        <translation>
+            <numerusform>và %n sự kiện nữa</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 more: maximise the chart</source>
+        <translation>còn %1: hãy phóng to biểu đồ</translation>
+    </message>
+</context>
+<context>
     <name>ui::ChartSet</name>
     <message>
         <source>CloudWatch has no such metric.</source>
         <translation>CloudWatch không có chỉ số này.</translation>
-    </message>
-    <message>
-        <source>All</source>
-        <translation>Tất cả</translation>
     </message>
     <message>
         <source>MSK publishes this metric at level %1 and above.</source>
@@ -3180,18 +3756,45 @@ rack của controller</translation>
     </message>
 </context>
 <context>
-    <name>ui::ClientList</name>
+    <name>ui::ClientChip</name>
     <message>
-        <source>Clients of AZ %1</source>
-        <translation>Client của AZ %1</translation>
+        <source>Load generator %1, %2</source>
+        <translation>Bộ tạo tải %1, %2</translation>
     </message>
     <message>
-        <source>writes %1</source>
-        <translation>ghi %1</translation>
+        <source>Client %1, %2</source>
+        <translation>Client %1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ClientStrip</name>
+    <message>
+        <source>lag %1</source>
+        <translation>trễ %1</translation>
     </message>
     <message>
-        <source>reads %1</source>
-        <translation>đọc %1</translation>
+        <source>writes to %1, %2</source>
+        <translation>ghi vào %1, %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) failed</source>
+        <translation>
+            <numerusform>%1 bản ghi thất bại</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>reads for group %1, %2</source>
+        <translation>đọc cho group %1, %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) missing</source>
+        <translation>
+            <numerusform>thiếu %1 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gets no response</source>
+        <translation>không có phản hồi</translation>
     </message>
     <message>
         <source>connected</source>
@@ -3204,22 +3807,34 @@ rack của controller</translation>
         </translation>
     </message>
     <message>
-        <source>Clients</source>
-        <translation>Client</translation>
+        <source>writes %1</source>
+        <translation>ghi %1</translation>
     </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>và %n client nữa</numerusform>
-        </translation>
+    <message>
+        <source>reads %1</source>
+        <translation>đọc %1</translation>
     </message>
     <message>
         <source>no response</source>
         <translation>không phản hồi</translation>
     </message>
     <message>
-        <source>Its brokers in this AZ are unreachable, so its requests time out.</source>
-        <translation>Không kết nối được các broker của nó trong AZ này, nên các yêu cầu bị hết thời gian chờ.</translation>
+        <source>Its brokers are unreachable, so its requests time out.</source>
+        <translation>Không liên lạc được với các broker của client này nên yêu cầu bị hết thời gian chờ.</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Client</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>thêm %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2 unhealthy</source>
+        <translation>%1, %2 gặp lỗi</translation>
     </message>
 </context>
 <context>
@@ -3328,24 +3943,12 @@ rack của controller</translation>
         <translation>Ghi với acks=%1 nên bản ghi sẽ mất nếu leader hỏng. Hãy đặt acks=all.</translation>
     </message>
     <message>
-        <source>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</translation>
-    </message>
-    <message>
         <source>Uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
         <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
     </message>
     <message>
         <source>Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.</source>
         <translation>Gửi nhiều lô chỉ %1. Hãy tăng linger.ms để giảm số yêu cầu và nén tốt hơn.</translation>
-    </message>
-    <message>
-        <source>Group %1 rebalanced %2 times in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</source>
-        <translation>Group %1 tái cân bằng %2 lần trong một phút. Xem nguyên nhân ở Consumer group, và kiểm tra max.poll.interval.ms, group.instance.id.</translation>
-    </message>
-    <message>
-        <source>Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
-        <translation>Commit mỗi 5 giây trong khi group %1 trễ %2 bản ghi. Với enable.auto.commit, sự cố có thể làm lặp hoặc bỏ sót bản ghi. Hãy commit offset sau khi xử lý.</translation>
     </message>
     <message>
         <source>offline</source>
@@ -3390,6 +3993,32 @@ rack của controller</translation>
     <message>
         <source>No errors, and no findings about its configuration.</source>
         <translation>Không có lỗi, và không có nhận xét nào về cấu hình.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
+        <translation>
+            <numerusform>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Group %1 rebalanced %2 time(s) in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</source>
+        <translation>
+            <numerusform>Group %1 tái cân bằng %2 lần trong một phút. Xem nguyên nhân ở Consumer group, và kiểm tra max.poll.interval.ms, group.instance.id.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
+        <translation>
+            <numerusform>Commit mỗi 5 giây trong khi group %1 trễ %2 bản ghi. Với enable.auto.commit, sự cố có thể làm lặp hoặc bỏ sót bản ghi. Hãy commit offset sau khi xử lý.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create topic…</source>
+        <translation>Tạo topic…</translation>
+    </message>
+    <message>
+        <source>Exited</source>
+        <translation>Đã thoát</translation>
     </message>
 </context>
 <context>
@@ -3692,6 +4321,111 @@ rack của controller</translation>
     <message>
         <source>Connect to %1</source>
         <translation>Kết nối tới %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ClusterTotals</name>
+    <message numerus="yes">
+        <source>%1 record(s): high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</source>
+        <translation>
+            <numerusform>%1 bản ghi: high watermark trừ log start offset, cộng trên mọi partition. Với topic compact, đây là cận trên.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>measuring the growth</source>
+        <translation>đang đo mức tăng</translation>
+    </message>
+    <message>
+        <source>limited by retention</source>
+        <translation>bị giới hạn bởi thời hạn giữ</translation>
+    </message>
+    <message>
+        <source>full in about %1</source>
+        <translation>đầy sau khoảng %1</translation>
+    </message>
+    <message>
+        <source>not full within a year</source>
+        <translation>không đầy trong vòng một năm</translation>
+    </message>
+    <message>
+        <source>a disk is full</source>
+        <translation>có đĩa đã đầy</translation>
+    </message>
+    <message>
+        <source>not filling up</source>
+        <translation>không đầy thêm</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s APIs do not report this rate. Edit the connection and enter the brokers&apos; Prometheus ports.</source>
+        <translation>API của Kafka không cung cấp tốc độ này. Hãy sửa kết nối và nhập các cổng Prometheus của broker.</translation>
+    </message>
+    <message>
+        <source>The brokers do not report the size of their disks.</source>
+        <translation>Các broker không báo dung lượng đĩa.</translation>
+    </message>
+    <message>
+        <source>Stale</source>
+        <translation>Dữ liệu cũ</translation>
+    </message>
+    <message>
+        <source>+ %1 internal</source>
+        <translation>+ %1 nội bộ</translation>
+    </message>
+    <message>
+        <source>Partitions that have out-of-sync replicas or are offline</source>
+        <translation>Partition có replica mất đồng bộ hoặc ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>trên %1</translation>
+    </message>
+    <message>
+        <source>used · %1</source>
+        <translation>đã dùng · %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 used. The forecast uses the produce rate of the last minutes, without bursts, and each topic&apos;s retention.</source>
+        <translation>Đã dùng %1 trên %2. Dự báo dựa trên tốc độ ghi trong vài phút qua, không tính các đợt tăng vọt, và thời hạn lưu giữ của từng topic.</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Tình trạng</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Partitions</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Under-replicated</source>
+        <translation>Thiếu replica</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Produce</source>
+        <translation>Ghi</translation>
+    </message>
+    <message>
+        <source>Consume</source>
+        <translation>Đọc</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Lưu trữ</translation>
+    </message>
+    <message>
+        <source>A replay has no record counts.</source>
+        <translation>Khi phát lại không có số bản ghi.</translation>
     </message>
 </context>
 <context>
@@ -4059,14 +4793,6 @@ rack của controller</translation>
         <translation>Cấu hình</translation>
     </message>
     <message>
-        <source>Save 1 change?</source>
-        <translation>Lưu 1 thay đổi?</translation>
-    </message>
-    <message>
-        <source>Save %1 changes?</source>
-        <translation>Lưu %1 thay đổi?</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>Khóa</translation>
     </message>
@@ -4107,14 +4833,6 @@ rack của controller</translation>
         <translation>Không có cấu hình để hiện</translation>
     </message>
     <message>
-        <source>1 change is not saved</source>
-        <translation>1 thay đổi chưa lưu</translation>
-    </message>
-    <message>
-        <source>%1 changes are not saved</source>
-        <translation>%1 thay đổi chưa lưu</translation>
-    </message>
-    <message>
         <source>Saved</source>
         <translation>Đã lưu</translation>
     </message>
@@ -4125,14 +4843,6 @@ rack của controller</translation>
     <message>
         <source>%1 is read at startup. Saving triggers a rolling restart.</source>
         <translation>%1 được đọc khi khởi động. Lưu sẽ khởi động lại luân phiên.</translation>
-    </message>
-    <message>
-        <source>The topic has 1 replica, so writes with acks=all would be rejected.</source>
-        <translation>Topic có 1 replica nên ghi với acks=all sẽ bị từ chối.</translation>
-    </message>
-    <message>
-        <source>The topic has %1 replicas, so writes with acks=all would be rejected.</source>
-        <translation>Topic có %1 replica nên ghi với acks=all sẽ bị từ chối.</translation>
     </message>
     <message>
         <source>Current</source>
@@ -4193,6 +4903,28 @@ rack của controller</translation>
     <message>
         <source>All remote segments of the topic are deleted. This cannot be undone.</source>
         <translation>Mọi segment từ xa của topic sẽ bị xóa. Không thể hoàn tác.</translation>
+    </message>
+    <message>
+        <source>Members that use the classic protocol ignore group configs.</source>
+        <translation>Các thành viên dùng giao thức classic bỏ qua cấu hình của group.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The topic has %1 replica(s), so writes with acks=all would be rejected.</source>
+        <translation>
+            <numerusform>Topic có %1 replica nên ghi với acks=all sẽ bị từ chối.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Save %1 change(s)?</source>
+        <translation>
+            <numerusform>Lưu %1 thay đổi?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 change(s) are not saved</source>
+        <translation>
+            <numerusform>%1 thay đổi chưa lưu</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4297,6 +5029,10 @@ rack của controller</translation>
     <message>
         <source>Configuration scope</source>
         <translation>Phạm vi cấu hình</translation>
+    </message>
+    <message>
+        <source>Log levels of broker %1</source>
+        <translation>Mức log của broker %1</translation>
     </message>
 </context>
 <context>
@@ -4613,6 +5349,16 @@ rack của controller</translation>
         <source>Confirm</source>
         <translation>Xác nhận</translation>
     </message>
+    <message>
+        <source>This continues the plan. Replicas that are not in its new assignments are deleted.</source>
+        <translation>Thao tác này tiếp tục kế hoạch. Các replica không thuộc cách gán mới sẽ bị xóa.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes the committed offsets in %Ln topic(s), so the group can skip or repeat records.</source>
+        <translation>
+            <numerusform>Thao tác này xóa các offset đã commit trong %Ln topic, nên group có thể bỏ sót hoặc đọc lại bản ghi.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ConnectDialog</name>
@@ -4627,10 +5373,6 @@ rack của controller</translation>
     <message>
         <source>Create topic “%1”</source>
         <translation>Tạo topic “%1”</translation>
-    </message>
-    <message>
-        <source>Java properties</source>
-        <translation>Thuộc tính Java</translation>
     </message>
     <message>
         <source>User</source>
@@ -4740,16 +5482,12 @@ rack của controller</translation>
         <translation>apt install kcat, brew install kcat</translation>
     </message>
     <message>
-        <source>Java properties</source>
-        <translation>Thuộc tính Java</translation>
-    </message>
-    <message>
-        <source>for kafka-clients, Kafka&apos;s own tools, Spring and the rest of the JVM</source>
-        <translation>cho kafka-clients, công cụ của chính Kafka, Spring và phần còn lại của JVM</translation>
-    </message>
-    <message>
         <source>apt install librdkafka-dev</source>
         <translation>apt install librdkafka-dev</translation>
+    </message>
+    <message>
+        <source>for kafka-clients, Kafka&apos;s own tools and the rest of the JVM</source>
+        <translation>cho kafka-clients, các công cụ của Kafka và các thư viện JVM khác</translation>
     </message>
 </context>
 <context>
@@ -5989,10 +6727,6 @@ rack của controller</translation>
         <translation>Controller %1, %2</translation>
     </message>
     <message>
-        <source>Controller %1 at %2: keeps the cluster&apos;s metadata log</source>
-        <translation>Controller %1 tại %2: giữ log siêu dữ liệu của cluster</translation>
-    </message>
-    <message>
         <source>active</source>
         <translation>đang điều khiển</translation>
     </message>
@@ -6029,8 +6763,12 @@ rack của controller</translation>
         <translation>không có leader</translation>
     </message>
     <message>
-        <source>Controller %1: keeps the cluster&apos;s metadata log</source>
-        <translation>Controller %1: giữ log metadata của cluster</translation>
+        <source>It keeps the cluster&apos;s metadata log.</source>
+        <translation>Controller lưu log metadata của cluster.</translation>
+    </message>
+    <message>
+        <source>Kafka does not report a controller&apos;s rack.</source>
+        <translation>Kafka không báo rack của controller.</translation>
     </message>
 </context>
 <context>
@@ -6217,14 +6955,16 @@ rack của controller</translation>
             <numerusform>%n ACL</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 of %2 offsets</source>
-        <translation>%1 trên %2 offset</translation>
-    </message>
     <message numerus="yes">
         <source>%n schema(s)</source>
         <translation>
             <numerusform>%n schema</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 offset(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 offset</numerusform>
         </translation>
     </message>
 </context>
@@ -6708,6 +7448,25 @@ rack của controller</translation>
     </message>
 </context>
 <context>
+    <name>ui::CountText</name>
+    <message>
+        <source>%1 + %2 internal</source>
+        <translation>%1 + %2 nội bộ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 leader(s)</source>
+        <translation>
+            <numerusform>%1 leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 replica(s)</source>
+        <translation>
+            <numerusform>%1 replica</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::CreateTopicDialog</name>
     <message>
         <source>Create topic</source>
@@ -6770,10 +7529,6 @@ rack của controller</translation>
         <translation>Một replica: partition ngoại tuyến khi broker của nó ngừng.</translation>
     </message>
     <message>
-        <source>Replicas on %1 brokers, spread across AZs where possible.</source>
-        <translation>Replica trên %1 broker, trải đều các AZ nếu có thể.</translation>
-    </message>
-    <message>
         <source>Retention</source>
         <translation>Thời hạn giữ</translation>
     </message>
@@ -6804,6 +7559,12 @@ rack của controller</translation>
     <message>
         <source>Retention per partition</source>
         <translation>Lưu giữ mỗi partition</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replicas on %1 broker(s), spread across AZs where possible.</source>
+        <translation>
+            <numerusform>Replica trên %1 broker, trải đều các AZ nếu có thể.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6898,10 +7659,6 @@ rack của controller</translation>
     <message>
         <source>Add an alarm…</source>
         <translation>Thêm cảnh báo…</translation>
-    </message>
-    <message>
-        <source>Move to the front</source>
-        <translation>Đưa lên đầu</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -7070,6 +7827,36 @@ rack của controller</translation>
     <message>
         <source>Export</source>
         <translation>Xuất</translation>
+    </message>
+    <message>
+        <source>Lines for brokers</source>
+        <translation>Cách vẽ các broker</translation>
+    </message>
+    <message>
+        <source>Bytes out, request times, CPU and connections need the brokers&apos; Prometheus port. Edit the connection to add it.</source>
+        <translation>Byte ra, thời gian yêu cầu, CPU và số kết nối cần cổng Prometheus của broker. Hãy sửa kết nối để thêm cổng.</translation>
+    </message>
+    <message>
+        <source>By AZ</source>
+        <translation>Theo AZ</translation>
+    </message>
+    <message numerus="yes">
+        <source>Top %n broker(s)</source>
+        <translation>
+            <numerusform>%n broker đứng đầu</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All brokers</source>
+        <translation>Mọi broker</translation>
+    </message>
+    <message>
+        <source>The layout was reset.</source>
+        <translation>Đã đặt lại bố cục.</translation>
+    </message>
+    <message>
+        <source>Reset layout</source>
+        <translation>Đặt lại bố cục</translation>
     </message>
 </context>
 <context>
@@ -7404,9 +8191,11 @@ rack của controller</translation>
         <source>Warning</source>
         <translation>Cảnh báo</translation>
     </message>
-    <message>
-        <source>%1 topics without producers or consumers are hidden. The filter finds them.</source>
-        <translation>%1 topic không có producer hay consumer đang bị ẩn. Bộ lọc sẽ tìm thấy chúng.</translation>
+    <message numerus="yes">
+        <source>%1 topic(s) without producers or consumers are hidden. The filter finds them.</source>
+        <translation>
+            <numerusform>%1 topic không có producer hay consumer đang bị ẩn. Bộ lọc sẽ tìm thấy chúng.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7689,6 +8478,35 @@ rack của controller</translation>
     </message>
 </context>
 <context>
+    <name>ui::DeleteOffsetsDialog</name>
+    <message>
+        <source>Delete offsets of %1</source>
+        <translation>Xóa offset của %1</translation>
+    </message>
+    <message>
+        <source>The topic no longer counts towards the group’s lag. If the group consumes it again, it starts according to auto.offset.reset. This cannot be undone.</source>
+        <translation>Topic sẽ không còn được tính vào lag của group. Nếu đọc lại topic này, group sẽ bắt đầu theo auto.offset.reset. Không thể hoàn tác.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n partition(s))</source>
+        <translation>
+            <numerusform>%1 (%n partition)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>A member consumes this topic. Stop it first.</source>
+        <translation>Một thành viên đang đọc topic này. Hãy dừng nó trước.</translation>
+    </message>
+    <message>
+        <source>Delete offsets</source>
+        <translation>Xóa offset</translation>
+    </message>
+</context>
+<context>
     <name>ui::DeleteTopicDialog</name>
     <message>
         <source>Delete %1?</source>
@@ -7735,12 +8553,14 @@ rack của controller</translation>
         <translation>Partition kết thúc ở offset %1.</translation>
     </message>
     <message>
-        <source>%1 of %2 records of this partition are deleted.</source>
-        <translation>%1 trong %2 bản ghi của partition này sẽ bị xóa.</translation>
-    </message>
-    <message>
         <source>Delete records</source>
         <translation>Xóa bản ghi</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 record(s) of this partition are deleted.</source>
+        <translation>
+            <numerusform>%1 trong %2 bản ghi của partition này sẽ bị xóa.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7885,30 +8705,7 @@ rack của controller</translation>
     </message>
 </context>
 <context>
-    <name>ui::DraftCanvas</name>
-    <message>
-        <source>Controller %1</source>
-        <translation>Controller %1</translation>
-    </message>
-    <message>
-        <source>Controllers %1</source>
-        <translation>Controller %1</translation>
-    </message>
-    <message>
-        <source>the only controller</source>
-        <translation>controller duy nhất</translation>
-    </message>
-    <message>
-        <source>three-voter quorum</source>
-        <translation>quorum ba voter</translation>
-    </message>
-</context>
-<context>
     <name>ui::DraftCard</name>
-    <message>
-        <source>Broker %1 at %2</source>
-        <translation>Broker %1 tại %2</translation>
-    </message>
     <message>
         <source>Ctrl+Left and Ctrl+Right move it to another AZ, Delete removes it.</source>
         <translation>Ctrl+Trái và Ctrl+Phải chuyển nó sang AZ khác, Delete để bỏ.</translation>
@@ -7926,16 +8723,14 @@ rack của controller</translation>
         <translation>Broker %1</translation>
     </message>
     <message>
-        <source>plaintext %1</source>
-        <translation>plaintext %1</translation>
-    </message>
-    <message>
         <source>Move to AZ %1</source>
         <translation>Chuyển sang AZ %1</translation>
     </message>
-    <message>
-        <source>storage %1 GiB</source>
-        <translation>dung lượng %1 GiB</translation>
+    <message numerus="yes">
+        <source>%n replica(s)</source>
+        <translation>
+            <numerusform>%n replica</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7955,6 +8750,138 @@ rack của controller</translation>
     <message>
         <source>AZ %1 would be left without a broker</source>
         <translation>AZ %1 sẽ không còn broker nào</translation>
+    </message>
+    <message>
+        <source>AZ %1</source>
+        <translation>AZ %1</translation>
+    </message>
+    <message>
+        <source>Availability zone %1</source>
+        <translation>Vùng sẵn sàng %1</translation>
+    </message>
+    <message>
+        <source>The cluster has the maximum number of brokers.</source>
+        <translation>Cluster đã có số broker tối đa.</translation>
+    </message>
+    <message>
+        <source>Controller %1</source>
+        <translation>Controller %1</translation>
+    </message>
+    <message>
+        <source>Controllers %1</source>
+        <translation>Controller %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DraftControls</name>
+    <message numerus="yes">
+        <source>%n availability zone(s)</source>
+        <translation>
+            <numerusform>%n vùng sẵn sàng</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Storage per broker</source>
+        <translation>Lưu trữ mỗi broker</translation>
+    </message>
+    <message>
+        <source> GiB</source>
+        <translation>GiB</translation>
+    </message>
+    <message>
+        <source>The size of each broker&apos;s volume. No disk space is reserved.</source>
+        <translation>Dung lượng ổ đĩa của mỗi broker. Không chiếm trước chỗ trên đĩa.</translation>
+    </message>
+    <message>
+        <source>Zones</source>
+        <translation>Vùng</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Làm lại</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>Không có gì để hoàn tác.</translation>
+    </message>
+    <message>
+        <source>Undo: %1 (Ctrl+Z)</source>
+        <translation>Hoàn tác: %1 (Ctrl+Z)</translation>
+    </message>
+    <message>
+        <source>There is nothing to redo.</source>
+        <translation>Không có gì để làm lại.</translation>
+    </message>
+    <message>
+        <source>Redo: %1 (Ctrl+Shift+Z)</source>
+        <translation>Làm lại: %1 (Ctrl+Shift+Z)</translation>
+    </message>
+</context>
+<context>
+    <name>ui::EditLayoutDialog</name>
+    <message>
+        <source>Edit the layout of %1</source>
+        <translation>Sửa bố cục của %1</translation>
+    </message>
+    <message>
+        <source>The changes apply at the next start. New brokers are empty until you balance the cluster.</source>
+        <translation>Thay đổi có hiệu lực ở lần khởi động tới. Broker mới sẽ trống cho đến khi bạn cân bằng cluster.</translation>
+    </message>
+    <message>
+        <source>Broker %1 holds replicas, and they can move only while the cluster runs. Start the cluster, and then remove the broker on the canvas.</source>
+        <translation>Broker %1 đang giữ replica, và replica chỉ di chuyển được khi cluster chạy. Hãy khởi động cluster rồi gỡ broker trên sơ đồ.</translation>
+    </message>
+    <message>
+        <source>Broker %1 holds replicas, so it cannot change its AZ. Start the cluster, and then replace it on the canvas with a broker in AZ %2.</source>
+        <translation>Broker %1 đang giữ replica nên không thể đổi AZ. Hãy khởi động cluster rồi thay nó trên sơ đồ bằng một broker ở AZ %2.</translation>
+    </message>
+    <message>
+        <source>Broker %1 holds replicas, so its storage can only grow.</source>
+        <translation>Broker %1 đang giữ replica nên dung lượng của nó chỉ có thể tăng.</translation>
+    </message>
+    <message>
+        <source>Undo that change first.</source>
+        <translation>Hãy hoàn tác thay đổi đó trước.</translation>
+    </message>
+    <message>
+        <source>Nothing has changed.</source>
+        <translation>Chưa có gì thay đổi.</translation>
+    </message>
+    <message>
+        <source>Amazon MSK cannot add an AZ to a cluster.</source>
+        <translation>Amazon MSK không thể thêm AZ vào cluster.</translation>
+    </message>
+    <message>
+        <source>This cluster keeps its only controller, and does not survive an outage of that AZ.</source>
+        <translation>Cluster này vẫn chỉ có một controller, và không chịu được sự cố ở AZ đó.</translation>
+    </message>
+    <message>
+        <source>The cluster is running. Change it on the canvas, or stop it first.</source>
+        <translation>Cluster đang chạy. Hãy thay đổi trên sơ đồ, hoặc dừng cluster trước.</translation>
+    </message>
+    <message>
+        <source>The MSK API manages the layout of this cluster. Start it, and use the MSK page.</source>
+        <translation>API MSK quản lý bố cục của cluster này. Hãy khởi động cluster và dùng trang MSK.</translation>
+    </message>
+    <message>
+        <source>The layout cannot be edited</source>
+        <translation>Không thể sửa bố cục</translation>
+    </message>
+    <message>
+        <source>Save layout</source>
+        <translation>Lưu bố cục</translation>
+    </message>
+    <message>
+        <source>Edit layout…</source>
+        <translation>Sửa bố cục…</translation>
     </message>
 </context>
 <context>
@@ -8073,10 +9000,6 @@ rack của controller</translation>
 <context>
     <name>ui::ExternalClientConfig</name>
     <message>
-        <source>Java properties</source>
-        <translation>Thuộc tính Java</translation>
-    </message>
-    <message>
         <source>Client configuration for %1</source>
         <translation>Cấu hình client cho %1</translation>
     </message>
@@ -8173,6 +9096,14 @@ rack của controller</translation>
     <message>
         <source>New topics have one replica: a failed broker&apos;s partitions are offline until it returns.</source>
         <translation>Topic mới có một replica: partition của broker hỏng ngoại tuyến cho đến khi nó trở lại.</translation>
+    </message>
+    <message>
+        <source>not known until the layout is valid</source>
+        <translation>chưa rõ cho đến khi bố cục hợp lệ</translation>
+    </message>
+    <message>
+        <source>This layout cannot be created.</source>
+        <translation>Không thể tạo bố cục này.</translation>
     </message>
 </context>
 <context>
@@ -8909,6 +9840,18 @@ rack của controller</translation>
         <source>Kafka&apos;s APIs do not report the rebalance history.</source>
         <translation>API của Kafka không cung cấp lịch sử rebalance.</translation>
     </message>
+    <message>
+        <source>Delete offsets…</source>
+        <translation>Xóa offset…</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Cấu hình</translation>
+    </message>
+    <message>
+        <source>Delete the group&apos;s committed offsets in one topic</source>
+        <translation>Xóa các offset đã commit của group trong một topic</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPageText</name>
@@ -8931,14 +9874,6 @@ rack của controller</translation>
     <message>
         <source>Rebalancing</source>
         <translation>Đang cân bằng lại</translation>
-    </message>
-    <message>
-        <source>1 member</source>
-        <translation>1 thành viên</translation>
-    </message>
-    <message>
-        <source>%1 members</source>
-        <translation>%1 thành viên</translation>
     </message>
     <message>
         <source>All members have their assignments and are consuming.</source>
@@ -8973,20 +9908,24 @@ rack của controller</translation>
         <translation>chưa rõ độ trễ</translation>
     </message>
     <message>
-        <source>1 record behind</source>
-        <translation>còn 1 bản ghi</translation>
-    </message>
-    <message>
-        <source>%1 records behind</source>
-        <translation>chậm %1 bản ghi</translation>
-    </message>
-    <message>
         <source>at least %1</source>
         <translation>%1 trở lên</translation>
     </message>
     <message>
         <source>The lag of some partitions is unknown: an offset is missing, or the commit is beyond the end of the log.</source>
         <translation>Chưa rõ độ trễ của một số partition: thiếu offset, hoặc offset đã commit vượt quá cuối log.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 member(s)</source>
+        <translation>
+            <numerusform>%1 thành viên</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) behind</source>
+        <translation>
+            <numerusform>chậm %1 bản ghi</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9010,6 +9949,14 @@ rack của controller</translation>
     <message>
         <source>Delete consumer group…</source>
         <translation>Xóa consumer group…</translation>
+    </message>
+    <message>
+        <source>Delete a group’s offsets in a topic…</source>
+        <translation>Xóa offset của group trong một topic…</translation>
+    </message>
+    <message>
+        <source>Group configuration</source>
+        <translation>Cấu hình group</translation>
     </message>
 </context>
 <context>
@@ -9110,6 +10057,14 @@ rack của controller</translation>
         <source>The committed offset is beyond the end of the log.</source>
         <translation>Offset đã commit vượt quá cuối log.</translation>
     </message>
+    <message>
+        <source>Lag by topic</source>
+        <translation>Độ trễ theo topic</translation>
+    </message>
+    <message>
+        <source>Show in Dashboards</source>
+        <translation>Xem trong Bảng theo dõi</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupsPage</name>
@@ -9136,14 +10091,6 @@ rack của controller</translation>
     <message>
         <source>Consumer groups</source>
         <translation>Consumer group</translation>
-    </message>
-    <message>
-        <source>1 group</source>
-        <translation>1 group</translation>
-    </message>
-    <message>
-        <source>%1 groups</source>
-        <translation>%1 group</translation>
     </message>
     <message>
         <source>No groups to show</source>
@@ -9188,6 +10135,12 @@ rack của controller</translation>
     <message>
         <source>Groups may be missing: a coordinator is offline.</source>
         <translation>Có thể thiếu group: một coordinator đang ngoại tuyến.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 group(s)</source>
+        <translation>
+            <numerusform>%1 group</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9252,174 +10205,12 @@ rack của controller</translation>
 <context>
     <name>ui::HomePage</name>
     <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
+        <source>No clients are connected.</source>
+        <translation>Chưa có client nào kết nối.</translation>
     </message>
     <message>
-        <source>Topics</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
-        <source>Partitions</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
-    </message>
-    <message>
-        <source>Produce</source>
-        <translation>Ghi</translation>
-    </message>
-    <message>
-        <source>Consume</source>
-        <translation>Đọc</translation>
-    </message>
-    <message>
-        <source>Storage</source>
-        <translation>Lưu trữ</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Khởi động</translation>
-    </message>
-    <message>
-        <source>No topics yet</source>
-        <translation>Chưa có topic</translation>
-    </message>
-    <message>
-        <source>A topic holds records in partitions, spread over the brokers.</source>
-        <translation>Topic giữ các bản ghi trong partition, trải trên các broker.</translation>
-    </message>
-    <message>
-        <source>Create topic…</source>
-        <translation>Tạo topic…</translation>
-    </message>
-    <message>
-        <source>of %1</source>
-        <translation>trên %1</translation>
-    </message>
-    <message>
-        <source>%1 is starting</source>
-        <translation>%1 đang khởi động</translation>
-    </message>
-    <message>
-        <source>%1 is stopping</source>
-        <translation>%1 đang dừng</translation>
-    </message>
-    <message>
-        <source>%1 did not start</source>
-        <translation>%1 không khởi động được</translation>
-    </message>
-    <message>
-        <source>%1 is stopped</source>
-        <translation>%1 đã dừng</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Thử lại</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <translation>Tình trạng</translation>
-    </message>
-    <message>
-        <source>Under-replicated</source>
-        <translation>Thiếu replica</translation>
-    </message>
-    <message>
-        <source>What if %1?</source>
-        <translation>Giả sử %1?</translation>
-    </message>
-    <message>
-        <source>%1 replicas</source>
-        <translation>%1 replica</translation>
-    </message>
-    <message>
-        <source>Load sample</source>
-        <translation>Nạp ví dụ</translation>
-    </message>
-    <message>
-        <source>Bytes in</source>
-        <translation>Byte vào</translation>
-    </message>
-    <message>
-        <source>Produce time, p99</source>
-        <translation>Thời gian ghi, p99</translation>
-    </message>
-    <message>
-        <source>Consumer lag</source>
-        <translation>Độ trễ của consumer</translation>
-    </message>
-    <message>
-        <source>Disk used</source>
-        <translation>Đĩa đã dùng</translation>
-    </message>
-    <message>
-        <source>a disk is full</source>
-        <translation>có đĩa đã đầy</translation>
-    </message>
-    <message>
-        <source>full in %1</source>
-        <translation>đầy sau %1</translation>
-    </message>
-    <message>
-        <source>not filling up</source>
-        <translation>không đầy thêm</translation>
-    </message>
-    <message>
-        <source>limited by retention</source>
-        <translation>bị giới hạn bởi thời hạn giữ</translation>
-    </message>
-    <message>
-        <source>not full within a year</source>
-        <translation>không đầy trong vòng một năm</translation>
-    </message>
-    <message>
-        <source>%1 records: high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</source>
-        <translation>%1 bản ghi: high watermark trừ log start offset, cộng trên mọi partition. Với topic compact, đây là cận trên.</translation>
-    </message>
-    <message>
-        <source>Partitions that have out-of-sync replicas or are offline</source>
-        <translation>Partition có replica mất đồng bộ hoặc ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>Its records stay on disk. Start it so that Kafka clients can connect.</source>
-        <translation>Bản ghi vẫn còn trên đĩa. Hãy khởi động để client Kafka kết nối.</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>Kafka&apos;s APIs do not report this rate. Edit the connection and enter the brokers&apos; Prometheus ports.</source>
-        <translation>API của Kafka không cung cấp tốc độ này. Hãy sửa kết nối và nhập các cổng Prometheus của broker.</translation>
-    </message>
-    <message>
-        <source>The brokers do not report the size of their disks.</source>
-        <translation>Các broker không báo dung lượng đĩa.</translation>
-    </message>
-    <message>
-        <source>Records in</source>
-        <translation>Bản ghi vào</translation>
-    </message>
-    <message>
-        <source>Show client</source>
-        <translation>Xem client</translation>
-    </message>
-    <message>
-        <source>%1 of %2 used. The forecast uses the produce rate of the last minutes and each topic&apos;s retention.</source>
-        <translation>Đã dùng %1 trên %2. Dự báo dựa vào tốc độ ghi trong vài phút gần đây và thời gian lưu giữ của từng topic.</translation>
-    </message>
-    <message>
-        <source>+ %1 internal</source>
-        <translation>+ %1 nội bộ</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more failing</source>
-        <translation>
-            <numerusform>thêm %n client lỗi</numerusform>
-        </translation>
+        <source>A replay does not show clients.</source>
+        <translation>Khi phát lại không hiển thị client.</translation>
     </message>
 </context>
 <context>
@@ -9435,6 +10226,10 @@ rack của controller</translation>
     <message>
         <source>Overview</source>
         <translation>Tổng quan</translation>
+    </message>
+    <message>
+        <source>Show a topic on the canvas</source>
+        <translation>Xem một topic trên sơ đồ</translation>
     </message>
 </context>
 <context>
@@ -9674,9 +10469,11 @@ rack của controller</translation>
         <source>No JSON records were found. Produce some, or choose another topic.</source>
         <translation>Không tìm thấy bản ghi JSON nào. Hãy gửi vài bản ghi hoặc chọn topic khác.</translation>
     </message>
-    <message>
-        <source>Inferred from %1 of %2 records. Review the types and the optional fields.</source>
-        <translation>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</translation>
+    <message numerus="yes">
+        <source>Inferred from %1 of %2 record(s). Review the types and the optional fields.</source>
+        <translation>
+            <numerusform>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10311,14 +11108,6 @@ rack của controller</translation>
         <translation>đổi mẫu</translation>
     </message>
     <message>
-        <source>one AZ</source>
-        <translation>một AZ</translation>
-    </message>
-    <message>
-        <source>%1 AZs</source>
-        <translation>%1 AZ</translation>
-    </message>
-    <message>
         <source>Broker %1 added</source>
         <translation>thêm broker %1</translation>
     </message>
@@ -10329,6 +11118,36 @@ rack của controller</translation>
     <message>
         <source>Broker %1 moved to AZ %2</source>
         <translation>chuyển broker %1 sang AZ %2</translation>
+    </message>
+    <message>
+        <source>AZ %1 has no broker: add one or remove the AZ.</source>
+        <translation>AZ %1 không có broker: hãy thêm một broker hoặc gỡ AZ.</translation>
+    </message>
+    <message>
+        <source>name changed</source>
+        <translation>đã đổi tên</translation>
+    </message>
+    <message>
+        <source>folder changed</source>
+        <translation>đã đổi thư mục</translation>
+    </message>
+    <message>
+        <source>storage changed</source>
+        <translation>đã đổi dung lượng</translation>
+    </message>
+    <message>
+        <source>option changed</source>
+        <translation>đã đổi tùy chọn</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n AZ(s)</source>
+        <translation>
+            <numerusform>%n AZ</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>number of brokers changed</source>
+        <translation>đã đổi số broker</translation>
     </message>
 </context>
 <context>
@@ -10709,49 +11528,9 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Revert</source>
         <translation>Hoàn nguyên</translation>
     </message>
-</context>
-<context>
-    <name>ui::LoadGeneratorChip</name>
     <message>
-        <source>writes to %1, %2</source>
-        <translation>ghi vào %1, %2</translation>
-    </message>
-    <message>
-        <source>%1 records failed</source>
-        <translation>%1 bản ghi thất bại</translation>
-    </message>
-    <message>
-        <source>reads for group %1, %2</source>
-        <translation>đọc cho group %1, %2</translation>
-    </message>
-    <message>
-        <source>%1 records are missing</source>
-        <translation>thiếu %1 bản ghi</translation>
-    </message>
-    <message>
-        <source>Load generator %1, %2</source>
-        <translation>Bộ tạo tải %1, %2</translation>
-    </message>
-    <message>
-        <source>gets no response</source>
-        <translation>không có phản hồi</translation>
-    </message>
-</context>
-<context>
-    <name>ui::LoadGeneratorChips</name>
-    <message>
-        <source>lag %1</source>
-        <translation>trễ %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>thêm %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Load generators</source>
-        <translation>Bộ tạo tải</translation>
+        <source>Restarting controller %1</source>
+        <translation>Đang khởi động lại controller %1</translation>
     </message>
 </context>
 <context>
@@ -11101,10 +11880,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>đóng</translation>
     </message>
     <message>
-        <source>Compaction at %1 left %2 of %3 records, %4 of %5.</source>
-        <translation>Lần compact lúc %1 giữ lại %2 trên %3 bản ghi, %4 trên %5.</translation>
-    </message>
-    <message>
         <source>%1 marker</source>
         <translation>dấu %1</translation>
     </message>
@@ -11200,6 +11975,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>local only</source>
         <translation>chỉ cục bộ</translation>
     </message>
+    <message numerus="yes">
+        <source>Compaction at %1 left %2 of %3 record(s), %4 of %5.</source>
+        <translation>
+            <numerusform>Lần compact lúc %1 giữ lại %2 trên %3 bản ghi, %4 trên %5.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::LogsPage</name>
@@ -11284,10 +12065,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có dòng nào khớp</translation>
     </message>
     <message>
-        <source>Showing the newest %1 lines. Filters search the whole log.</source>
-        <translation>Đang hiện %1 dòng mới nhất. Bộ lọc tìm trong toàn bộ log.</translation>
-    </message>
-    <message>
         <source>Logs are written every minute as gzip files, with the same keys that MSK uses in S3. Leave the folder empty to disable delivery.</source>
         <translation>Log được ghi mỗi phút thành tệp gzip, với cùng khóa mà MSK dùng trong S3. Để trống thư mục để tắt.</translation>
     </message>
@@ -11322,6 +12099,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Healthy brokers log little. Use Levels for more detail.</source>
         <translation>Broker khỏe ghi ít log. Dùng Mức để xem chi tiết hơn.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Showing the newest %1 line(s). Filters search the whole log.</source>
+        <translation>
+            <numerusform>Đang hiện %1 dòng mới nhất. Bộ lọc tìm trong toàn bộ log.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11774,25 +12557,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::MovesModel</name>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Trước</translation>
-    </message>
-    <message>
-        <source>After</source>
-        <translation>Sau</translation>
-    </message>
-    <message>
-        <source>Data to copy</source>
-        <translation>Cần sao chép</translation>
-    </message>
-</context>
-<context>
     <name>ui::MskClusterDialog</name>
     <message>
         <source>Create and start</source>
@@ -11855,10 +12619,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Giám sát mở với Prometheus</translation>
     </message>
     <message>
-        <source>%1 · %2 vCPU, %3 GiB, %4 partitions</source>
-        <translation>%1 · %2 vCPU, %3 GiB, %4 partition</translation>
-    </message>
-    <message>
         <source>Import a cluster</source>
         <translation>Nhập một cluster</translation>
     </message>
@@ -11905,6 +12665,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Tiered storage</source>
         <translation>Lưu trữ phân tầng</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %2 vCPU, %3 GiB, %4 partition(s)</source>
+        <translation>
+            <numerusform>%1 · %2 vCPU, %3 GiB, %4 partition</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12392,16 +13158,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>High availability × 2</source>
         <translation>Sẵn sàng cao × 2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n availability zone(s)</source>
-        <translation>
-            <numerusform>%n vùng sẵn sàng</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source> GiB</source>
-        <translation> GiB</translation>
-    </message>
     <message>
         <source>Name</source>
         <translation>Tên</translation>
@@ -12409,10 +13165,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Data folder</source>
         <translation>Thư mục dữ liệu</translation>
-    </message>
-    <message>
-        <source>Storage per broker</source>
-        <translation>Lưu trữ mỗi broker</translation>
     </message>
     <message>
         <source>Create</source>
@@ -12443,10 +13195,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         </translation>
     </message>
     <message>
-        <source>Undo: %1</source>
-        <translation>Hoàn tác: %1</translation>
-    </message>
-    <message>
         <source>MSK-style…</source>
         <translation>Kiểu MSK…</translation>
     </message>
@@ -12463,10 +13211,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cluster này đã tồn tại. Hãy chọn tên khác hoặc mở nó.</translation>
     </message>
     <message>
-        <source>The size of each broker&apos;s volume. No disk space is reserved.</source>
-        <translation>Dung lượng ổ đĩa của mỗi broker. Không chiếm trước chỗ trên đĩa.</translation>
-    </message>
-    <message>
         <source>Tiered storage</source>
         <translation>Lưu trữ phân tầng</translation>
     </message>
@@ -12477,10 +13221,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Preset</source>
         <translation>Mẫu</translation>
-    </message>
-    <message>
-        <source>Zones</source>
-        <translation>Vùng</translation>
     </message>
     <message>
         <source>Services</source>
@@ -12717,6 +13457,106 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::OngoingMovesDialog</name>
+    <message>
+        <source>Moves in progress</source>
+        <translation>Các lượt chuyển đang chạy</translation>
+    </message>
+    <message>
+        <source>Moves in progress of %1</source>
+        <translation>Các lượt chuyển đang chạy của %1</translation>
+    </message>
+    <message>
+        <source>The list includes the reassignments that other tools have started.</source>
+        <translation>Danh sách gồm cả các lượt gán lại do công cụ khác khởi động.</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>From brokers</source>
+        <translation>Từ broker</translation>
+    </message>
+    <message>
+        <source>To brokers</source>
+        <translation>Đến broker</translation>
+    </message>
+    <message>
+        <source>Data to copy</source>
+        <translation>Cần sao chép</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Đã sao chép</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Cancel the move…</source>
+        <translation>Hủy lượt chuyển…</translation>
+    </message>
+    <message>
+        <source>Cancel all…</source>
+        <translation>Hủy tất cả…</translation>
+    </message>
+    <message>
+        <source>stuck: %1</source>
+        <translation>bị kẹt: %1</translation>
+    </message>
+    <message>
+        <source>copying</source>
+        <translation>đang chép</translation>
+    </message>
+    <message>
+        <source>No partition is moving</source>
+        <translation>Không có partition nào đang chuyển</translation>
+    </message>
+    <message>
+        <source>The moves cannot be read</source>
+        <translation>Không đọc được các lượt chuyển</translation>
+    </message>
+    <message>
+        <source>Select a partition first.</source>
+        <translation>Hãy chọn một partition trước.</translation>
+    </message>
+    <message>
+        <source>Cancel the reassignment of %1?</source>
+        <translation>Hủy việc gán lại %1?</translation>
+    </message>
+    <message>
+        <source>The original replicas stay, and the new copies are deleted. A plan or a tool that is still running can start further moves.</source>
+        <translation>Các replica ban đầu được giữ lại, còn các bản chép mới bị xóa. Kế hoạch hoặc công cụ còn đang chạy vẫn có thể bắt đầu các lượt chuyển khác.</translation>
+    </message>
+    <message>
+        <source>Cancel the reassignment</source>
+        <translation>Hủy việc gán lại</translation>
+    </message>
+    <message>
+        <source>Keep moving</source>
+        <translation>Tiếp tục chuyển</translation>
+    </message>
+</context>
+<context>
+    <name>ui::OngoingMovesLink</name>
+    <message numerus="yes">
+        <source>%Ln partition(s) moving</source>
+        <translation>
+            <numerusform>%Ln partition đang chuyển</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2 stuck</source>
+        <translation>%1, %2 bị kẹt</translation>
+    </message>
+    <message>
+        <source>Show the moves in progress</source>
+        <translation>Xem các lượt chuyển đang chạy</translation>
+    </message>
+</context>
+<context>
     <name>ui::OpenClusters</name>
     <message>
         <source>%1 was not created</source>
@@ -12766,36 +13606,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Bầu leader ưu tiên</translation>
     </message>
     <message>
-        <source>Drain broker %1…</source>
-        <translation>Rút hết broker %1…</translation>
-    </message>
-    <message>
-        <source>Add a broker to AZ %1</source>
-        <translation>Thêm broker vào AZ %1</translation>
-    </message>
-    <message>
         <source>Latency between AZs…</source>
         <translation>Độ trễ giữa các AZ…</translation>
     </message>
     <message>
         <source>There is only one AZ.</source>
         <translation>Chỉ có một AZ.</translation>
-    </message>
-    <message>
-        <source>Drain…</source>
-        <translation>Rút hết…</translation>
-    </message>
-    <message>
-        <source>Remove broker %1…</source>
-        <translation>Bỏ broker %1…</translation>
-    </message>
-    <message>
-        <source>Remove…</source>
-        <translation>Bỏ…</translation>
-    </message>
-    <message>
-        <source>Add a broker</source>
-        <translation>Thêm broker</translation>
     </message>
     <message>
         <source>Storage of broker %1</source>
@@ -12856,10 +13672,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Giải mã và xuất</translation>
     </message>
     <message>
-        <source>Reassign partitions…</source>
-        <translation>Gán lại partition…</translation>
-    </message>
-    <message>
         <source>Rolling restart (MSK maintenance)…</source>
         <translation>Khởi động lại luân phiên (bảo trì MSK)…</translation>
     </message>
@@ -12894,10 +13706,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>for 1 minute</source>
         <translation>trong 1 phút</translation>
-    </message>
-    <message>
-        <source>for %1 minutes</source>
-        <translation>trong %1 phút</translation>
     </message>
     <message>
         <source>Each broker stays down</source>
@@ -12935,6 +13743,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Replace failed brokers automatically</source>
         <translation>Tự động thay broker bị hỏng</translation>
     </message>
+    <message numerus="yes">
+        <source>for %1 minute(s)</source>
+        <translation>
+            <numerusform>trong %1 phút</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::OutcomeModel</name>
@@ -12957,6 +13771,146 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>depends on the quorum</source>
         <translation>phụ thuộc vào quorum</translation>
+    </message>
+</context>
+<context>
+    <name>ui::OverviewCharts</name>
+    <message>
+        <source>Bytes in</source>
+        <translation>Byte vào</translation>
+    </message>
+    <message>
+        <source>Records in</source>
+        <translation>Bản ghi vào</translation>
+    </message>
+    <message>
+        <source>Produce time, p99</source>
+        <translation>Thời gian ghi, p99</translation>
+    </message>
+    <message>
+        <source>Consumer lag</source>
+        <translation>Độ trễ của consumer</translation>
+    </message>
+    <message>
+        <source>Disk used</source>
+        <translation>Đĩa đã dùng</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Khởi động</translation>
+    </message>
+    <message>
+        <source>No topics yet</source>
+        <translation>Chưa có topic</translation>
+    </message>
+    <message>
+        <source>A topic holds records in partitions, spread over the brokers.</source>
+        <translation>Topic giữ các bản ghi trong partition, trải trên các broker.</translation>
+    </message>
+    <message>
+        <source>Create topic…</source>
+        <translation>Tạo topic…</translation>
+    </message>
+    <message>
+        <source>Load sample</source>
+        <translation>Nạp ví dụ</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>%1 is starting</source>
+        <translation>%1 đang khởi động</translation>
+    </message>
+    <message>
+        <source>%1 is stopping</source>
+        <translation>%1 đang dừng</translation>
+    </message>
+    <message>
+        <source>%1 did not start</source>
+        <translation>%1 không khởi động được</translation>
+    </message>
+    <message>
+        <source>%1 is stopped</source>
+        <translation>%1 đã dừng</translation>
+    </message>
+    <message>
+        <source>Its records stay on disk. Start it so that Kafka clients can connect.</source>
+        <translation>Bản ghi vẫn còn trên đĩa. Hãy khởi động để client Kafka kết nối.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::OverviewToolbar</name>
+    <message>
+        <source>Topic on the canvas</source>
+        <translation>Topic trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Edit layout…</source>
+        <translation>Sửa bố cục…</translation>
+    </message>
+    <message>
+        <source>Add brokers…</source>
+        <translation>Thêm broker…</translation>
+    </message>
+    <message>
+        <source>Balance…</source>
+        <translation>Cân bằng…</translation>
+    </message>
+    <message>
+        <source>Show where a topic&apos;s replicas and leaders are (Ctrl+F)</source>
+        <translation>Xem vị trí các replica và leader của một topic (Ctrl+F)</translation>
+    </message>
+    <message>
+        <source>Bars: replicas</source>
+        <translation>Thanh: replica</translation>
+    </message>
+    <message>
+        <source>Bars: leaders</source>
+        <translation>Thanh: leader</translation>
+    </message>
+    <message>
+        <source>Bars: disk %</source>
+        <translation>Thanh: % đĩa</translation>
+    </message>
+    <message>
+        <source>Bars: disk bytes</source>
+        <translation>Thanh: byte đĩa</translation>
+    </message>
+    <message>
+        <source>Bars: bytes in</source>
+        <translation>Thanh: byte vào</translation>
+    </message>
+    <message>
+        <source>What the bars measure</source>
+        <translation>Đại lượng mà các thanh biểu thị</translation>
+    </message>
+    <message>
+        <source>Choose a topic</source>
+        <translation>Chọn topic</translation>
+    </message>
+    <message>
+        <source>Topic: %1</source>
+        <translation>Topic: %1</translation>
+    </message>
+    <message>
+        <source>Replay of %1, read-only</source>
+        <translation>Phát lại lúc %1, chỉ đọc</translation>
+    </message>
+    <message>
+        <source>No topic</source>
+        <translation>Không chọn topic</translation>
+    </message>
+    <message>
+        <source>Filter topics</source>
+        <translation>Lọc topic</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>thêm %n</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13123,6 +14077,22 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Broker %1</source>
         <translation>Broker %1</translation>
     </message>
+    <message>
+        <source>No rack</source>
+        <translation>Không có rack</translation>
+    </message>
+    <message>
+        <source>AZ %1</source>
+        <translation>AZ %1</translation>
+    </message>
+    <message>
+        <source>Out of sync: %1</source>
+        <translation>Chưa đồng bộ: %1</translation>
+    </message>
+    <message>
+        <source>Offline: %1</source>
+        <translation>Ngoại tuyến: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::PartitionPanes</name>
@@ -13198,14 +14168,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>đang đuổi theo</translation>
     </message>
     <message>
-        <source>1 partition</source>
-        <translation>1 partition</translation>
-    </message>
-    <message>
-        <source>%1 partitions</source>
-        <translation>%1 partition</translation>
-    </message>
-    <message>
         <source>its leader, broker %1, is %2</source>
         <translation>leader của nó, broker %1, %2</translation>
     </message>
@@ -13258,18 +14220,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>bị cô lập cùng AZ</translation>
     </message>
     <message>
-        <source>%1 partitions (%2 internal)</source>
-        <translation>%1 partition (%2 nội bộ)</translation>
-    </message>
-    <message>
-        <source>1 internal partition</source>
-        <translation>1 partition nội bộ</translation>
-    </message>
-    <message>
-        <source>%1 internal partitions</source>
-        <translation>%1 partition nội bộ</translation>
-    </message>
-    <message>
         <source>volume full</source>
         <translation>ổ đĩa đầy</translation>
     </message>
@@ -13292,6 +14242,22 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Writes may be refused: some replicas are out of sync, and min.insync.replicas has not been read.</source>
         <translation>Việc ghi có thể bị từ chối: một số replica không đồng bộ, và chưa đọc được min.insync.replicas.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 internal partition(s)</source>
+        <translation>
+            <numerusform>%1 partition nội bộ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 + %2 internal</source>
+        <translation>%1 + %2 nội bộ</translation>
     </message>
 </context>
 <context>
@@ -13333,20 +14299,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cuối log</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>Kích thước</translation>
-    </message>
-    <message>
         <source>Epoch</source>
         <translation>Epoch</translation>
     </message>
     <message>
         <source>ISR: %1</source>
         <translation>ISR: %1</translation>
-    </message>
-    <message>
-        <source>%1 bytes on the leader</source>
-        <translation>%1 byte trên leader</translation>
     </message>
     <message>
         <source>Leader epoch: increases with each leader change</source>
@@ -13360,9 +14318,21 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>In assignment order. ★ preferred leader; filled: leader; outlined: in sync; hatched: catching up; dashed ✕: offline. The colour shows the AZ</source>
         <translation>Theo thứ tự phân công. ★ leader ưu tiên; tô đặc: leader; viền: đồng bộ; gạch chéo: đang bắt kịp; nét đứt ✕: ngoại tuyến. Màu cho biết AZ</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 byte(s) on the leader, %2 in the remote store</source>
+        <translation>
+            <numerusform>%1 byte trên leader, %2 trong kho từ xa</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 byte(s) on the leader</source>
+        <translation>
+            <numerusform>%1 byte trên leader</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>%1 bytes on the leader, %2 in the remote store</source>
-        <translation>%1 byte trên leader, %2 trong kho từ xa</translation>
+        <source>Leader size</source>
+        <translation>Cỡ trên leader</translation>
     </message>
 </context>
 <context>
@@ -13400,20 +14370,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Ô lớn hơn</translation>
     </message>
     <message>
-        <source>■&#xa0;leader  □&#xa0;in&#xa0;sync  ▨&#xa0;catching&#xa0;up  ☒&#xa0;offline</source>
-        <translation>■&#xa0;leader  □&#xa0;đồng&#xa0;bộ  ▨&#xa0;đang&#xa0;đuổi&#xa0;theo  ☒&#xa0;ngoại&#xa0;tuyến</translation>
-    </message>
-    <message>
         <source>Broker %1</source>
         <translation>Broker %1</translation>
-    </message>
-    <message>
-        <source>%1 in 1 topic</source>
-        <translation>%1 trong 1 topic</translation>
-    </message>
-    <message>
-        <source>%1 in %2 topics</source>
-        <translation>%1 trong %2 topic</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -13422,10 +14380,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>worst first</source>
         <translation>tệ nhất trước</translation>
-    </message>
-    <message>
-        <source>%1 partitions are filtered out.</source>
-        <translation>%1 partition bị lọc đi.</translation>
     </message>
     <message>
         <source>Show all partitions</source>
@@ -13448,10 +14402,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có partition để hiện</translation>
     </message>
     <message>
-        <source>%1 of %2 partitions are not healthy</source>
-        <translation>%1 trong %2 partition không ổn</translation>
-    </message>
-    <message>
         <source>Topics</source>
         <translation>Topic</translation>
     </message>
@@ -13468,8 +14418,34 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Lọc partition</translation>
     </message>
     <message>
-        <source>%1 (%2 internal)</source>
-        <translation>%1 (%2 nội bộ)</translation>
+        <source>Fit</source>
+        <translation>Vừa khung</translation>
+    </message>
+    <message>
+        <source>Fit all squares</source>
+        <translation>Thu vừa mọi ô</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %2 topic(s)</source>
+        <translation>
+            <numerusform>%1 trong %2 topic</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 + %2 internal</source>
+        <translation>%1 + %2 nội bộ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s) are filtered out.</source>
+        <translation>
+            <numerusform>%1 partition bị lọc đi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 partition(s) are not healthy</source>
+        <translation>
+            <numerusform>%1 trong %2 partition không ổn</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13499,12 +14475,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có partition để hiện</translation>
     </message>
     <message>
-        <source>%1 has %2 partitions. Keys may map to other partitions afterwards, and the count cannot be reduced.</source>
-        <translation>%1 có %2 partition. Sau đó khóa có thể ứng với partition khác, và không thể giảm số partition.</translation>
-    </message>
-    <message>
         <source>New partition count</source>
         <translation>Số partition mới</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %2 partition(s). Keys may map to other partitions afterwards, and the count cannot be reduced.</source>
+        <translation>
+            <numerusform>%1 có %2 partition. Sau đó khóa có thể ứng với partition khác, và không thể giảm số partition.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13540,10 +14518,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>empty: zero bytes, not null</source>
         <translation>trống: không byte nào, không phải null</translation>
-    </message>
-    <message>
-        <source>%1 bytes</source>
-        <translation>%1 byte</translation>
     </message>
     <message>
         <source>JSON ✓</source>
@@ -13588,6 +14562,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Value</source>
         <translation>Giá trị</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 byte(s)</source>
+        <translation>
+            <numerusform>%1 byte</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13953,6 +14933,1087 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::PlanApply</name>
+    <message>
+        <source>A plan must be a regular file of at most %1.</source>
+        <translation>Kế hoạch phải là một tệp thông thường, tối đa %1.</translation>
+    </message>
+    <message>
+        <source>No changes are planned.</source>
+        <translation>Chưa có thay đổi dự kiến nào.</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Đang lập kế hoạch…</translation>
+    </message>
+    <message>
+        <source>A change is refused.</source>
+        <translation>Có thay đổi bị từ chối.</translation>
+    </message>
+    <message>
+        <source>Nothing would change.</source>
+        <translation>Sẽ không có gì thay đổi.</translation>
+    </message>
+    <message>
+        <source>Plan failed</source>
+        <translation>Kế hoạch thất bại</translation>
+    </message>
+    <message>
+        <source>Apply the planned changes to %1?</source>
+        <translation>Áp dụng các thay đổi dự kiến cho %1?</translation>
+    </message>
+    <message>
+        <source>Without a throttle, the copying can slow clients down.</source>
+        <translation>Nếu không giới hạn tốc độ, việc sao chép có thể làm client chậm đi.</translation>
+    </message>
+    <message>
+        <source>You can pause, cancel or revert the moves.</source>
+        <translation>Bạn có thể tạm dừng, hủy hoặc đảo ngược các lượt chuyển.</translation>
+    </message>
+    <message>
+        <source>New risk: %1</source>
+        <translation>Rủi ro mới: %1</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Planned moves</source>
+        <translation>Các lượt chuyển dự kiến</translation>
+    </message>
+    <message>
+        <source>The numbers are broker IDs. The first replica is the preferred leader.</source>
+        <translation>Các số là ID của broker. Replica đầu tiên là leader ưu tiên.</translation>
+    </message>
+    <message>
+        <source>Plan files (*.json)</source>
+        <translation>Tệp kế hoạch (*.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>Open a plan file</source>
+        <translation>Mở tệp kế hoạch</translation>
+    </message>
+    <message>
+        <source>Cannot open %1</source>
+        <translation>Không mở được %1</translation>
+    </message>
+    <message>
+        <source>Cannot revert the plan</source>
+        <translation>Không đảo ngược được kế hoạch</translation>
+    </message>
+    <message numerus="yes">
+        <source>Closing %1 discards %n planned change(s) that you have not applied.</source>
+        <translation>
+            <numerusform>Đóng %1 sẽ bỏ %n thay đổi dự kiến mà bạn chưa áp dụng.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan of %1 has not ended. If this window runs it, closing interrupts it: no further move starts until you connect again and resume it.</source>
+        <translation>Kế hoạch của %1 chưa kết thúc. Nếu cửa sổ này đang chạy nó, việc đóng sẽ làm nó gián đoạn: không lượt chuyển nào bắt đầu nữa cho đến khi bạn kết nối lại và tiếp tục.</translation>
+    </message>
+    <message>
+        <source>Close with an unfinished plan?</source>
+        <translation>Đóng khi kế hoạch chưa xong?</translation>
+    </message>
+    <message>
+        <source>Close anyway</source>
+        <translation>Vẫn đóng</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanControl</name>
+    <message>
+        <source>Throttle of the plan</source>
+        <translation>Giới hạn tốc độ của kế hoạch</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Apply and resume</source>
+        <translation>Áp dụng và tiếp tục</translation>
+    </message>
+    <message>
+        <source>Cancel the plan?</source>
+        <translation>Hủy kế hoạch?</translation>
+    </message>
+    <message>
+        <source>Moves in progress are rolled back, and no others start. Completed moves stay, and you can revert them afterwards.</source>
+        <translation>Các lượt chuyển đang chạy được hoàn lại, và không lượt nào khác bắt đầu. Các lượt đã xong được giữ nguyên, và bạn có thể đảo ngược chúng sau.</translation>
+    </message>
+    <message>
+        <source>Cancel the plan</source>
+        <translation>Hủy kế hoạch</translation>
+    </message>
+    <message>
+        <source>Keep the plan</source>
+        <translation>Giữ kế hoạch</translation>
+    </message>
+    <message>
+        <source>Revert the last plan</source>
+        <translation>Đảo ngược kế hoạch gần nhất</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>Đảo ngược</translation>
+    </message>
+    <message>
+        <source>Pause the plan</source>
+        <translation>Tạm dừng kế hoạch</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Tạm dừng</translation>
+    </message>
+    <message>
+        <source>Resume the plan</source>
+        <translation>Tiếp tục kế hoạch</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Tiếp tục</translation>
+    </message>
+    <message>
+        <source>Cancel the plan…</source>
+        <translation>Hủy kế hoạch…</translation>
+    </message>
+    <message>
+        <source>Cancel…</source>
+        <translation>Hủy…</translation>
+    </message>
+    <message>
+        <source>Change the throttle of the plan…</source>
+        <translation>Đổi giới hạn tốc độ của kế hoạch…</translation>
+    </message>
+    <message>
+        <source>Throttle…</source>
+        <translation>Giới hạn…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanDraftView</name>
+    <message>
+        <source>Planned changes</source>
+        <translation>Thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Làm lại</translation>
+    </message>
+    <message>
+        <source>Then balance all topics</source>
+        <translation>Sau đó cân bằng mọi topic</translation>
+    </message>
+    <message>
+        <source>Show all moves</source>
+        <translation>Xem mọi lượt chuyển</translation>
+    </message>
+    <message>
+        <source>Save as JSON…</source>
+        <translation>Lưu dạng JSON…</translation>
+    </message>
+    <message>
+        <source>Nothing to undo.</source>
+        <translation>Không có gì để hoàn tác.</translation>
+    </message>
+    <message>
+        <source>Nothing to redo.</source>
+        <translation>Không có gì để làm lại.</translation>
+    </message>
+    <message>
+        <source>Kafka does not move existing partitions to a new broker.</source>
+        <translation>Kafka không tự chuyển các partition hiện có sang broker mới.</translation>
+    </message>
+    <message>
+        <source>No replica moves</source>
+        <translation>Không replica nào phải chuyển</translation>
+    </message>
+    <message>
+        <source>For ripariumctl reassign execute and kafka-reassign-partitions.sh</source>
+        <translation>Dùng cho ripariumctl reassign execute và kafka-reassign-partitions.sh</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Đang lập kế hoạch…</translation>
+    </message>
+    <message>
+        <source>Remove the change “%1”</source>
+        <translation>Bỏ thay đổi “%1”</translation>
+    </message>
+    <message>
+        <source>Remove this change</source>
+        <translation>Bỏ thay đổi này</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanFiguresView</name>
+    <message>
+        <source>yes</source>
+        <translation>có</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>không</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Hiện tại</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Sau</translation>
+    </message>
+    <message>
+        <source>The controllers keep their quorum, and every partition takes writes with acks=all</source>
+        <translation>Các controller giữ được quorum, và mọi partition vẫn nhận ghi với acks=all</translation>
+    </message>
+    <message>
+        <source>Fullest disk</source>
+        <translation>Đĩa đầy nhất</translation>
+    </message>
+    <message>
+        <source>The highest disk usage of a broker</source>
+        <translation>Mức dùng đĩa cao nhất của một broker</translation>
+    </message>
+    <message>
+        <source>Busiest broker</source>
+        <translation>Broker bận nhất</translation>
+    </message>
+    <message>
+        <source>The most that producers write to one broker</source>
+        <translation>Lượng ghi lớn nhất của các producer vào một broker</translation>
+    </message>
+    <message>
+        <source>Most replicas</source>
+        <translation>Nhiều replica nhất</translation>
+    </message>
+    <message>
+        <source>The most replicas on one broker</source>
+        <translation>Số replica lớn nhất trên một broker</translation>
+    </message>
+    <message>
+        <source>Most leaders</source>
+        <translation>Nhiều leader nhất</translation>
+    </message>
+    <message>
+        <source>The most leaders on one broker</source>
+        <translation>Số leader lớn nhất trên một broker</translation>
+    </message>
+    <message>
+        <source>Survives a broker failure</source>
+        <translation>Chịu được mất broker</translation>
+    </message>
+    <message>
+        <source>Survives an AZ outage</source>
+        <translation>Chịu được mất AZ</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanGoalDialog</name>
+    <message>
+        <source>Reassign partitions</source>
+        <translation>Gán lại partition</translation>
+    </message>
+    <message>
+        <source>Balance across all brokers</source>
+        <translation>Cân bằng trên mọi broker</translation>
+    </message>
+    <message>
+        <source>Drain brokers</source>
+        <translation>Dọn trống broker</translation>
+    </message>
+    <message>
+        <source>Change the replication factor</source>
+        <translation>Đổi hệ số sao chép</translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>Mục tiêu</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>Số replica</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Then remove them from the cluster</source>
+        <translation>Sau đó gỡ chúng khỏi cluster</translation>
+    </message>
+    <message>
+        <source>Add to planned changes</source>
+        <translation>Thêm vào thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Apply now</source>
+        <translation>Áp dụng ngay</translation>
+    </message>
+    <message>
+        <source>Select at least one broker.</source>
+        <translation>Hãy chọn ít nhất một broker.</translation>
+    </message>
+    <message>
+        <source>Select at least one topic.</source>
+        <translation>Hãy chọn ít nhất một topic.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes %n change(s) that you have already planned.</source>
+        <translation>
+            <numerusform>Đã gồm %n thay đổi mà bạn dự kiến trước đó.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Review it on Overview, together with other changes (Enter)</source>
+        <translation>Xem lại ở trang Tổng quan, cùng các thay đổi khác (Enter)</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanLimitsEdit</name>
+    <message>
+        <source> MB/s</source>
+        <translation> MB/s</translation>
+    </message>
+    <message>
+        <source>no throttle</source>
+        <translation>không giới hạn</translation>
+    </message>
+    <message>
+        <source>Replication throttle for each broker, inbound and outbound</source>
+        <translation>Giới hạn tốc độ sao chép mỗi broker, cả chiều vào và ra</translation>
+    </message>
+    <message>
+        <source>How many replicas one broker sends or receives at a time</source>
+        <translation>Số replica mà một broker gửi hoặc nhận cùng lúc</translation>
+    </message>
+    <message>
+        <source>Throttle per broker</source>
+        <translation>Giới hạn mỗi broker</translation>
+    </message>
+    <message>
+        <source>Moves per broker</source>
+        <translation>Số lượt mỗi broker</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanPanel</name>
+    <message>
+        <source>Planned changes</source>
+        <translation>Thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Moves in progress</source>
+        <translation>Các lượt chuyển đang chạy</translation>
+    </message>
+    <message>
+        <source>Plan a balance</source>
+        <translation>Lập kế hoạch cân bằng</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>Để sau</translation>
+    </message>
+    <message>
+        <source>Balance the cluster?</source>
+        <translation>Cân bằng cluster?</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Bỏ thay đổi</translation>
+    </message>
+    <message>
+        <source>Apply…</source>
+        <translation>Áp dụng…</translation>
+    </message>
+    <message numerus="yes">
+        <source>No replica of your topics is on broker(s) %1. Kafka does not move existing partitions to a new broker.</source>
+        <translation>
+            <numerusform>Broker %1 chưa có replica nào của các topic của bạn. Kafka không tự chuyển các partition hiện có sang broker mới.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing changes until you apply.</source>
+        <translation>Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanProgressView</name>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Progress of the plan</source>
+        <translation>Tiến độ của kế hoạch</translation>
+    </message>
+    <message>
+        <source>no throttle</source>
+        <translation>không giới hạn</translation>
+    </message>
+    <message numerus="yes">
+        <source>Per broker: %1, %n move(s) at a time</source>
+        <translation>
+            <numerusform>Mỗi broker: %1, %n lượt chuyển cùng lúc</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Moves in progress continue, and no others start.</source>
+        <translation>Các lượt chuyển đang chạy vẫn tiếp tục, và không lượt nào khác bắt đầu.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanStatusButton</name>
+    <message>
+        <source>Show it on Overview</source>
+        <translation>Xem ở trang Tổng quan</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n planned change(s)</source>
+        <translation>
+            <numerusform>%n thay đổi dự kiến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unused broker(s)</source>
+        <translation>
+            <numerusform>%n broker chưa dùng</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanText</name>
+    <message>
+        <source>all topics</source>
+        <translation>mọi topic</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln topic(s)</source>
+        <translation>
+            <numerusform>%Ln topic</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Balance %1</source>
+        <translation>Cân bằng %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Drain and remove broker(s) %1</source>
+        <translation>
+            <numerusform>Dọn trống và gỡ broker %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Drain broker(s) %1</source>
+        <translation>
+            <numerusform>Dọn trống broker %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replication factor %1 for %2</source>
+        <translation>Hệ số sao chép %1 cho %2</translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <translation>Chuyển %1</translation>
+    </message>
+    <message>
+        <source>Make broker %1 the leader of %2</source>
+        <translation>Đặt broker %1 làm leader của %2</translation>
+    </message>
+    <message>
+        <source>Assign %1 to %2</source>
+        <translation>Gán %1 cho %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Add %n broker(s)</source>
+        <translation>
+            <numerusform>Thêm %n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Move broker %1 to AZ %2</source>
+        <translation>Chuyển broker %1 sang AZ %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>broker(s) %1 in AZ %2</source>
+        <translation>
+            <numerusform>broker %1 ở AZ %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replica(s) to copy</source>
+        <translation>
+            <numerusform>%Ln replica cần chép</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replica(s) to delete</source>
+        <translation>
+            <numerusform>%Ln replica cần xóa</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new leader(s)</source>
+        <translation>
+            <numerusform>%Ln leader mới</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Adding brokers</source>
+        <translation>Đang thêm broker</translation>
+    </message>
+    <message>
+        <source>Moving replicas</source>
+        <translation>Đang chuyển replica</translation>
+    </message>
+    <message>
+        <source>Electing leaders</source>
+        <translation>Đang bầu leader</translation>
+    </message>
+    <message>
+        <source>Removing brokers</source>
+        <translation>Đang gỡ broker</translation>
+    </message>
+    <message>
+        <source>Topic %1 does not exist.</source>
+        <translation>Topic %1 không tồn tại.</translation>
+    </message>
+    <message>
+        <source>Partition %1 does not exist.</source>
+        <translation>Partition %1 không tồn tại.</translation>
+    </message>
+    <message>
+        <source>Broker %1 does not exist.</source>
+        <translation>Broker %1 không tồn tại.</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, which does not exist.</source>
+        <translation>%1 không dùng được broker %2 vì broker này không tồn tại.</translation>
+    </message>
+    <message>
+        <source>The plan lists %1 twice. Remove one of the entries.</source>
+        <translation>Kế hoạch liệt kê %1 hai lần. Hãy bỏ một mục.</translation>
+    </message>
+    <message>
+        <source>%1 already has a replica on broker %2.</source>
+        <translation>%1 đã có replica trên broker %2.</translation>
+    </message>
+    <message>
+        <source>The replication factor must be at least 1.</source>
+        <translation>Hệ số sao chép phải ít nhất là 1.</translation>
+    </message>
+    <message>
+        <source>%1 needs at least one replica.</source>
+        <translation>%1 cần ít nhất một replica.</translation>
+    </message>
+    <message>
+        <source>%1 has no replica on broker %2.</source>
+        <translation>%1 không có replica trên broker %2.</translation>
+    </message>
+    <message>
+        <source>The plan is stale: the topic of %1 was re-created. Make a new plan.</source>
+        <translation>Kế hoạch đã cũ: topic của %1 đã được tạo lại. Hãy lập kế hoạch mới.</translation>
+    </message>
+    <message>
+        <source>The plan is stale: %1 has other replicas now. Make a new plan.</source>
+        <translation>Kế hoạch đã cũ: %1 hiện có các replica khác. Hãy lập kế hoạch mới.</translation>
+    </message>
+    <message>
+        <source>The plan is stale: broker %1 already exists. Make a new plan.</source>
+        <translation>Kế hoạch đã cũ: broker %1 đã tồn tại. Hãy lập kế hoạch mới.</translation>
+    </message>
+    <message>
+        <source>%1 has no leader to copy from. Start one of its brokers first.</source>
+        <translation>%1 không có leader để chép dữ liệu. Hãy khởi động một broker của nó trước.</translation>
+    </message>
+    <message>
+        <source>%1 is already moving. Wait for that move, or cancel it.</source>
+        <translation>%1 đang được chuyển. Hãy chờ hoặc hủy lượt chuyển đó.</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, which is offline.</source>
+        <translation>%1 không dùng được broker %2 vì broker này đang ngoại tuyến.</translation>
+    </message>
+    <message>
+        <source>%1 has a replica on the offline broker %2. Start or drain that broker.</source>
+        <translation>%1 có replica trên broker %2 đang ngoại tuyến. Hãy khởi động hoặc dọn trống broker đó.</translation>
+    </message>
+    <message>
+        <source>Broker %1 cannot lead %2 until its replica is in sync.</source>
+        <translation>Broker %1 chưa thể làm leader của %2 khi replica của nó chưa đồng bộ.</translation>
+    </message>
+    <message>
+        <source>The size of %1 has not been read, so it may not fit on broker %2.</source>
+        <translation>Chưa đọc được kích thước của %1, nên nó có thể không vừa broker %2.</translation>
+    </message>
+    <message>
+        <source>%1 cannot lose a replica until its min.insync.replicas has been read.</source>
+        <translation>%1 chưa thể bớt replica khi chưa đọc được min.insync.replicas của nó.</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, which the plan drains.</source>
+        <translation>%1 không dùng được broker %2 vì kế hoạch dọn trống broker này.</translation>
+    </message>
+    <message>
+        <source>Too few brokers for %1: it needs %2, and %3 can be used. Add a broker first.</source>
+        <translation>Không đủ broker cho %1: cần %2, nhưng chỉ dùng được %3. Hãy thêm broker trước.</translation>
+    </message>
+    <message>
+        <source>%1 would have a replication factor of %2. Lower its min.insync.replicas of %3 first.</source>
+        <translation>%1 sẽ có hệ số sao chép %2. Hãy giảm min.insync.replicas (hiện là %3) trước.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 would have %2 of its %n replica(s) in AZ %3. It needs a broker in another AZ.</source>
+        <translation>
+            <numerusform>%1 sẽ có %2 trong %n replica ở AZ %3. Nó cần một broker ở AZ khác.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 would fill broker %2 to %3 %, and the limit is %4 %. Grow its storage first.</source>
+        <translation>%1 sẽ làm broker %2 đầy %3 %, mà giới hạn là %4 %. Hãy tăng dung lượng trước.</translation>
+    </message>
+    <message>
+        <source>%1 would lose a healthy replica. Move the failing one on broker %2 first.</source>
+        <translation>%1 sẽ mất một replica tốt. Hãy chuyển replica lỗi trên broker %2 trước.</translation>
+    </message>
+    <message>
+        <source>Only a local cluster can add and remove brokers.</source>
+        <translation>Chỉ cluster cục bộ mới thêm và gỡ được broker.</translation>
+    </message>
+    <message>
+        <source>Broker %1 cannot be removed while it has a replica of %2.</source>
+        <translation>Không gỡ được broker %1 khi nó còn replica của %2.</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the last one in AZ %2. Add a broker there first.</source>
+        <translation>Broker %1 là broker cuối cùng ở AZ %2. Hãy thêm một broker vào đó trước.</translation>
+    </message>
+    <message>
+        <source>The cluster cannot have this layout: %1</source>
+        <translation>Cluster không thể có bố cục này: %1</translation>
+    </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Broker %1 in AZ %2</source>
+        <translation>Broker %1 ở AZ %2</translation>
+    </message>
+    <message>
+        <source>%1 (offline)</source>
+        <translation>%1 (ngoại tuyến)</translation>
+    </message>
+    <message>
+        <source>Revert the last plan</source>
+        <translation>Đảo ngược kế hoạch gần nhất</translation>
+    </message>
+    <message>
+        <source>Waits for the refused change above</source>
+        <translation>Chờ thay đổi bị từ chối ở trên</translation>
+    </message>
+    <message>
+        <source>from broker %1 to broker %2</source>
+        <translation>từ broker %1 sang broker %2</translation>
+    </message>
+    <message>
+        <source>Already balanced</source>
+        <translation>Đã cân bằng</translation>
+    </message>
+    <message>
+        <source>No replica moves</source>
+        <translation>Không replica nào phải chuyển</translation>
+    </message>
+    <message>
+        <source>Adds %1.</source>
+        <translation>Thêm %1.</translation>
+    </message>
+    <message>
+        <source>Reassigns %1: %2.</source>
+        <translation>Gán lại %1: %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Removes broker(s) %1, which cannot be reverted.</source>
+        <translation>
+            <numerusform>Gỡ broker %1; việc này không đảo ngược được.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The amount to copy is not known.</source>
+        <translation>Chưa biết lượng dữ liệu cần chép.</translation>
+    </message>
+    <message>
+        <source>No data to copy.</source>
+        <translation>Không có dữ liệu cần chép.</translation>
+    </message>
+    <message>
+        <source>%1 to copy.</source>
+        <translation>Cần chép %1.</translation>
+    </message>
+    <message>
+        <source>%1 to copy, about %2.</source>
+        <translation>Cần chép %1, khoảng %2.</translation>
+    </message>
+    <message>
+        <source>The cluster has changed, so the moves were planned again.</source>
+        <translation>Cluster đã thay đổi, nên các lượt chuyển đã được tính lại.</translation>
+    </message>
+    <message>
+        <source>Producers write faster than this throttle, so the copy would never finish.</source>
+        <translation>Producer ghi nhanh hơn giới hạn này, nên việc sao chép sẽ không bao giờ xong.</translation>
+    </message>
+    <message>
+        <source>A broker does not report its free disk space. Check that the replicas fit.</source>
+        <translation>Có broker không báo dung lượng đĩa còn trống. Hãy kiểm tra xem các replica có vừa không.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln partition(s) left out. %1</source>
+        <translation>
+            <numerusform>%Ln partition bị bỏ qua. %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The cluster does not report enough to tell.</source>
+        <translation>Cluster không báo đủ thông tin để kết luận.</translation>
+    </message>
+    <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>AZ %1</source>
+        <translation>AZ %1</translation>
+    </message>
+    <message>
+        <source>Without %1, the controllers lose their quorum.</source>
+        <translation>Nếu mất %1, các controller mất quorum.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Without %1, writes with acks=all fail in %Ln partition(s).</source>
+        <translation>
+            <numerusform>Nếu mất %1, việc ghi với acks=all thất bại ở %Ln partition.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Plan blocked</source>
+        <translation>Kế hoạch bị chặn</translation>
+    </message>
+    <message>
+        <source>Plan paused</source>
+        <translation>Kế hoạch tạm dừng</translation>
+    </message>
+    <message>
+        <source>Plan interrupted</source>
+        <translation>Kế hoạch bị gián đoạn</translation>
+    </message>
+    <message>
+        <source>Cancelling the plan</source>
+        <translation>Đang hủy kế hoạch</translation>
+    </message>
+    <message>
+        <source>Plan cancelled</source>
+        <translation>Đã hủy kế hoạch</translation>
+    </message>
+    <message>
+        <source>Plan completed</source>
+        <translation>Kế hoạch đã xong</translation>
+    </message>
+    <message>
+        <source>Plan failed</source>
+        <translation>Kế hoạch thất bại</translation>
+    </message>
+    <message>
+        <source>New brokers: %1</source>
+        <translation>Broker mới: %1</translation>
+    </message>
+    <message>
+        <source>Removed brokers: %1</source>
+        <translation>Broker đã gỡ: %1</translation>
+    </message>
+    <message>
+        <source>Brokers to remove: %1</source>
+        <translation>Broker cần gỡ: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln partition(s) done</source>
+        <translation>
+            <numerusform>Đã xong %1 trong %Ln partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln partition(s) skipped</source>
+        <translation>
+            <numerusform>Đã bỏ qua %Ln partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 copied</source>
+        <translation>Đã chép %1 trong %2</translation>
+    </message>
+    <message>
+        <source>About %1 left</source>
+        <translation>Còn khoảng %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlannedChangeDialog</name>
+    <message>
+        <source>Add to planned changes</source>
+        <translation>Thêm vào thay đổi dự kiến</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlannedChanges</name>
+    <message>
+        <source>Another plan has not ended. Let it finish, or cancel it on Overview.</source>
+        <translation>Một kế hoạch khác chưa kết thúc. Hãy chờ nó xong, hoặc hủy nó ở trang Tổng quan.</translation>
+    </message>
+    <message>
+        <source>A plan file or a revert cannot be edited. Apply or discard it first.</source>
+        <translation>Không sửa được tệp kế hoạch hay kế hoạch đảo ngược. Hãy áp dụng hoặc bỏ nó trước.</translation>
+    </message>
+    <message>
+        <source>Broker %1 is already the leader.</source>
+        <translation>Broker %1 đã là leader.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlannedMovesModel</name>
+    <message>
+        <source>Left out: %1</source>
+        <translation>Bỏ qua: %1</translation>
+    </message>
+    <message>
+        <source>copy to %1</source>
+        <translation>chép sang %1</translation>
+    </message>
+    <message>
+        <source>delete from %1</source>
+        <translation>xóa khỏi %1</translation>
+    </message>
+    <message>
+        <source>broker %1 leads</source>
+        <translation>broker %1 làm leader</translation>
+    </message>
+    <message>
+        <source>new order</source>
+        <translation>thứ tự mới</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Hiện tại</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Sau</translation>
+    </message>
+    <message>
+        <source>Data to copy</source>
+        <translation>Cần sao chép</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Thay đổi</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlannedMovesTable</name>
+    <message>
+        <source>Replicas before and after</source>
+        <translation>Replica trước và sau</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanningActions</name>
+    <message>
+        <source>Cannot plan this change</source>
+        <translation>Không dự kiến được thay đổi này</translation>
+    </message>
+    <message>
+        <source>This cluster was created through the MSK API, which cannot move a broker to another AZ.</source>
+        <translation>Cluster này được tạo qua API của MSK, vốn không chuyển được broker sang AZ khác.</translation>
+    </message>
+    <message>
+        <source>Broker %1 is only planned. Undo that change instead.</source>
+        <translation>Broker %1 mới chỉ là dự kiến. Hãy hoàn tác thay đổi đó.</translation>
+    </message>
+    <message>
+        <source>The removal of broker %1 is already planned.</source>
+        <translation>Việc gỡ broker %1 đã được dự kiến.</translation>
+    </message>
+    <message>
+        <source>Drain broker %1</source>
+        <translation>Dọn trống broker %1</translation>
+    </message>
+    <message>
+        <source>Drain brokers %1</source>
+        <translation>Dọn trống các broker %1</translation>
+    </message>
+    <message>
+        <source>Drain</source>
+        <translation>Dọn trống</translation>
+    </message>
+    <message numerus="yes">
+        <source>Drain %n broker(s)</source>
+        <translation>
+            <numerusform>Dọn trống %n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Drain and remove broker %1</source>
+        <translation>Dọn trống và gỡ broker %1</translation>
+    </message>
+    <message>
+        <source>Drain and remove brokers %1</source>
+        <translation>Dọn trống và gỡ các broker %1</translation>
+    </message>
+    <message>
+        <source>Drain and remove</source>
+        <translation>Dọn trống và gỡ</translation>
+    </message>
+    <message numerus="yes">
+        <source>Drain and remove %n broker(s)</source>
+        <translation>
+            <numerusform>Dọn trống và gỡ %n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Move broker %1 to another AZ…</source>
+        <translation>Chuyển broker %1 sang AZ khác…</translation>
+    </message>
+    <message>
+        <source>Move to another AZ…</source>
+        <translation>Chuyển sang AZ khác…</translation>
+    </message>
+    <message>
+        <source>Add a broker to AZ %1</source>
+        <translation>Thêm broker vào AZ %1</translation>
+    </message>
+    <message>
+        <source>Add a broker</source>
+        <translation>Thêm broker</translation>
+    </message>
+    <message>
+        <source>Balance the topic…</source>
+        <translation>Cân bằng topic này…</translation>
+    </message>
+    <message>
+        <source>Balance topics…</source>
+        <translation>Cân bằng các topic…</translation>
+    </message>
+    <message>
+        <source>Change the replication factor…</source>
+        <translation>Đổi hệ số sao chép…</translation>
+    </message>
+    <message>
+        <source>Make broker %1 the leader</source>
+        <translation>Đặt broker %1 làm leader</translation>
+    </message>
+    <message>
+        <source>Cancel the move…</source>
+        <translation>Hủy lượt chuyển…</translation>
+    </message>
+    <message>
+        <source>Move a replica…</source>
+        <translation>Chuyển một replica…</translation>
+    </message>
+    <message>
+        <source>Make a replica the leader…</source>
+        <translation>Đặt một replica làm leader…</translation>
+    </message>
+    <message>
+        <source>Add brokers…</source>
+        <translation>Thêm broker…</translation>
+    </message>
+    <message>
+        <source>Drain brokers…</source>
+        <translation>Dọn trống broker…</translation>
+    </message>
+    <message>
+        <source>Move a broker to another AZ…</source>
+        <translation>Chuyển một broker sang AZ khác…</translation>
+    </message>
+    <message>
+        <source>Open a plan file…</source>
+        <translation>Mở tệp kế hoạch…</translation>
+    </message>
+    <message>
+        <source>Show moves in progress</source>
+        <translation>Xem các lượt chuyển đang chạy</translation>
+    </message>
+    <message>
+        <source>Undo the planned change</source>
+        <translation>Hoàn tác thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Redo the planned change</source>
+        <translation>Làm lại thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Discard planned changes</source>
+        <translation>Bỏ các thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Save planned changes as JSON…</source>
+        <translation>Lưu các thay đổi dự kiến dạng JSON…</translation>
+    </message>
+    <message>
+        <source>Apply planned changes…</source>
+        <translation>Áp dụng các thay đổi dự kiến…</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Kế hoạch</translation>
+    </message>
+    <message>
+        <source>Planned changes</source>
+        <translation>Thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Reassign partitions…</source>
+        <translation>Gán lại partition…</translation>
+    </message>
+    <message>
+        <source>Only a local cluster can add and remove brokers.</source>
+        <translation>Chỉ cluster cục bộ mới thêm và gỡ được broker.</translation>
+    </message>
+    <message>
+        <source>Move to another broker…</source>
+        <translation>Chuyển sang broker khác…</translation>
+    </message>
+    <message>
+        <source>Show on Overview</source>
+        <translation>Xem ở trang Tổng quan</translation>
+    </message>
+</context>
+<context>
     <name>ui::PluginInstallDialog</name>
     <message>
         <source>Installation progress</source>
@@ -14130,6 +16191,135 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::Practices</name>
+    <message>
+        <source>Broker %1 has %2, and another has %3. Internal topics are not counted.</source>
+        <translation>Broker %1 có %2, còn một broker khác có %3. Không tính topic nội bộ.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The replication factor is %1 in %n topic(s)</source>
+        <translation>
+            <numerusform>Hệ số sao chép là %1 ở %n topic</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Partitions go offline whenever a broker restarts.</source>
+        <translation>Partition ngoại tuyến mỗi khi một broker khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Only one copy is left while a broker restarts.</source>
+        <translation>Chỉ còn một bản khi một broker khởi động lại.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Min ISR is not below the replication factor in %n topic(s)</source>
+        <translation>
+            <numerusform>Min ISR không nhỏ hơn hệ số sao chép ở %n topic</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Writes with acks=all fail whenever a broker restarts.</source>
+        <translation>Ghi với acks=all thất bại mỗi khi một broker khởi động lại.</translation>
+    </message>
+    <message numerus="yes">
+        <source>All replicas of a partition are in one AZ in %n topic(s)</source>
+        <translation>
+            <numerusform>Mọi replica của một partition nằm trong một AZ ở %n topic</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The partition goes offline with that AZ.</source>
+        <translation>Partition sẽ ngoại tuyến cùng AZ đó.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The brokers are in only %n AZ(s)</source>
+        <translation>
+            <numerusform>Các broker chỉ nằm trong %n AZ</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Use three AZs. On Amazon MSK, that needs a new cluster.</source>
+        <translation>Hãy dùng ba AZ. Trên Amazon MSK, việc này cần một cluster mới.</translation>
+    </message>
+    <message>
+        <source>Broker %1 has too many partitions for its size</source>
+        <translation>Broker %1 có quá nhiều partition so với kích cỡ</translation>
+    </message>
+    <message>
+        <source>It has %1, including followers, and MSK recommends at most %2. Spread them over more brokers, or use larger ones.</source>
+        <translation>Broker có %1, kể cả follower, còn MSK khuyến nghị tối đa %2. Hãy chia cho nhiều broker hơn hoặc dùng broker lớn hơn.</translation>
+    </message>
+    <message>
+        <source>Replicas are skewed</source>
+        <translation>Replica phân bố lệch</translation>
+    </message>
+    <message>
+        <source>Preferred leaders are skewed</source>
+        <translation>Leader ưu tiên phân bố lệch</translation>
+    </message>
+    <message>
+        <source>Disk usage is skewed</source>
+        <translation>Mức dùng đĩa bị lệch</translation>
+    </message>
+    <message>
+        <source>This production cluster accepts plaintext connections</source>
+        <translation>Cluster production này nhận kết nối không mã hóa</translation>
+    </message>
+    <message>
+        <source>Enable TLS, and use it for this connection.</source>
+        <translation>Hãy bật TLS và dùng cho kết nối này.</translation>
+    </message>
+    <message>
+        <source>Plan replication factor %1</source>
+        <translation>Lập kế hoạch hệ số sao chép %1</translation>
+    </message>
+    <message>
+        <source>Lower min ISR to %1…</source>
+        <translation>Giảm min ISR xuống %1…</translation>
+    </message>
+    <message>
+        <source>Plan a balance</source>
+        <translation>Lập kế hoạch cân bằng</translation>
+    </message>
+    <message numerus="yes">
+        <source>Plan %n more broker(s)</source>
+        <translation>
+            <numerusform>Lập kế hoạch thêm %n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>Sửa kết nối…</translation>
+    </message>
+    <message>
+        <source>min ISR (not read for every topic)</source>
+        <translation>min ISR (chưa đọc được cho mọi topic)</translation>
+    </message>
+    <message>
+        <source>spread over AZs (a rack is unknown)</source>
+        <translation>phân bố theo AZ (chưa biết một rack)</translation>
+    </message>
+    <message>
+        <source>partitions per broker (the broker size is unknown)</source>
+        <translation>số partition mỗi broker (chưa biết kích cỡ broker)</translation>
+    </message>
+    <message>
+        <source>disk space (not reported)</source>
+        <translation>dung lượng đĩa (không được báo cáo)</translation>
+    </message>
+    <message>
+        <source>skew of disk usage (a size is unknown)</source>
+        <translation>độ lệch mức dùng đĩa (chưa biết một kích thước)</translation>
+    </message>
+    <message>
+        <source>skew (a broker is down, or replicas are moving)</source>
+        <translation>độ lệch (một broker ngừng hoạt động hoặc replica đang di chuyển)</translation>
+    </message>
+    <message>
+        <source>Best practices not checked: %1</source>
+        <translation>Khuyến nghị chưa kiểm tra: %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::Preferences</name>
     <message>
         <source>When the window closes</source>
@@ -14224,6 +16414,28 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProblemCard</name>
+    <message>
+        <source>serious</source>
+        <translation>nghiêm trọng</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>cảnh báo</translation>
+    </message>
+    <message>
+        <source>notice</source>
+        <translation>lưu ý</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProblemList</name>
+    <message>
+        <source>No longer current</source>
+        <translation>Không còn nữa</translation>
+    </message>
+</context>
+<context>
     <name>ui::Problems</name>
     <message>
         <source>Show access</source>
@@ -14298,14 +16510,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>số replica đồng bộ ít hơn min.insync.replicas</translation>
     </message>
     <message>
-        <source>%1 has %2 of %3 replicas in sync</source>
-        <translation>%1 có %2/%3 replica đồng bộ</translation>
-    </message>
-    <message>
-        <source>%1 have %2 of %3 replicas in sync</source>
-        <translation>%1 có %2/%3 replica đồng bộ</translation>
-    </message>
-    <message>
         <source>writes still accepted: min.insync.replicas is %1</source>
         <translation>vẫn nhận ghi: min.insync.replicas là %1</translation>
     </message>
@@ -14332,10 +16536,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>There are no partitions yet</source>
         <translation>Chưa có partition nào</translation>
-    </message>
-    <message>
-        <source>%1 controllers left, %2 needed</source>
-        <translation>còn %1 controller, cần %2</translation>
     </message>
     <message>
         <source>The metadata quorum elects another active controller: %1</source>
@@ -14372,14 +16572,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>%1 is down for maintenance</source>
         <translation>%1 ngừng để bảo trì</translation>
-    </message>
-    <message>
-        <source>1 record</source>
-        <translation>1 bản ghi</translation>
-    </message>
-    <message>
-        <source>%1 records</source>
-        <translation>%1 bản ghi</translation>
     </message>
     <message>
         <source>%1 more</source>
@@ -14466,20 +16658,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>do bạn gây ra</translation>
     </message>
     <message>
-        <source>%1 of %2 controllers are online and electing a leader</source>
-        <translation>%1 trên %2 controller trực tuyến và đang bầu leader</translation>
-    </message>
-    <message>
-        <source>%1 of %2 controllers are online. Leader elections and topic creation need a majority</source>
-        <translation>%1 trên %2 controller trực tuyến. Bầu leader và tạo topic cần đa số</translation>
-    </message>
-    <message>
         <source>Losing one more controller would break the quorum</source>
         <translation>Mất thêm một controller sẽ mất quorum</translation>
-    </message>
-    <message>
-        <source>%1 of %2 controllers are online</source>
-        <translation>%1 trên %2 controller trực tuyến</translation>
     </message>
     <message>
         <source>cannot be written or read</source>
@@ -14690,132 +16870,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>vẫn ghi được và segment chưa sao chép vẫn ở trên broker, nhưng đọc từ xa có thể thất bại</translation>
     </message>
     <message>
-        <source>Client %1 is failing: %2</source>
-        <translation>Client %1 đang lỗi: %2</translation>
-    </message>
-    <message>
-        <source>Client %1 is degraded: %2</source>
-        <translation>Client %1 bị suy giảm: %2</translation>
-    </message>
-    <message>
-        <source>Show client</source>
-        <translation>Xem client</translation>
-    </message>
-    <message>
-        <source>More unhealthy clients: %1</source>
-        <translation>Client không ổn khác: %1</translation>
-    </message>
-    <message>
-        <source>Show denied requests</source>
-        <translation>Hiện yêu cầu bị từ chối</translation>
-    </message>
-    <message>
-        <source>Show group</source>
-        <translation>Xem group</translation>
-    </message>
-    <message>
-        <source>(no client.id)</source>
-        <translation>(không có client.id)</translation>
-    </message>
-    <message>
-        <source>Denied</source>
-        <translation>Bị từ chối</translation>
-    </message>
-    <message>
-        <source>Errors</source>
-        <translation>Lỗi</translation>
-    </message>
-    <message>
-        <source>requests for topic %1 fail with %2</source>
-        <translation>yêu cầu tới topic %1 thất bại với %2</translation>
-    </message>
-    <message>
-        <source>No response</source>
-        <translation>Không phản hồi</translation>
-    </message>
-    <message>
-        <source>topic %1 does not respond, because AZ %2 is cut off</source>
-        <translation>topic %1 không phản hồi, vì AZ %2 bị cắt rời</translation>
-    </message>
-    <message>
-        <source>topic %1 does not respond, because broker %2 is unreachable</source>
-        <translation>topic %1 không phản hồi, vì không liên lạc được với broker %2</translation>
-    </message>
-    <message>
-        <source>topic %1 does not respond</source>
-        <translation>topic %1 không phản hồi</translation>
-    </message>
-    <message>
-        <source>Requests to %1 time out until their brokers return or other replicas take over.</source>
-        <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc replica khác tiếp quản.</translation>
-    </message>
-    <message>
-        <source>Stalled</source>
-        <translation>Bị kẹt</translation>
-    </message>
-    <message>
-        <source>group %1 has stopped, %2 records behind</source>
-        <translation>group %1 đã dừng, còn trễ %2 bản ghi</translation>
-    </message>
-    <message>
-        <source>Lagging</source>
-        <translation>Đang trễ</translation>
-    </message>
-    <message>
-        <source>the lag of group %1 is %2 records and growing</source>
-        <translation>độ trễ của group %1 là %2 bản ghi và đang tăng</translation>
-    </message>
-    <message>
-        <source>Add consumers, up to one per partition, or process records faster.</source>
-        <translation>Hãy thêm consumer, tối đa một cho mỗi partition, hoặc xử lý bản ghi nhanh hơn.</translation>
-    </message>
-    <message>
-        <source>Retrying</source>
-        <translation>Đang thử lại</translation>
-    </message>
-    <message>
-        <source>its requests keep reaching brokers that are not the leader</source>
-        <translation>yêu cầu của nó liên tục đến các broker không phải leader</translation>
-    </message>
-    <message>
-        <source>Look for repeated leader changes in the Timeline.</source>
-        <translation>Hãy tìm các lần đổi leader lặp lại trong Dòng thời gian.</translation>
-    </message>
-    <message>
-        <source>Throttled</source>
-        <translation>Bị hãm</translation>
-    </message>
-    <message>
-        <source>a quota delays its requests by %1</source>
-        <translation>quota làm yêu cầu của nó chậm %1</translation>
-    </message>
-    <message>
-        <source>Raise the quota, or lower the client&apos;s rate.</source>
-        <translation>Hãy tăng quota, hoặc giảm tốc độ của client.</translation>
-    </message>
-    <message>
-        <source>Healthy</source>
-        <translation>Khỏe mạnh</translation>
-    </message>
-    <message>
-        <source>Disconnected</source>
-        <translation>Đã ngắt kết nối</translation>
-    </message>
-    <message>
         <source>a disk or a volume is full</source>
         <translation>một ổ đĩa đã đầy</translation>
-    </message>
-    <message>
-        <source>its requests go to broker %1, which is unreachable</source>
-        <translation>yêu cầu của nó được gửi tới broker %1, vốn không liên lạc được</translation>
-    </message>
-    <message>
-        <source>its requests go to broker %1, whose AZ %2 is cut off</source>
-        <translation>yêu cầu của nó được gửi tới broker %1, thuộc AZ %2 đang bị cắt rời</translation>
-    </message>
-    <message>
-        <source>It finds the new leaders when its requests time out. To shorten that, lower request.timeout.ms, or socket.timeout.ms in librdkafka.</source>
-        <translation>Nó sẽ tìm thấy leader mới khi các yêu cầu hết thời gian chờ. Để rút ngắn, hãy giảm request.timeout.ms, hoặc socket.timeout.ms trong librdkafka.</translation>
     </message>
     <message>
         <source>%1 goes offline</source>
@@ -14840,10 +16896,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>%1 is unaffected</source>
         <translation>%1 không bị ảnh hưởng</translation>
-    </message>
-    <message>
-        <source>It commits nothing. Check whether the consumer is paused or blocked.</source>
-        <translation>Nó không commit gì. Hãy kiểm tra consumer có bị tạm dừng hoặc bị chặn không.</translation>
     </message>
     <message>
         <source>%1 lost its volume</source>
@@ -14873,21 +16925,51 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>may refuse writes</source>
         <translation>có thể từ chối ghi</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s) are online and electing a leader</source>
+        <translation>
+            <numerusform>%1 trên %2 controller trực tuyến và đang bầu leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s) are online. Leader elections and topic creation need a majority</source>
+        <translation>
+            <numerusform>%1 trên %2 controller trực tuyến. Bầu leader và tạo topic cần đa số</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s) are online</source>
+        <translation>
+            <numerusform>%1 trên %2 controller trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %2 of %3 replica(s) in sync</source>
+        <translation>
+            <numerusform>%1 có %2/%3 replica đồng bộ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 have %2 of %3 replica(s) in sync</source>
+        <translation>
+            <numerusform>%1 có %2/%3 replica đồng bộ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 controller(s) left, %2 needed</source>
+        <translation>
+            <numerusform>còn %1 controller, cần %2</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ProblemsDock</name>
-    <message>
-        <source>serious</source>
-        <translation>nghiêm trọng</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>cảnh báo</translation>
-    </message>
-    <message>
-        <source>notice</source>
-        <translation>lưu ý</translation>
-    </message>
     <message>
         <source>Undo all</source>
         <translation>Hoàn tác tất cả</translation>
@@ -14899,10 +16981,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Undo</source>
         <translation>Hoàn tác</translation>
-    </message>
-    <message>
-        <source>%1 of %2 brokers done</source>
-        <translation>xong %1 trên %2 broker</translation>
     </message>
     <message>
         <source>%1 in ALARM</source>
@@ -14964,10 +17042,26 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Show schemas</source>
         <translation>Xem schema</translation>
     </message>
+    <message>
+        <source>Restarting controller %1</source>
+        <translation>Đang khởi động lại controller %1</translation>
+    </message>
     <message numerus="yes">
-        <source>%n found, most urgent first</source>
+        <source>%1 of %2 broker(s) done</source>
         <translation>
-            <numerusform>%n vấn đề, khẩn cấp nhất trước</numerusform>
+            <numerusform>xong %1 trên %2 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notice(s)</source>
+        <translation>
+            <numerusform>%n thông báo</numerusform>
         </translation>
     </message>
 </context>
@@ -15074,16 +17168,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>chưa xác nhận: acks là không</translation>
     </message>
     <message>
-        <source>%1 records sent</source>
-        <translation>đã gửi %1 bản ghi</translation>
-    </message>
-    <message>
         <source>stopped</source>
         <translation>đã dừng</translation>
-    </message>
-    <message>
-        <source>%1 records were sent before</source>
-        <translation>%1 bản ghi đã được gửi trước đó</translation>
     </message>
     <message>
         <source>Nothing was written.</source>
@@ -15177,6 +17263,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Send the record and keep the fields (Ctrl+Enter anywhere in this tab)</source>
         <translation>Gửi bản ghi và giữ nguyên các trường (Ctrl+Enter ở bất kỳ đâu trong thẻ này)</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 record(s) sent</source>
+        <translation>
+            <numerusform>đã gửi %1 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) were sent before</source>
+        <translation>
+            <numerusform>%1 bản ghi đã được gửi trước đó</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::Purpose</name>
@@ -15266,16 +17364,26 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>= %1 ms</translation>
     </message>
     <message>
-        <source>= %1 bytes</source>
-        <translation>= %1 byte</translation>
-    </message>
-    <message>
         <source>cluster default</source>
         <translation>mặc định của cluster</translation>
     </message>
     <message>
         <source>no limit</source>
         <translation>không giới hạn</translation>
+    </message>
+    <message>
+        <source>same as retention</source>
+        <translation>bằng thời hạn giữ</translation>
+    </message>
+    <message>
+        <source>%1 (cluster default)</source>
+        <translation>%1 (mặc định của cluster)</translation>
+    </message>
+    <message numerus="yes">
+        <source>= %1 byte(s)</source>
+        <translation>
+            <numerusform>= %1 byte</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15530,126 +17638,80 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::ReassignDialog</name>
+    <name>ui::ReassignmentProblems</name>
     <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
+        <source>The reassignment of %1 is stuck</source>
+        <translation>Việc gán lại %1 đang bị kẹt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln reassignment(s) are stuck</source>
+        <translation>
+            <numerusform>%Ln lượt gán lại đang bị kẹt</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Drain a broker</source>
-        <translation>Rút hết một broker</translation>
+        <source>Raise the throttle…</source>
+        <translation>Tăng giới hạn tốc độ…</translation>
     </message>
     <message>
-        <source>Broker to drain</source>
-        <translation>Broker cần rút hết</translation>
+        <source>Roll back…</source>
+        <translation>Hoàn tác…</translation>
     </message>
     <message>
-        <source>Broker %1 in AZ %2</source>
-        <translation>Broker %1 ở AZ %2</translation>
+        <source>there is no leader to copy from</source>
+        <translation>không có leader để sao chép</translation>
     </message>
     <message>
-        <source>Topic</source>
-        <translation>Topic</translation>
+        <source>broker %1 is offline</source>
+        <translation>broker %1 đang ngoại tuyến</translation>
     </message>
     <message>
-        <source>All topics</source>
-        <translation>Mọi topic</translation>
+        <source>broker %1 cannot reach the leader</source>
+        <translation>broker %1 không kết nối được tới leader</translation>
     </message>
     <message>
-        <source>then remove it from the cluster</source>
-        <translation>rồi gỡ nó khỏi cluster</translation>
+        <source>the disk of broker %1 is full</source>
+        <translation>đĩa của broker %1 đã đầy</translation>
     </message>
     <message>
-        <source>Throttle</source>
-        <translation>Giới hạn tốc độ</translation>
+        <source>producers write faster than the throttle lets broker %1 copy</source>
+        <translation>producer ghi nhanh hơn tốc độ mà broker %1 được phép sao chép</translation>
     </message>
     <message>
-        <source> MB/s</source>
-        <translation> MB/s</translation>
+        <source>broker %1 is not catching up</source>
+        <translation>broker %1 không bắt kịp</translation>
     </message>
     <message>
-        <source>Replicas before and after</source>
-        <translation>Replica trước và sau</translation>
+        <source>Cancel the plan…</source>
+        <translation>Hủy kế hoạch…</translation>
     </message>
     <message>
-        <source>broker %1: %2</source>
-        <translation>broker %1: %2</translation>
+        <source>The plan cannot be cancelled yet</source>
+        <translation>Chưa thể hủy kế hoạch</translation>
     </message>
     <message>
-        <source>Replicas on %1</source>
-        <translation>Replica trên %1</translation>
+        <source>The plan is waiting</source>
+        <translation>Kế hoạch đang chờ</translation>
     </message>
     <message>
-        <source>%1 would keep fewer replicas: there are not enough other brokers.</source>
-        <translation>%1 sẽ còn ít replica hơn: không đủ broker khác.</translation>
+        <source>The plan was interrupted</source>
+        <translation>Kế hoạch đã bị gián đoạn</translation>
     </message>
     <message>
-        <source>Drain and remove broker %1</source>
-        <translation>Rút hết và gỡ broker %1</translation>
+        <source>No further move starts, and its throttle stays on the cluster</source>
+        <translation>Không có lượt di chuyển mới nào bắt đầu, và giới hạn tốc độ vẫn còn trên cluster</translation>
     </message>
     <message>
-        <source>Reassign partitions</source>
-        <translation>Gán lại partition</translation>
+        <source>Resume</source>
+        <translation>Tiếp tục</translation>
     </message>
     <message>
-        <source>Goal</source>
-        <translation>Mục tiêu</translation>
+        <source>The last plan failed</source>
+        <translation>Kế hoạch gần nhất đã thất bại</translation>
     </message>
     <message>
-        <source>Balance across all brokers</source>
-        <translation>Cân bằng trên mọi broker</translation>
-    </message>
-    <message>
-        <source>Change the replication factor</source>
-        <translation>Đổi hệ số sao chép</translation>
-    </message>
-    <message>
-        <source>Replication factor</source>
-        <translation>Số replica</translation>
-    </message>
-    <message>
-        <source>no throttle</source>
-        <translation>không giới hạn</translation>
-    </message>
-    <message>
-        <source>Replication throttle for each broker, inbound and outbound</source>
-        <translation>Giới hạn tốc độ sao chép mỗi broker, cả chiều vào và ra</translation>
-    </message>
-    <message>
-        <source>Cancel pending reassignments</source>
-        <translation>Hủy các lần gán lại đang chờ</translation>
-    </message>
-    <message>
-        <source>Nothing to reassign.</source>
-        <translation>Không có gì để gán lại.</translation>
-    </message>
-    <message>
-        <source>%1 partitions will be reassigned, copying %2. Reads and writes continue.</source>
-        <translation>%1 partition sẽ được gán lại, cần chép %2. Vẫn đọc ghi được.</translation>
-    </message>
-    <message>
-        <source>Reassign %1 partitions</source>
-        <translation>Gán lại %1 partition</translation>
-    </message>
-    <message>
-        <source>The other brokers cannot take all replicas. Add a broker first.</source>
-        <translation>Các broker khác không nhận hết được replica. Hãy thêm broker trước.</translation>
-    </message>
-    <message>
-        <source>All %1 partitions have been reassigned.</source>
-        <translation>Đã gán lại cả %1 partition.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 partitions reassigned. You can close this window; the reassignment continues.</source>
-        <translation>Đã gán lại %1 trên %2 partition. Bạn có thể đóng cửa sổ này; việc gán lại vẫn tiếp tục.</translation>
-    </message>
-    <message>
-        <source>Pending reassignments were cancelled. Those partitions keep their original replicas.</source>
-        <translation>Đã hủy các lần gán lại đang chờ. Các partition đó giữ replica ban đầu.</translation>
-    </message>
-    <message>
-        <source>Broker</source>
-        <translation>Broker</translation>
+        <source>Dismiss</source>
+        <translation>Bỏ qua</translation>
     </message>
 </context>
 <context>
@@ -16086,10 +18148,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có khóa: producer tự chọn partition.</translation>
     </message>
     <message>
-        <source>%1 bytes before compression</source>
-        <translation>%1 byte trước khi nén</translation>
-    </message>
-    <message>
         <source>Partition</source>
         <translation>Partition</translation>
     </message>
@@ -16149,6 +18207,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>wrong format</source>
         <translation>sai định dạng</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 byte(s) before compression</source>
+        <translation>
+            <numerusform>%1 byte trước khi nén</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16230,10 +18294,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đang đọc…</translation>
     </message>
     <message>
-        <source>0 matches in %1 of %2 records.</source>
-        <translation>0 kết quả trong %1 trên %2 bản ghi.</translation>
-    </message>
-    <message>
         <source>No records here yet</source>
         <translation>Chưa có bản ghi nào</translation>
     </message>
@@ -16280,14 +18340,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Not read yet: press Enter</source>
         <translation>Chưa đọc: nhấn Enter</translation>
-    </message>
-    <message>
-        <source>1 new record</source>
-        <translation>1 bản ghi mới</translation>
-    </message>
-    <message>
-        <source>%1 new records</source>
-        <translation>%1 bản ghi mới</translation>
     </message>
     <message>
         <source>Written since the table was read. Click, or press F5, to read again</source>
@@ -16392,6 +18444,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Infer a schema from these records…</source>
         <translation>Suy ra schema từ các bản ghi này…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 new record(s)</source>
+        <translation>
+            <numerusform>%1 bản ghi mới</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>0 matches in %1 of %2 record(s).</source>
+        <translation>
+            <numerusform>0 kết quả trong %1 trên %2 bản ghi.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16508,6 +18572,400 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ReplaceBrokerDialog</name>
+    <message>
+        <source>Move a broker to another AZ</source>
+        <translation>Chuyển một broker sang AZ khác</translation>
+    </message>
+    <message>
+        <source>A new broker with a new ID starts in that AZ. The old one is then drained and removed.</source>
+        <translation>Một broker mới với ID mới khởi động ở AZ đó. Sau đó broker cũ được dọn trống và gỡ bỏ.</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Move to</source>
+        <translation>Chuyển sang</translation>
+    </message>
+    <message>
+        <source>Amazon MSK can neither move a broker to another AZ nor add an AZ to a cluster.</source>
+        <translation>Amazon MSK không chuyển được broker sang AZ khác, cũng không thêm được AZ vào cluster.</translation>
+    </message>
+    <message>
+        <source>AZ %1</source>
+        <translation>AZ %1</translation>
+    </message>
+    <message>
+        <source>A new AZ, %1</source>
+        <translation>AZ mới, %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Replay</name>
+    <message>
+        <source>The canvas shows the past. Click “Live” to make changes.</source>
+        <translation>Sơ đồ đang hiển thị quá khứ. Nhấp “Trực tiếp” để thay đổi.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplayAxis</name>
+    <message>
+        <source>Time axis of the replay</source>
+        <translation>Trục thời gian phát lại</translation>
+    </message>
+    <message>
+        <source>Left and Right step through the events, Space plays, + and − zoom, and End returns to the present.</source>
+        <translation>Phím Trái và Phải chuyển giữa các sự kiện, Space để phát, + và − để thu phóng, End để trở về hiện tại.</translation>
+    </message>
+    <message>
+        <source>Throughput is not known</source>
+        <translation>Không rõ thông lượng</translation>
+    </message>
+    <message>
+        <source>Bytes in: %1</source>
+        <translation>Byte vào: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplayBar</name>
+    <message>
+        <source>Previous event</source>
+        <translation>Sự kiện trước</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Phát</translation>
+    </message>
+    <message>
+        <source>Next event</source>
+        <translation>Sự kiện sau</translation>
+    </message>
+    <message>
+        <source>Replay speed</source>
+        <translation>Tốc độ phát lại</translation>
+    </message>
+    <message>
+        <source>Replay speed. Time in which nothing happens is skipped.</source>
+        <translation>Tốc độ phát lại. Khoảng thời gian không có gì xảy ra được bỏ qua.</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>Thu nhỏ</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>Phóng to</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>Trực tiếp</translation>
+    </message>
+    <message>
+        <source>Return to the present</source>
+        <translation>Trở về hiện tại</translation>
+    </message>
+    <message>
+        <source>Drag along the time axis to replay the cluster on the canvas.</source>
+        <translation>Kéo dọc trục thời gian để phát lại cluster trên sơ đồ.</translation>
+    </message>
+    <message>
+        <source>No event was recorded before this time.</source>
+        <translation>Không có sự kiện nào được ghi trước thời điểm này.</translation>
+    </message>
+    <message>
+        <source>In progress: %1.</source>
+        <translation>Đang diễn ra: %1.</translation>
+    </message>
+    <message>
+        <source>%1 (%2 earlier).</source>
+        <translation>%1 (%2 trước đó).</translation>
+    </message>
+    <message>
+        <source>%1 (since the previous poll).</source>
+        <translation>%1 (kể từ lần thăm dò trước).</translation>
+    </message>
+    <message>
+        <source>No earlier event is recorded.</source>
+        <translation>Không có sự kiện nào sớm hơn được ghi.</translation>
+    </message>
+    <message>
+        <source>The canvas shows the present.</source>
+        <translation>Sơ đồ đang hiển thị hiện tại.</translation>
+    </message>
+    <message>
+        <source>The axis shows the whole recording.</source>
+        <translation>Trục đang hiển thị toàn bộ thời gian đã ghi.</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Tạm dừng</translation>
+    </message>
+    <message>
+        <source>Replay the previous event</source>
+        <translation>Phát lại sự kiện trước</translation>
+    </message>
+    <message>
+        <source>Replay the next event</source>
+        <translation>Phát lại sự kiện sau</translation>
+    </message>
+    <message>
+        <source>Play or pause the replay</source>
+        <translation>Phát hoặc tạm dừng phát lại</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplayText</name>
+    <message numerus="yes">
+        <source>%1 caught up and joined the ISR of %n partition(s)</source>
+        <translation>
+            <numerusform>%1 đã bắt kịp và vào ISR của %n partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>More happened than could be recorded, so only the result is shown</source>
+        <translation>Có quá nhiều sự kiện để ghi hết, nên chỉ hiển thị kết quả</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n partition ngoại tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n election(s)</source>
+        <translation>
+            <numerusform>%n lần bầu leader</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 caught up</source>
+        <translation>%1 đã bắt kịp</translation>
+    </message>
+    <message>
+        <source>Records lost</source>
+        <translation>Mất bản ghi</translation>
+    </message>
+    <message>
+        <source>Events missing</source>
+        <translation>Thiếu sự kiện</translation>
+    </message>
+    <message>
+        <source>New controller</source>
+        <translation>Controller mới</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Brokers %1</source>
+        <translation>Các broker %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) lost power</source>
+        <translation>
+            <numerusform>%n node mất điện</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) were killed</source>
+        <translation>
+            <numerusform>%n node bị buộc dừng</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more fault(s))</source>
+        <translation>
+            <numerusform>%1 (và %n sự cố khác)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) went offline</source>
+        <translation>
+            <numerusform>%n partition chuyển sang ngoại tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) got a new leader</source>
+        <translation>
+            <numerusform>%n partition có leader mới</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ISR(s) shrank</source>
+        <translation>
+            <numerusform>%n ISR thu hẹp</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 và %2</translation>
+    </message>
+    <message>
+        <source>%1 went offline</source>
+        <translation>%1 chuyển sang ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>%1 began to start</source>
+        <translation>%1 bắt đầu khởi động</translation>
+    </message>
+    <message>
+        <source>%1 got fenced</source>
+        <translation>%1 bị cách ly</translation>
+    </message>
+    <message>
+        <source>%1 came online</source>
+        <translation>%1 đã trực tuyến</translation>
+    </message>
+    <message>
+        <source>%1 began to shut down</source>
+        <translation>%1 bắt đầu tắt</translation>
+    </message>
+    <message>
+        <source>Kafka does not report why</source>
+        <translation>Kafka không báo nguyên nhân</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, so the controller fenced %n broker(s)</source>
+        <translation>
+            <numerusform>%1, nên controller đã cách ly %n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, so the controller fenced broker %2</source>
+        <translation>%1, nên controller đã cách ly broker %2</translation>
+    </message>
+    <message>
+        <source>%1 left the cluster, and %2</source>
+        <translation>%1 đã rời cluster, và %2</translation>
+    </message>
+    <message>
+        <source>%1, so %2</source>
+        <translation>%1, nên %2</translation>
+    </message>
+    <message>
+        <source>the preferred replica leads again</source>
+        <translation>replica ưu tiên làm leader trở lại</translation>
+    </message>
+    <message>
+        <source>there was none before</source>
+        <translation>trước đó không có leader</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 left the ISR of %n partition(s)</source>
+        <translation>
+            <numerusform>%1 đã rời ISR của %n partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reassignment(s) started</source>
+        <translation>
+            <numerusform>%n lượt gán lại đã bắt đầu</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reassignment(s) completed</source>
+        <translation>
+            <numerusform>%n lượt gán lại đã hoàn tất</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reassignment(s) were cancelled</source>
+        <translation>
+            <numerusform>%n lượt gán lại đã bị hủy</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n fault(s) were undone</source>
+        <translation>
+            <numerusform>%n sự cố đã được hoàn tác</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 joined the cluster</source>
+        <translation>%1 đã tham gia cluster</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) were removed</source>
+        <translation>
+            <numerusform>%n broker đã bị gỡ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) lost acknowledged records, which the new leader did not have</source>
+        <translation>
+            <numerusform>%n partition mất các bản ghi đã xác nhận mà leader mới không có</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s) were created</source>
+        <translation>
+            <numerusform>%n topic đã được tạo</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s) were deleted</source>
+        <translation>
+            <numerusform>%n topic đã bị xóa</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplicaChangeDialog</name>
+    <message>
+        <source>Move a replica</source>
+        <translation>Chuyển một replica</translation>
+    </message>
+    <message>
+        <source>Make a replica the leader</source>
+        <translation>Đặt một replica làm leader</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Replica</translation>
+    </message>
+    <message>
+        <source>Move to</source>
+        <translation>Chuyển sang</translation>
+    </message>
+    <message>
+        <source>%1 (leader)</source>
+        <translation>%1 (leader)</translation>
+    </message>
+    <message>
+        <source>%1: not possible</source>
+        <translation>%1: không thể</translation>
+    </message>
+    <message>
+        <source>Select a partition first.</source>
+        <translation>Hãy chọn một partition trước.</translation>
+    </message>
+    <message>
+        <source>Every broker already has a replica of this partition.</source>
+        <translation>Mọi broker đều đã có replica của partition này.</translation>
+    </message>
+</context>
+<context>
     <name>ui::ReplicaChip</name>
     <message>
         <source>leader</source>
@@ -16526,14 +18984,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>ngoại tuyến</translation>
     </message>
     <message>
-        <source>%1 lead</source>
-        <translation>%1 dẫn</translation>
-    </message>
-    <message>
-        <source>%1 sync</source>
-        <translation>%1 đồng bộ</translation>
-    </message>
-    <message>
         <source>broker %1</source>
         <translation>broker %1</translation>
     </message>
@@ -16544,10 +18994,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>preferred leader</source>
         <translation>leader ưu tiên</translation>
-    </message>
-    <message>
-        <source>%1 records behind</source>
-        <translation>chậm %1 bản ghi</translation>
     </message>
     <message>
         <source>for %1</source>
@@ -16564,6 +19010,31 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>has not fetched from the leader yet</source>
         <translation>chưa fetch từ leader</translation>
+    </message>
+    <message>
+        <source>#%1 leader</source>
+        <translation>#%1 leader</translation>
+    </message>
+    <message>
+        <source>#%1 sync</source>
+        <translation>#%1 đồng bộ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) behind</source>
+        <translation>
+            <numerusform>chậm %1 bản ghi</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplicaDrag</name>
+    <message>
+        <source>Drop %1 on a broker. Esc cancels.</source>
+        <translation>Thả %1 vào một broker. Nhấn Esc để hủy.</translation>
+    </message>
+    <message>
+        <source>Move %1 to broker %2</source>
+        <translation>Chuyển %1 sang broker %2</translation>
     </message>
 </context>
 <context>
@@ -18460,9 +20931,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>No records have been read.</source>
         <translation>Chưa đọc bản ghi nào.</translation>
     </message>
-    <message>
-        <source>Read the newest records of %1 of %2 topics.</source>
-        <translation>Đã đọc các bản ghi mới nhất của %1 trong %2 topic.</translation>
+    <message numerus="yes">
+        <source>Read the newest records of %1 of %2 topic(s).</source>
+        <translation>
+            <numerusform>Đã đọc các bản ghi mới nhất của %1 trong %2 topic.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18667,10 +21140,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Số topic khác không thể tìm: %1</translation>
     </message>
     <message>
-        <source>The search ended at %1 matches. Narrow the filter or select fewer topics.</source>
-        <translation>Tìm kiếm đã dừng ở %1 kết quả. Hãy thu hẹp bộ lọc hoặc chọn ít topic hơn.</translation>
-    </message>
-    <message>
         <source>There may be more matches in %1. Raise the limit per topic or narrow the filter.</source>
         <translation>Có thể còn kết quả khớp trong %1. Hãy tăng giới hạn cho mỗi topic hoặc thu hẹp bộ lọc.</translation>
     </message>
@@ -18697,6 +21166,19 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>No matching records</source>
         <translation>Không có bản ghi nào khớp</translation>
+    </message>
+    <message numerus="yes">
+        <source>The search ended at %1 match(es). Narrow the filter or select fewer topics.</source>
+        <translation>
+            <numerusform>Tìm kiếm đã dừng ở %1 kết quả. Hãy thu hẹp bộ lọc hoặc chọn ít topic hơn.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SearchPopup</name>
+    <message>
+        <source>Matches</source>
+        <translation>Kết quả</translation>
     </message>
 </context>
 <context>
@@ -19354,10 +21836,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::SendManyDialog</name>
     <message>
-        <source>Send %1 records again</source>
-        <translation>Gửi lại %1 bản ghi</translation>
-    </message>
-    <message>
         <source>Produce from a file</source>
         <translation>Ghi từ một tệp</translation>
     </message>
@@ -19430,14 +21908,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Dừng</translation>
     </message>
     <message>
-        <source>%1 records were written.</source>
-        <translation>Đã ghi %1 bản ghi.</translation>
-    </message>
-    <message>
-        <source>1 record was written.</source>
-        <translation>Đã ghi 1 bản ghi.</translation>
-    </message>
-    <message>
         <source>There is no such file.</source>
         <translation>Không có tệp này.</translation>
     </message>
@@ -19508,6 +21978,18 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Choose a topic first.</source>
         <translation>Hãy chọn topic trước.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Send %1 record(s) again</source>
+        <translation>
+            <numerusform>Gửi lại %1 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) were written.</source>
+        <translation>
+            <numerusform>Đã ghi %1 bản ghi.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19668,12 +22150,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Xóa</translation>
     </message>
     <message>
-        <source>Others depend on %1, so these %2 statements will run:</source>
-        <translation>Có đối tượng phụ thuộc vào %1, nên %2 câu lệnh sau sẽ chạy:</translation>
-    </message>
-    <message>
         <source>Drop with dependents</source>
         <translation>Xóa cả phần phụ thuộc</translation>
+    </message>
+    <message numerus="yes">
+        <source>Others depend on %1, so these %2 statement(s) will run:</source>
+        <translation>
+            <numerusform>Có đối tượng phụ thuộc vào %1, nên %2 câu lệnh sau sẽ chạy:</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19878,10 +22362,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Trực tiếp</translation>
     </message>
     <message>
-        <source>The last %1 of %2 rows</source>
-        <translation>%1 dòng cuối trong %2 dòng</translation>
-    </message>
-    <message>
         <source>Rows: %1</source>
         <translation>Số dòng: %1</translation>
     </message>
@@ -19892,6 +22372,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Pause</source>
         <translation>Tạm dừng</translation>
+    </message>
+    <message numerus="yes">
+        <source>The last %1 of %2 row(s)</source>
+        <translation>
+            <numerusform>%1 dòng cuối trong %2 dòng</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20488,10 +22974,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Schema quyết định kích thước.</translation>
     </message>
     <message>
-        <source>The minimum record size is %1 bytes.</source>
-        <translation>Kích thước bản ghi tối thiểu là %1 byte.</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>Khóa</translation>
     </message>
@@ -20595,6 +23077,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Session timeout</source>
         <translation>Thời hạn phiên</translation>
     </message>
+    <message numerus="yes">
+        <source>The minimum record size is %1 byte(s).</source>
+        <translation>
+            <numerusform>Kích thước bản ghi tối thiểu là %1 byte.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::StatusLine</name>
@@ -20618,19 +23106,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>%1 local time</source>
         <translation>%1 giờ địa phương</translation>
     </message>
-    <message>
-        <source>%1 of %2 brokers online</source>
-        <translation>%1 trên %2 broker trực tuyến</translation>
-    </message>
     <message numerus="yes">
         <source>%n problem(s)</source>
         <translation>
             <numerusform>%n vấn đề</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 of %2 controllers</source>
-        <translation>%1 trên %2 controller</translation>
     </message>
     <message>
         <source>this process %1, %2 core</source>
@@ -20683,6 +23163,18 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
         <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 controller</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21313,32 +23805,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>%1 partitions are led by broker %2</source>
-        <translation>%1 partition có leader là broker %2</translation>
-    </message>
-    <message>
-        <source>%1 leaders moved %2 → %3</source>
-        <translation>%1 leader chuyển %2 → %3</translation>
-    </message>
-    <message>
-        <source>ISR of %1 partitions grew</source>
-        <translation>ISR của %1 partition mở rộng</translation>
-    </message>
-    <message>
-        <source>ISR of %1 partitions shrank</source>
-        <translation>ISR của %1 partition thu nhỏ</translation>
-    </message>
-    <message>
         <source>%1 to %2</source>
         <translation>%1 còn %2</translation>
-    </message>
-    <message>
-        <source>%1 topics were created</source>
-        <translation>%1 topic được tạo</translation>
-    </message>
-    <message>
-        <source>%1 topics were deleted</source>
-        <translation>%1 topic đã bị xóa</translation>
     </message>
     <message>
         <source>AZ %1</source>
@@ -21369,14 +23837,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Thiết lập</translation>
     </message>
     <message>
-        <source>%1 partitions</source>
-        <translation>%1 partition</translation>
-    </message>
-    <message>
-        <source>%1 topics</source>
-        <translation>%1 topic</translation>
-    </message>
-    <message>
         <source>Controller %1</source>
         <translation>Controller %1</translation>
     </message>
@@ -21385,56 +23845,126 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Broker %1</translation>
     </message>
     <message>
-        <source>%1 brokers: %2 is now %3</source>
-        <translation>%1 broker: %2 giờ là %3</translation>
-    </message>
-    <message>
-        <source>%1 brokers: %2 is back to its default</source>
-        <translation>%1 broker: %2 trở về mặc định</translation>
-    </message>
-    <message>
-        <source>%1 brokers</source>
-        <translation>%1 broker</translation>
-    </message>
-    <message>
         <source>Groups</source>
         <translation>Group</translation>
-    </message>
-    <message>
-        <source>%1 groups</source>
-        <translation>%1 group</translation>
     </message>
     <message>
         <source>Access</source>
         <translation>Truy cập</translation>
     </message>
-    <message>
-        <source>%1 partitions lost their leader</source>
-        <translation>%1 partition mất leader</translation>
+    <message numerus="yes">
+        <source>%1 partition(s) lost their leader</source>
+        <translation>
+            <numerusform>%1 partition mất leader</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>Broker %1 truncated %2 replicas to match their leaders</source>
-        <translation>Broker %1 đã cắt %2 replica để khớp với leader</translation>
+    <message numerus="yes">
+        <source>%1 partition(s) are led by broker %2</source>
+        <translation>
+            <numerusform>%1 partition có leader là broker %2</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 partitions lost %2 acknowledged records: broker %3 became leader without them</source>
-        <translation>%1 partition mất %2 bản ghi đã xác nhận: broker %3 làm leader mà không có chúng</translation>
+    <message numerus="yes">
+        <source>%1 leader(s) moved %2 → %3</source>
+        <translation>
+            <numerusform>%1 leader chuyển %2 → %3</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>Reassignment of %1 partitions started</source>
-        <translation>Bắt đầu gán lại %1 partition</translation>
+    <message numerus="yes">
+        <source>ISR of %1 partition(s) grew</source>
+        <translation>
+            <numerusform>ISR của %1 partition mở rộng</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>Reassignment of %1 partitions completed</source>
-        <translation>Đã gán lại xong %1 partition</translation>
+    <message numerus="yes">
+        <source>ISR of %1 partition(s) shrank</source>
+        <translation>
+            <numerusform>ISR của %1 partition thu nhỏ</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>Reassignment of %1 partitions was cancelled</source>
-        <translation>Đã hủy gán lại %1 partition</translation>
+    <message numerus="yes">
+        <source>Broker %1 truncated %2 replica(s) to match their leaders</source>
+        <translation>
+            <numerusform>Broker %1 đã cắt %2 replica để khớp với leader</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>Broker %1 became the coordinator of %2 groups</source>
-        <translation>Broker %1 trở thành coordinator của %2 group</translation>
+    <message numerus="yes">
+        <source>%1 partition(s) lost %2 acknowledged records: broker %3 became leader without them</source>
+        <translation>
+            <numerusform>%1 partition mất %2 bản ghi đã xác nhận: broker %3 làm leader mà không có chúng</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassignment of %1 partition(s) started</source>
+        <translation>
+            <numerusform>Bắt đầu gán lại %1 partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassignment of %1 partition(s) completed</source>
+        <translation>
+            <numerusform>Đã gán lại xong %1 partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassignment of %1 partition(s) was cancelled</source>
+        <translation>
+            <numerusform>Đã hủy gán lại %1 partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 broker(s): %2 is now %3</source>
+        <translation>
+            <numerusform>%1 broker: %2 giờ là %3</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 broker(s): %2 is back to its default</source>
+        <translation>
+            <numerusform>%1 broker: %2 trở về mặc định</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 became the coordinator of %2 group(s)</source>
+        <translation>
+            <numerusform>Broker %1 trở thành coordinator của %2 group</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s) were created</source>
+        <translation>
+            <numerusform>%1 topic được tạo</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s) were deleted</source>
+        <translation>
+            <numerusform>%1 topic đã bị xóa</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 broker(s)</source>
+        <translation>
+            <numerusform>%1 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 group(s)</source>
+        <translation>
+            <numerusform>%1 group</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 topic</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21470,10 +24000,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chi tiết</translation>
     </message>
     <message>
-        <source>Show the events on a time axis, and the cluster&apos;s state at the selected event</source>
-        <translation>Hiện các sự kiện trên trục thời gian, và trạng thái của cluster tại sự kiện đã chọn</translation>
-    </message>
-    <message>
         <source>Time range of the axis</source>
         <translation>Khoảng thời gian của trục</translation>
     </message>
@@ -21502,14 +24028,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Ẩn chi tiết</translation>
     </message>
     <message>
-        <source>Past cluster state</source>
-        <translation>Trạng thái cluster trước đây</translation>
-    </message>
-    <message>
-        <source>Back to now</source>
-        <translation>Về hiện tại</translation>
-    </message>
-    <message>
         <source>No matching events</source>
         <translation>Không có sự kiện nào khớp</translation>
     </message>
@@ -21526,8 +24044,20 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bầu chọn, thay đổi ISR, sự cố và thiết lập hiện ở đây khi xảy ra.</translation>
     </message>
     <message>
-        <source>The cluster at %1</source>
-        <translation>Cluster lúc %1</translation>
+        <source>Show on canvas</source>
+        <translation>Xem trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Show the events on a time axis</source>
+        <translation>Hiển thị các sự kiện trên trục thời gian</translation>
+    </message>
+    <message>
+        <source>Select an event first.</source>
+        <translation>Hãy chọn một sự kiện trước.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s state is recorded only while it is open, and for at most 30 minutes.</source>
+        <translation>Trạng thái của cluster chỉ được ghi khi cluster đang mở, và tối đa 30 phút.</translation>
     </message>
 </context>
 <context>
@@ -21623,10 +24153,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TopTopics</name>
     <message>
-        <source>%1 records</source>
-        <translation>%1 bản ghi</translation>
-    </message>
-    <message>
         <source>Busiest topics</source>
         <translation>Topic bận nhất</translation>
     </message>
@@ -21634,13 +24160,17 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>All topics</source>
         <translation>Mọi topic</translation>
     </message>
-    <message>
-        <source>1 record</source>
-        <translation>1 bản ghi</translation>
+    <message numerus="yes">
+        <source>at most %1 record(s)</source>
+        <translation>
+            <numerusform>nhiều nhất %1 bản ghi</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>at most %1 records</source>
-        <translation>nhiều nhất %1 bản ghi</translation>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 bản ghi</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21662,30 +24192,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Cấu hình</translation>
     </message>
     <message>
-        <source>1 partition</source>
-        <translation>1 partition</translation>
-    </message>
-    <message>
-        <source>%1 partitions</source>
-        <translation>%1 partition</translation>
-    </message>
-    <message>
-        <source>1 replica</source>
-        <translation>1 replica</translation>
-    </message>
-    <message>
-        <source>%1 replicas</source>
-        <translation>%1 replica</translation>
-    </message>
-    <message>
-        <source>1 record</source>
-        <translation>1 bản ghi</translation>
-    </message>
-    <message>
-        <source>%1 records</source>
-        <translation>%1 bản ghi</translation>
-    </message>
-    <message>
         <source>%1 in</source>
         <translation>%1 vào</translation>
     </message>
@@ -21700,12 +24206,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show all topics</source>
         <translation>Hiện mọi topic</translation>
-    </message>
-    <message>
-        <source>%1 records at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
-%2 bytes on disk, all replicas</source>
-        <translation>Nhiều nhất %1 bản ghi: high watermark trừ log start offset qua mọi partition; việc nén và dấu mốc giao dịch làm con số thật nhỏ hơn.
-%2 byte trên đĩa, mọi replica</translation>
     </message>
     <message>
         <source>Partitions ⚠ %1</source>
@@ -21723,9 +24223,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Configuration %1</source>
         <translation>Cấu hình %1</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 entries are overridden by this topic</source>
-        <translation>%1 mục được topic này đặt riêng</translation>
+        <translation>
+            <numerusform>%1 mục được topic này đặt riêng</numerusform>
+        </translation>
     </message>
     <message>
         <source>at most %1</source>
@@ -21758,6 +24260,36 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Analysis</source>
         <translation>Phân tích</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 replica(s)</source>
+        <translation>
+            <numerusform>%1 replica</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, all replicas</source>
+        <translation>%1, mọi replica</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
+%2 bytes on disk, all replicas</source>
+        <translation>
+            <numerusform>Nhiều nhất %1 bản ghi: high watermark trừ log start offset qua mọi partition; việc nén và dấu mốc giao dịch làm con số thật nhỏ hơn.
+%2 byte trên đĩa, mọi replica</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21860,10 +24392,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bản ghi</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>Kích thước</translation>
-    </message>
-    <message>
         <source>In</source>
         <translation>Vào</translation>
     </message>
@@ -21902,6 +24430,48 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>High watermark minus log start offset. Compaction and transaction markers leave gaps.</source>
         <translation>High watermark trừ log start offset. Compaction và dấu giao dịch để lại khoảng trống.</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>không</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group(s)</source>
+        <translation>
+            <numerusform>%n group</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>at risk</source>
+        <translation>có rủi ro</translation>
+    </message>
+    <message>
+        <source>Losing one broker or AZ would stop its clients. Problems has the fix.</source>
+        <translation>Mất một broker hoặc AZ sẽ làm client của topic dừng lại. Thẻ Vấn đề có cách khắc phục.</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>Số replica</translation>
+    </message>
+    <message>
+        <source>The groups that have committed offsets in the topic</source>
+        <translation>Các group đã commit offset trong topic</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Tình trạng</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>Replica</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>On disk</source>
+        <translation>Trên đĩa</translation>
     </message>
 </context>
 <context>
@@ -21983,22 +24553,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Xóa topic…</translation>
     </message>
     <message>
-        <source>1 topic</source>
-        <translation>1 topic</translation>
-    </message>
-    <message>
-        <source>%1 topics</source>
-        <translation>%1 topic</translation>
-    </message>
-    <message>
-        <source>1 partition</source>
-        <translation>1 partition</translation>
-    </message>
-    <message>
-        <source>%1 partitions</source>
-        <translation>%1 partition</translation>
-    </message>
-    <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
     </message>
@@ -22025,6 +24579,22 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>%1 internal hidden</source>
         <translation>ẩn %1 nội bộ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 topic</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partition(s)</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show on Overview</source>
+        <translation>Xem ở trang Tổng quan</translation>
     </message>
 </context>
 <context>
@@ -22208,10 +24778,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bản ghi mà consumer read_committed chưa thấy</translation>
     </message>
     <message>
-        <source>%1 records blocked</source>
-        <translation>%1 bản ghi bị chặn</translation>
-    </message>
-    <message>
         <source>Abort the selected transaction</source>
         <translation>Hủy giao dịch đã chọn</translation>
     </message>
@@ -22259,6 +24825,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>No open transactions</source>
         <translation>Không có giao dịch đang mở</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 record(s) blocked</source>
+        <translation>
+            <numerusform>%1 bản ghi bị chặn</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::TransformsTab</name>
@@ -22305,13 +24877,17 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Not enough data yet.</source>
         <translation>Chưa đủ dữ liệu.</translation>
     </message>
-    <message>
-        <source>Lag grew by about %1 records in %2</source>
-        <translation>Độ trễ tăng khoảng %1 bản ghi trong %2</translation>
+    <message numerus="yes">
+        <source>Lag grew by about %1 record(s) in %2</source>
+        <translation>
+            <numerusform>Độ trễ tăng khoảng %1 bản ghi trong %2</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>Lag fell by about %1 records in %2</source>
-        <translation>Độ trễ giảm khoảng %1 bản ghi trong %2</translation>
+    <message numerus="yes">
+        <source>Lag fell by about %1 record(s) in %2</source>
+        <translation>
+            <numerusform>Độ trễ giảm khoảng %1 bản ghi trong %2</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22444,10 +25020,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Người dùng</translation>
     </message>
     <message>
-        <source>Iterations</source>
-        <translation>Số lần lặp</translation>
-    </message>
-    <message>
         <source>New password…</source>
         <translation>Mật khẩu mới…</translation>
     </message>
@@ -22482,10 +25054,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Client configuration…</source>
         <translation>Cấu hình client…</translation>
-    </message>
-    <message>
-        <source>Hash iterations. More iterations make guessing slower.</source>
-        <translation>Số vòng băm. Càng nhiều vòng thì đoán mật khẩu càng chậm.</translation>
     </message>
     <message>
         <source>Show the client configuration for this user</source>
@@ -22526,6 +25094,46 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Added %1.</source>
         <translation>Đã thêm %1.</translation>
+    </message>
+    <message>
+        <source>denied on %1: %2</source>
+        <translation>bị từ chối trên %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1 từ %2</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Quyền</translation>
+    </message>
+    <message>
+        <source>super user: all operations</source>
+        <translation>super user: mọi thao tác</translation>
+    </message>
+    <message>
+        <source>The ACLs cannot be read: %1</source>
+        <translation>Không đọc được ACL: %1</translation>
+    </message>
+    <message>
+        <source>no ACLs</source>
+        <translation>không có ACL</translation>
+    </message>
+    <message>
+        <source>the brokers&apos; settings may allow more</source>
+        <translation>thiết lập của broker có thể cho phép thêm</translation>
+    </message>
+    <message>
+        <source>resources without ACLs: all operations</source>
+        <translation>tài nguyên không có ACL: mọi thao tác</translation>
+    </message>
+    <message>
+        <source>none: no ACL allows anything</source>
+        <translation>không có: không ACL nào cho phép</translation>
+    </message>
+    <message>
+        <source>Hash iterations: %1</source>
+        <translation>Số vòng băm: %1</translation>
     </message>
 </context>
 <context>
