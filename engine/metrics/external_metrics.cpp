@@ -169,9 +169,9 @@ public:
     explicit TopicPoints(const api::RowStore& rows)
         : by_broker_(rows.topics.size() * rows.brokers.size() <= ExternalMetrics::max_topic_broker_series) {}
 
-    /// The views must outlive this object.
+    /// The views must outlive this object. It is fastest in the order of topics and metrics.
     void add(std::string_view topic, std::string_view metric, std::int32_t broker, double value) {
-        sums_[{topic, metric, by_broker_ ? broker : 0}] += value;
+        sums_.try_emplace(sums_.end(), {topic, metric, by_broker_ ? broker : 0})->second += value;
     }
 
     /// As on MSK, a topic's metrics appear with its first record.
@@ -185,14 +185,12 @@ public:
 
         for (const auto& [key, topic] : rows.topics) {
             if (topic.records == 0 && topic.size == 0 && topic.records_in_rate == 0) continue;
-            if (estimates_records) add(topic.name, "MessagesInPerSec", 0, topic.records_in_rate);
 
-            if (!by_broker_) {
-                if (estimates_bytes) add(topic.name, "BytesInPerSec", 0, topic.bytes_in_rate);
-                if (known.sizes && !topic.size_unknown)
-                    add(topic.name, "LogSizeBytes", 0, static_cast<double>(topic.size));
-                continue;
-            }
+            if (!by_broker_ && estimates_bytes) add(topic.name, "BytesInPerSec", 0, topic.bytes_in_rate);
+            if (!by_broker_ && known.sizes && !topic.size_unknown)
+                add(topic.name, "LogSizeBytes", 0, static_cast<double>(topic.size));
+            if (estimates_records) add(topic.name, "MessagesInPerSec", 0, topic.records_in_rate);
+            if (!by_broker_) continue;
 
             for (auto at = rows.partitions.lower_bound({topic.name, 0});
                  at != rows.partitions.end() && at->first.topic == topic.name; ++at) {
@@ -226,7 +224,8 @@ PartitionsByTopic partitions_by_topic(const api::RowStore& rows) {
     PartitionsByTopic all;
     std::vector<const api::PartitionRow*>* of_topic = nullptr;
     for (std::string_view topic; const auto& [key, row] : rows.partitions) {
-        if (!of_topic || topic != key.topic) of_topic = &all[topic = key.topic];
+        if (!of_topic || topic != key.topic)
+            of_topic = &all.try_emplace(all.end(), topic = key.topic)->second;
         if (key.partition == std::ssize(*of_topic)) of_topic->push_back(&row);
     }
     return all;
@@ -258,6 +257,7 @@ bool ExternalMetrics::has_rates(const api::ExternalRow& external, DataKind kind,
 std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const RowFreshness& freshness,
                                               std::vector<api::Point> scraped, std::int64_t now_ms) {
     std::vector<api::Point> points, of_partitions;
+    points.reserve(last_point_count_);
     ScrapedSeries scraped_series;
     TopicPoints topics(rows);
 
@@ -292,6 +292,7 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const R
 
     topics.append_to(points);
     std::ranges::move(of_partitions, std::back_inserter(points));
+    last_point_count_ = points.size();
     return points;
 }
 

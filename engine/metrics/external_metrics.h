@@ -50,6 +50,7 @@ private:
     void add_lags(const api::RowStore& rows, const std::set<std::string>& stale_groups, std::int64_t now_ms,
                   std::vector<api::Point>& of_groups, std::vector<api::Point>& of_partitions);
 
+    std::size_t last_point_count_ = 0;
     bool is_complete_ = false;
     std::map<api::DataKind, std::int64_t> first_observed_ms_;
     std::map<std::pair<std::string, std::string>, GroupPace> paces_; ///< By group and topic.

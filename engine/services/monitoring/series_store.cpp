@@ -102,8 +102,15 @@ std::size_t SeriesStore::add(std::int64_t time, const std::vector<api::Point>& p
     for (std::size_t tier = 0; tier < steps.size(); ++tier) {
         Rows& rows = rows_for(tier, time);
         const auto step_index = static_cast<std::uint8_t>((time - rows.start) / steps[tier]);
-        for (const api::Point& point : std::span(points).first(taken))
-            rows.series[point.series].add(step_index, point.value);
+
+        rows.by_position.resize(taken);
+        for (std::size_t i = 0; i < taken; ++i) {
+            auto*& entry = rows.by_position[i];
+            if (!entry || entry->first != points[i].series)
+                entry = &*rows.series.try_emplace(points[i].series).first;
+            entry->second.add(step_index, points[i].value);
+        }
+
         if (rows.series.size() > 2 * limits_.series)
             ++writer_id_; // Start new rows so that obsolete series leave memory.
     }
@@ -112,8 +119,12 @@ std::size_t SeriesStore::add(std::int64_t time, const std::vector<api::Point>& p
 }
 
 void SeriesStore::write(const Rows& rows) {
+    auto next_id = ids_.begin(); // Both maps have the same order.
     for (const auto& [series, filling] : rows.series) {
-        std::int64_t& id = ids_[series];
+        const auto cached = ids_.try_emplace(next_id, series);
+        next_id = std::next(cached);
+
+        std::int64_t& id = cached->second;
         if (id == 0) {
             id = database_.number("INSERT INTO series VALUES (NULL, ?, ?, ?, ?, ?, ?, ?7) ON CONFLICT DO "
                                   "UPDATE SET seen = max(seen, ?7) RETURNING id",
@@ -231,24 +242,24 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
     const std::int64_t from = (until - span) / step * step;
     const auto count = static_cast<std::size_t>((until - from) / step + 1);
 
-    std::map<api::Series, std::int64_t> known;
+    std::map<ResponseKey, std::map<api::Series, std::int64_t>> timeseries;
+    const auto add_if_selected = [&](const api::Series& series, std::int64_t id) {
+        if (const auto group_key = metrics::aggregate_series_of(metric, request.what, series))
+            timeseries[response_key_of(*group_key, request)].try_emplace(series, id);
+    };
+
     database_.run("SELECT broker, topic, consumer_group, partition, authentication, id FROM series WHERE "
                   "metric = ? AND seen >= ?",
                   {metric.name, from - retention_s[0]}, [&](Database::Row row) {
-                      known[{request.what.metric, static_cast<std::int32_t>(row.number(0)), row.text(1),
-                             row.text(2), static_cast<std::int32_t>(row.number(3)), row.text(4)}] =
-                          row.number(5);
+                      add_if_selected({request.what.metric, static_cast<std::int32_t>(row.number(0)),
+                                       row.text(1), row.text(2), static_cast<std::int32_t>(row.number(3)),
+                                       row.text(4)},
+                                      row.number(5));
                   });
     for (const Rows& rows : open_rows_) {
         for (auto at = rows.series.lower_bound({request.what.metric});
              at != rows.series.end() && at->first.metric == metric.name; ++at)
-            known.emplace(at->first, 0);
-    }
-
-    std::map<ResponseKey, std::map<api::Series, std::int64_t>> timeseries;
-    for (const auto& one : known) {
-        if (const auto group_key = metrics::aggregate_series_of(metric, request.what, one.first))
-            timeseries[response_key_of(*group_key, request)].insert(one);
+            add_if_selected(at->first, 0);
     }
 
     std::multimap<double, api::TimeSeries, std::greater<>> by_rank;

@@ -7,6 +7,7 @@
 #include "services/monitoring/database.h"
 
 #include <array>
+#include <list>
 
 namespace monitoring {
 
@@ -47,6 +48,9 @@ private:
         std::int64_t start, writer;
         std::map<api::Series, OpenRow> series;
         bool finished = false;
+        /// The entries of `series` in the order of the last points. The next points usually have the same
+        /// order, which spares their lookups.
+        std::vector<std::pair<const api::Series, OpenRow>*> by_position{};
     };
     Rows& rows_for(std::size_t tier, std::int64_t time);
     void write(const Rows& rows);
@@ -61,7 +65,7 @@ private:
 
     Database& database_;
     Limits limits_;
-    std::vector<Rows> open_rows_;
+    std::list<Rows> open_rows_;
     std::map<api::Series, std::int64_t> ids_; ///< A cache of recently used IDs.
     std::int64_t
         writer_id_; ///< Changes on restart or a backward clock jump, so old rows are never overwritten.

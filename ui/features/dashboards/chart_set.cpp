@@ -45,6 +45,17 @@ ChartEvent chartEventOf(const api::Event& event) {
     return {static_cast<double>(event.time_ms) / 1000, severity, eventMessage(event)};
 }
 
+/// Without traffic, an external cluster has new values only after a sweep (decision 0163).
+std::chrono::milliseconds timeBetweenNewValues(const api::RowStore& rows) {
+    const auto& external = rows.cluster.external;
+    const bool hasTraffic =
+        std::ranges::any_of(rows.brokers, [](const auto& it) { return it.second.records_in_rate > 0; });
+    if (!external || hasTraffic || !external->data.contains(api::DataKind::offsets)) return {};
+
+    const std::chrono::milliseconds sweeps(external->data.at(api::DataKind::offsets).interval_ms);
+    return std::min<std::chrono::milliseconds>(sweeps, 10s);
+}
+
 } // namespace
 
 ChartSet::ChartSet(ClusterContext& cluster, QWidget& page, std::chrono::milliseconds pace)
@@ -152,7 +163,10 @@ void ChartSet::poll() {
                                  to = widget](const api::ResponseBody& response) {
             if (round != pollSequence_) return;
             if (--pendingResponses_ == 0 && range_.until == 0 && !pollTimer_.isActive())
-                pollTimer_.start(request.step_s >= 10 ? 10s : pollInterval_);
+                pollTimer_.start(
+                    request.step_s >= 10
+                        ? 10s
+                        : std::max(pollInterval_, timeBetweenNewValues(cluster_.bridge().rows())));
 
             pendingUpdates_.emplace_back(to, contentOf(request, response));
             if (to->content().timeseries.empty()) showNext(); // Fill a new chart immediately.

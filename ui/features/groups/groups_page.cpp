@@ -107,7 +107,12 @@ void GroupsPage::refresh() {
     }
 
     list_->set(std::move(lines));
-    list_->table().viewport()->update(); // The trend lines advance even without changes.
+
+    // The trend lines advance even without changes.
+    const DataTable& table = list_->table();
+    const int trend = columnIndex(GroupColumn::trend);
+    table.viewport()->update(table.columnViewportPosition(trend), 0, table.columnWidth(trend),
+                             table.height());
 
     const int groups = list_->count();
     QStringList facts{tr("%1 group(s)", nullptr, format::plural(groups)).arg(format::number(groups)),

@@ -42,7 +42,12 @@ QString trendArrow(const GroupLags::Line* line) {
 QString trendText(const GroupLags::Line* line) {
     const auto change = line ? GroupLags::trend(*line) : std::nullopt;
     if (!change) return TrendDelegate::tr("Not enough data yet.");
-    const QString span = format::durationMs((line->back().timeMs - line->front().timeMs) / 1000 * 1000);
+
+    // A text that changed every second would repaint every row.
+    const qint64 spanMs = line->back().timeMs - line->front().timeMs;
+    const qint64 stepMs = spanMs < min_trend_span_ms ? 1000 : 10'000;
+    const QString span = format::durationMs((spanMs + stepMs / 2) / stepMs * stepMs);
+
     const int way = direction(*line, *change);
     const QString records = format::number(std::abs(*change));
     if (way == 0) return TrendDelegate::tr("Steady for %1").arg(span);
