@@ -40,23 +40,23 @@ public:
 
 private:
     QString refusal() const {
-        using Kind = api::LayoutEditRefusal::Kind;
+        using Refusal = api::LayoutEditRefusal::Kind;
         const auto refused = api::layout_edit_refusal(draft_.stored(), draft_.layout().azs);
         if (!refused) return {};
 
         switch (refused->kind) {
-        case Kind::removes_replicas:
+        case Refusal::removes_replicas:
             return tr("Broker %1 holds replicas, and they can move only while the cluster runs. Start the "
                       "cluster, and then remove the broker on the canvas.")
                 .arg(refused->broker);
-        case Kind::moves_replicas:
+        case Refusal::moves_replicas:
             return tr("Broker %1 holds replicas, so it cannot change its AZ. Start the cluster, and then "
                       "replace it on the canvas with a broker in AZ %2.")
                 .arg(refused->broker)
                 .arg(qt(refused->az));
-        case Kind::shrinks_volume:
+        case Refusal::shrinks_volume:
             return tr("Broker %1 holds replicas, so its storage can only grow.").arg(refused->broker);
-        case Kind::renumbers_az:
+        case Refusal::renumbers_az:
             break;
         }
         return qt(api::layout_refusal_message(*refused));

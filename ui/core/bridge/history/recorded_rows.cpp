@@ -1,5 +1,7 @@
 #include "ui/core/bridge/history/recorded_rows.h"
 
+#include "api/rows/layout.h"
+
 #include <functional>
 #include <tuple>
 
