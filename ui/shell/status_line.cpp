@@ -2,9 +2,9 @@
 
 #include "api/rows/layout.h"
 #include "platform/resources.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"

@@ -1,6 +1,6 @@
 #include "ui/core/bridge/history.h"
 
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 
 #include <QDateTime>
 #include <algorithm>

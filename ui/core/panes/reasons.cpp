@@ -1,7 +1,7 @@
 #include "ui/core/panes/reasons.h"
 
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/replay.h"
-#include "ui/core/models/data_status.h"
 
 #include <QCoreApplication>
 #include <QWidget>

@@ -1,7 +1,7 @@
 #include "ui/features/brokers/node_rows.h"
 
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/models/count_text.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 

@@ -2,8 +2,8 @@
 
 #include "api/analysis/figures.h"
 #include "api/planner/plan_figures.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/models/count_text.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 #include "ui/features/planning/plan_preview.h"
 

@@ -1,6 +1,6 @@
 #include "ui/features/dataflow/flow_detail.h"
 
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 
 namespace ui {
 

@@ -1,9 +1,9 @@
 #include "ui/features/dataflow/flow_sources.h"
 
 #include "api/analysis/progress.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/health.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 
 namespace ui {

@@ -1,6 +1,6 @@
 #include "ui/features/dataflow/flow_stages.h"
 
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/style/format.h"
 
 namespace ui {

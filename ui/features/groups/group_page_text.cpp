@@ -1,6 +1,6 @@
 #include "ui/features/groups/group_page_text.h"
 
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 

@@ -1,11 +1,11 @@
 #include "ui/features/home/cluster_totals.h"
 
 #include "api/analysis/internal.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/count_text.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"

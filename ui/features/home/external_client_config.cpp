@@ -1,8 +1,8 @@
 #include "ui/features/home/external_client_config.h"
 
 #include "api/client_config.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/editors/copy_field.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/format.h"
 

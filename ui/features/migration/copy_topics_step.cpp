@@ -2,7 +2,7 @@
 
 #include "api/analysis/tier_sizes.h"
 #include "base/topics/service_topics.h"
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/card.h"

@@ -1,8 +1,8 @@
 #include "ui/features/partitions/partitions_model.h"
 
 #include "api/analysis/internal.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/models/partition_text.h"

@@ -1,6 +1,6 @@
 #include "ui/features/security/security_page.h"
 
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"

@@ -1,7 +1,7 @@
 #include "ui/features/topics/topic_pane.h"
 
 #include "api/analysis/figures.h"
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/features/configuration/config_editor.h"

@@ -2,10 +2,10 @@
 
 #include "api/analysis/figures.h"
 #include "api/rows/layout.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/application_text.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/quantity.h"

@@ -1,8 +1,8 @@
 #include "ui/features/topics/topics_pane.h"
 
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/column_id.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"

@@ -1,6 +1,6 @@
 #include "ui/features/transactions/transactions_page.h"
 
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"

@@ -1,7 +1,7 @@
 #include "ui/shell/sidebar/cluster_switcher.h"
 
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
-#include "ui/core/models/data_status.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"

@@ -1,4 +1,4 @@
-#include "ui/core/models/data_status.h"
+#include "ui/core/bridge/data_status.h"
 
 #include "ui/core/style/format.h"
 
