@@ -103,11 +103,13 @@ class Run(unittest.TestCase):
         self.assert_nothing_is_left()
 
     def test_ctrl_c_reaches_the_command_once(self):
-        counts = ('import signal, sys; got = []\n'
-                  'signal.signal(signal.SIGINT, lambda *_: (got.append(1), print("int", flush=True)))\n'
-                  'signal.signal(signal.SIGUSR1, lambda *_: sys.exit(10 + len(got)))\n'
+        # A signal handler could interrupt print(), which is not reentrant.
+        counts = ('import signal, sys; got = 0\n'
+                  'awaited = [signal.SIGINT, signal.SIGUSR1]\n'
+                  'signal.pthread_sigmask(signal.SIG_BLOCK, awaited)\n'
                   'print("ready", flush=True)\n'
-                  'while True: signal.pause()')
+                  'while signal.sigwait(awaited) == signal.SIGINT: got += 1; print("int", flush=True)\n'
+                  'sys.exit(10 + got)')
 
         pid, terminal = pty.fork()
         if pid == 0:
