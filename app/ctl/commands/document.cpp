@@ -99,7 +99,7 @@ bool has_work(const ChangeList& changes) {
     return count_changes(changes, ChangeKind::keep) < std::ssize(changes);
 }
 
-std::string plan_text(const ChangeList& changes) {
+std::string pending_changes_text(const ChangeList& changes) {
     const std::int64_t warnings = std::ranges::count_if(changes, is_plan_warning);
     std::string out = warnings > 0 ? "No changes.\n" : "No changes. The cluster matches the file.\n";
     if (has_work(changes)) {
@@ -164,7 +164,7 @@ int apply_document(const Invocation& call) {
 
     auto plan = session.send_request<api::PlanResponse>(api::PlanResources{document->resources, prune});
     if (!plan) return session.exit_code();
-    if (!call.wants_json() && !write_stdout(plan_text(plan->changes))) return exit_failed;
+    if (!call.wants_json() && !write_stdout(pending_changes_text(plan->changes))) return exit_failed;
 
     const bool possible = count_changes(plan->changes, ChangeKind::impossible) == 0;
     const bool applies = possible && has_work(plan->changes) && !call.has("--dry-run");

@@ -14,7 +14,7 @@ constexpr qreal replica_chip_height = 20;
 constexpr qreal replica_chip_padding = 8;
 constexpr qreal hatch_width = 11; ///< The hatched area marks a replica that is catching up.
 
-QString textOf(const ReplicaChip& chip, ChipSize size) {
+QString replicaChipLabel(const ReplicaChip& chip, ChipSize size) {
     return size == ChipSize::full ? chip.text() : chip.shortText();
 }
 
@@ -41,7 +41,8 @@ QFont chipFont() {
 }
 
 qreal chipWidth(const ReplicaChip& chip, ChipSize size) {
-    const qreal text = style::tabularWidth(chipFont(), textOf(chip, size)) + 2 * replica_chip_padding;
+    const qreal text =
+        style::tabularWidth(chipFont(), replicaChipLabel(chip, size)) + 2 * replica_chip_padding;
     const qreal extra = chip.kind() == ReplicaChip::Kind::catching_up ? hatch_width - 2 : 0;
     return std::max(size == ChipSize::full ? 58.0 : 26.0, text + extra);
 }
@@ -85,7 +86,7 @@ void drawChip(QPainter& painter, const QRectF& rect, const ReplicaChip& chip, Ch
     }
 
     painter.setPen(ink);
-    style::drawTabular(painter, words, Qt::AlignHCenter, textOf(chip, size));
+    style::drawTabular(painter, words, Qt::AlignHCenter, replicaChipLabel(chip, size));
 }
 
 void drawChips(QPainter& painter, const QRectF& rect, const QList<ReplicaChip>& chips) {

@@ -5,6 +5,7 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/widgets/choice.h"
+#include "ui/core/widgets/form_layout.h"
 #include "ui/features/replay/replay_axis.h"
 #include "ui/features/replay/replay_text.h"
 

@@ -13,11 +13,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-std::string textOf(const QComboBox* box) {
+std::string enteredText(const QComboBox* box) {
     return box->currentText().trimmed().toStdString();
 }
 
-std::string textOf(const QLineEdit* line) {
+std::string enteredText(const QLineEdit* line) {
     return line->text().trimmed().toStdString();
 }
 
@@ -98,8 +98,8 @@ void AllowDialog::proposeRole(const Access& access) {
 api::Acl AllowDialog::customAcl() const {
     api::Acl acl;
     acl.resource.kind = static_cast<api::ResourceKind>(resourceType_->number());
-    acl.resource.name =
-        acl.resource.kind == api::ResourceKind::cluster ? std::string(api::cluster_resource) : textOf(topic_);
+    acl.resource.name = acl.resource.kind == api::ResourceKind::cluster ? std::string(api::cluster_resource)
+                                                                        : enteredText(topic_);
     acl.resource.pattern = prefix_->isChecked() && acl.resource.kind != api::ResourceKind::cluster
                                ? api::PatternKind::prefixed
                                : api::PatternKind::literal;
@@ -110,20 +110,20 @@ api::Acl AllowDialog::customAcl() const {
 }
 
 std::vector<api::Acl> AllowDialog::plannedAcls() const {
-    const std::string typed = textOf(principal_);
+    const std::string typed = enteredText(principal_);
     if (typed.empty()) return {};
 
     const std::string principal = typed.find(':') == typed.npos ? "User:" + typed : typed;
-    const std::string host = textOf(host_);
+    const std::string host = enteredText(host_);
 
     std::vector<api::Acl> acls;
     if (role_->number() == customAclId) {
         acls = {customAcl()};
         acls.front().principal = principal;
     } else {
-        acls =
-            aclsFor({static_cast<ClientRole>(role_->number()), principal, textOf(topic_),
-                     prefix_->isChecked(), textOf(group_), textOf(transactionalId_), textOf(applicationId_)});
+        acls = aclsFor({static_cast<ClientRole>(role_->number()), principal, enteredText(topic_),
+                        prefix_->isChecked(), enteredText(group_), enteredText(transactionalId_),
+                        enteredText(applicationId_)});
     }
 
     if (std::ranges::any_of(acls, [](const api::Acl& acl) { return acl.resource.name.empty(); })) return {};
