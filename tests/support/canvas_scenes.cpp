@@ -4,6 +4,7 @@
 
 #include <QDateTime>
 #include <QMouseEvent>
+#include <QSettings>
 
 using namespace Qt::StringLiterals;
 
@@ -104,6 +105,15 @@ std::vector<Scene> canvasScenes() {
          [](WindowFixture& f) {
              showLargeExternalCluster(f, 100, 0).go(u"home"_s, {u"topic"_s, u"clicks"_s});
          }},
+        {"matrix-100",
+         [](WindowFixture& f) {
+             ui::ClusterContext& cluster = showLargeExternalCluster(f, 100, 6);
+             f.contexts.session().cluster.add_topic("wide", 3000, 0);
+             QSettings().setValue("partitions/matrixOnly"_L1, true);
+             settle(f);
+             cluster.go(u"partitions"_s);
+         }},
+        {"dashboards-30", [](WindowFixture& f) { showLargeCluster(f, 30, 3).go(u"dashboards"_s); }},
         {"canvas-planned", plannedCanvasScene},
         {"canvas-copying", copyingCanvasScene},
     };
