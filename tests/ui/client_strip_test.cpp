@@ -1,4 +1,5 @@
 #include "support/test_program.h"
+#include "ui/core/models/application_text.h"
 #include "ui/features/canvas/client_strip.h"
 
 #include <QToolButton>
@@ -56,7 +57,7 @@ private slots:
     }
     void clients_that_do_not_fit_are_counted_with_their_problems() {
         ui::ClientStrip strip;
-        strip.resize(400, strip.height());
+        strip.resize(300, strip.height());
         strip.setClients({{"a"}, {"b"}, {.clientId = "c", .colors = &ui::style::colors().bad}}, {});
         QCOMPARE(strip.findChild<QToolButton*>()->text(), u"2 more, 1 unhealthy"_s);
     }
@@ -68,4 +69,3 @@ private slots:
 
 RIPARIUM_TEST(ClientStripTest)
 #include "client_strip_test.moc"
-#include "ui/core/models/application_text.h"

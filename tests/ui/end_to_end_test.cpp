@@ -1,6 +1,7 @@
 // End-to-end tests with the real engine: create and start a cluster, add a topic, then produce and read a
 // record. tests/interop covers external clients.
 
+#include "api/analysis/progress.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/topic_commands.h"
 #include "app/sessions.h"
@@ -177,5 +178,4 @@ private slots:
 };
 
 RIPARIUM_TEST(EndToEndTest)
-#include "api/analysis/progress.h"
 #include "end_to_end_test.moc"

@@ -1,3 +1,4 @@
+#include "api/commands/topic_commands.h"
 #include "support/canvas_scenes.h"
 #include "support/test_program.h"
 #include "ui/core/bridge/replay.h"
@@ -294,5 +295,4 @@ private slots:
 };
 
 RIPARIUM_TEST(CanvasTest)
-#include "api/commands/topic_commands.h"
 #include "canvas_test.moc"
