@@ -111,6 +111,28 @@ private slots:
         }
     }
 
+    void a_skew_that_cannot_be_repaired_starts_no_plan_for_a_small_one() {
+        Cluster cluster("aabb");
+        cluster.add("huge", {1}, 4000 * mb);
+        cluster.add_many("t", 2, {3}, 1095 * mb);
+        cluster.add_many("t", 2, {4}, 905 * mb);
+        cluster.add_many("t", 2, {1});
+        cluster.add_many("t", 2, {2});
+        QCOMPARE(balance_counts(cluster), MoveCounts());
+    }
+
+    void each_change_has_its_own_counts() {
+        Cluster cluster("aaa");
+        cluster.add("t", {1, 2}).leader = 2;
+        const PartitionKey key{"t", 0};
+        const auto proposal = plan(cluster, {change::MakeLeader{key, 1}, change::MoveReplica{key, 2, 3},
+                                             change::SetReplicationFactor{1}});
+
+        QCOMPARE(proposal->effects[0].counts, (MoveCounts{.partitions = 1, .leaders = 1}));
+        QCOMPARE(proposal->effects[1].counts, (MoveCounts{.partitions = 1, .replicas = 1}));
+        QCOMPARE(proposal->effects[2].counts, (MoveCounts{.partitions = 1, .dropped_replicas = 1}));
+    }
+
     void a_balance_repairs_the_spread_and_uses_a_new_az() {
         Cluster cluster("aab");
         cluster.add_many("t", 4, {1, 2, 3});

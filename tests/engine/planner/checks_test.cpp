@@ -124,6 +124,26 @@ private slots:
         VERIFY_CONTAINS(verdict_on(cluster, saved), "created again");
     }
 
+    void only_a_live_replica_in_sync_is_elected() {
+        Cluster cluster("aaa");
+        cluster.add("t", {1, 2}).leader = 2;
+        const ClusterPlan election{.moves = {{.key = {"t", 0}, .to = {1, 2}}}};
+        QCOMPARE(check_plan(cluster, election)->moves.size(), 1);
+        VERIFY_NOT_CONTAINS(plan_file_text(election), "current_replicas");
+        VERIFY_NOT_CONTAINS(plan_file_text(election), "topic_id");
+
+        cluster.broker(1).is_live = false;
+        VERIFY_EMPTY(check_plan(cluster, election)->moves);
+
+        cluster.broker(1).is_live = true;
+        cluster.partitions[0].isr = {2};
+        VERIFY_EMPTY(check_plan(cluster, election)->moves);
+
+        const ClusterPlan raise{.moves = {{.key = {"t", 0}, .to = {1, 3, 2}}}};
+        QCOMPARE(count_moves(cluster, raise).leaders, 0);
+        QCOMPARE(placement_after(cluster, raise).partitions[0].leader, 2);
+    }
+
     void added_and_removed_brokers_are_checked() {
         VERIFY_CONTAINS(verdict_on(Cluster("--"), {.removed_brokers = {1}}), "Only a local cluster");
         VERIFY_CONTAINS(verdict_on(Cluster("aa"), {.added_brokers = {{2, "a"}}}), "exists already");

@@ -68,6 +68,16 @@ private slots:
         QCOMPARE(figures_of(placement_of(rows)).broker_loss.verdict, Survival::Verdict::unknown);
     }
 
+    void only_an_external_cluster_has_placeholders_for_racks() {
+        RowStore rows = row_fixtures::three_azs();
+        rows.brokers[{1}].az = unknown_az;
+        QCOMPARE(placement_of(rows).brokers[0].az, "unknown");
+
+        rows.cluster.external.emplace();
+        QCOMPARE(placement_of(rows).brokers[0].az, "");
+        QCOMPARE(placement_of(rows).brokers[1].az, "b");
+    }
+
     void survival_includes_the_quorum() {
         Cluster cluster("abc");
         cluster.controllers = {{101, "a"}, {102, "b"}, {103, ""}};
