@@ -263,12 +263,24 @@ private slots:
             rig.round();
         }
         QCOMPARE(rig.progress().bytes_copied, gigabyte / 2);
-        QCOMPARE(rig.progress().remaining_ms.value_or(0), 12'000);
+        QCOMPARE(rig.progress().remaining_ms.value_or(0) / 1'000, 12);
 
         rig.now_ms += api::CatchUpWatch::patience_ms;
         rig.round();
         QVERIFY(!rig.progress().remaining_ms);
         VERIFY_CONTAINS(rig.progress().detail, "broker 4 is not catching up");
+    }
+
+    void small_partitions_that_go_first_do_not_inflate_the_time_left() {
+        Rig rig(2'000, 1);
+        rig.partition(1'999).size = 20'000'000;
+        rig.start(5);
+        for (int second = 0; second < 5; ++second) {
+            rig.round();
+            rig.finish_copies();
+        }
+
+        QCOMPARE_LT(rig.progress().remaining_ms.value_or(INT64_MAX), 20'000);
     }
 
     void brokers_are_added_first_and_removed_when_a_late_partition_has_left_too() {

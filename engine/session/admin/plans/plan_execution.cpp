@@ -595,18 +595,23 @@ void PlanExecution::estimate_time_left() {
         progress.is_blocked)
         return samples_.clear();
 
-    const WorkSample now{now_ms_, progress.bytes.value_or(0) - progress.bytes_copied,
-                         progress.moves - progress.moves_done - progress.moves_skipped};
+    // Even an empty partition takes about as long as 10 ms of copying.
+    const std::int64_t full_rate =
+        progress.limits.throttle > 0 ? progress.limits.throttle : api::PlanLimits().throttle;
+    const double cost_per_move = static_cast<double>(full_rate) / 100;
+    const std::int32_t moves_left = progress.moves - progress.moves_done - progress.moves_skipped;
+    const std::int64_t bytes_left = progress.bytes ? *progress.bytes - progress.bytes_copied : 0;
+
+    const WorkSample now{now_ms_, static_cast<double>(bytes_left) + cost_per_move * moves_left};
     samples_.push_back(now);
     while (now_ms_ - samples_.front().time_ms > max_window_ms) samples_.pop_front();
 
     const WorkSample& first = samples_.front();
-    const auto left = now.bytes_left > 0 ? &WorkSample::bytes_left : &WorkSample::moves_left;
     const std::int64_t elapsed_ms = now.time_ms - first.time_ms;
-    if (elapsed_ms < min_window_ms || first.*left <= now.*left) return;
+    if (elapsed_ms < min_window_ms || first.work_left <= now.work_left) return;
 
-    const double rate = static_cast<double>(first.*left - now.*left) / static_cast<double>(elapsed_ms);
-    progress.remaining_ms = saturated(static_cast<double>(now.*left) / rate);
+    const double rate = (first.work_left - now.work_left) / static_cast<double>(elapsed_ms);
+    progress.remaining_ms = saturated(now.work_left / rate);
 }
 
 } // namespace admin

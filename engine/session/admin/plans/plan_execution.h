@@ -94,8 +94,7 @@ private:
     };
     struct WorkSample {
         std::int64_t time_ms = 0;
-        std::int64_t bytes_left = 0;
-        std::int64_t moves_left = 0;
+        double work_left = 0; ///< Bytes, including a fixed cost for each move.
     };
     class Slots;
 
