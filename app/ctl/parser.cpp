@@ -161,6 +161,13 @@ public:
             if (placeholder_name(word) == "--") continue;
 
             if (!optional && places >= given.size()) {
+                // The user may have forgotten or misspelt a subcommand.
+                const auto subcommands = subcommands_of(result_.call.command_name);
+                if (!subcommands.empty()) {
+                    return fail(fmt::format("{} requires {}, or a subcommand: {}.", result_.call.command_name,
+                                            command_.arguments, fmt::join(subcommands, ", ")));
+                }
+
                 const ValueKind* kind = find_value_kind(word);
                 return fail(fmt::format("{} requires {}.", result_.call.command_name,
                                         kind ? kind->description : word));

@@ -295,14 +295,14 @@ int reassign_cancel(const Invocation& call) {
     return cancel_listed_moves(call, std::nullopt);
 }
 
+constexpr Option moves_per_broker_option{
+    "--moves-per-broker", "N", "Copy at most this many replicas from or to a broker at a time (default: 5)"};
+constexpr Option plan_no_wait_option{"--no-wait", "",
+                                     "Return at once, if a local cluster or another process runs the plan"};
+
 } // namespace
 
 Commands reassign_commands() {
-    constexpr Option batch{"--moves-per-broker", "N",
-                           "Copy at most this many replicas from or to a broker at a time (default: 5)"};
-    constexpr Option no_wait{"--no-wait", "",
-                             "Return at once, if a local cluster or another process runs the plan"};
-
     return {
         {section::kafka,
          "reassign execute",
@@ -310,7 +310,7 @@ Commands reassign_commands() {
          "Run a plan in batches and wait for completion",
          Target::any_cluster,
          reassign_execute,
-         {plan_throttle_option, batch, no_wait, yes_option},
+         {plan_throttle_option, moves_per_broker_option, plan_no_wait_option, yes_option},
          "FILE comes from 'reassign plan -o json' or from kafka-reassign-partitions.sh; - is standard input. "
          "The plan is checked against the cluster before anything moves. Ctrl+C cancels it. "
          "If the command is killed, a local cluster continues the plan, and on an external one it waits for "
@@ -343,7 +343,7 @@ Commands reassign_commands() {
          reassign_resume,
          {{"--throttle", "RATE", "Change each broker's copy bandwidth; 0 removes the limit"},
           {"--moves-per-broker", "N", "Change how many replicas a broker copies at a time"},
-          no_wait},
+          plan_no_wait_option},
          "Waits for the plan to end. Ctrl+C cancels the plan.\n"
          "  ripariumctl reassign resume --throttle 100MB/s"},
 
@@ -365,7 +365,7 @@ Commands reassign_commands() {
          "Undo what the last plan has completed",
          Target::any_cluster,
          reassign_revert,
-         {plan_throttle_option, batch, no_wait, yes_option},
+         {plan_throttle_option, moves_per_broker_option, plan_no_wait_option, yes_option},
          "  ripariumctl reassign revert"},
 
         {section::kafka,

@@ -147,6 +147,7 @@ class Control(unittest.TestCase):
                 ('broker add a --storage-gib 0', '--storage-gib must be between 1 GiB and 16384 GiB, not 0.'),
                 ('disk slow 1 --delay 0ms', '--delay must be between 1ms and 1min, not 0ms.'),
                 ('maintenance --hold 90min', '--hold must be between 0ms and 60min, not 90min.'),
+                ('reassign lst', 'reassign requires TOPIC PARTITION ID,ID,ID, or a subcommand: plan, execute, list, pause, resume, cancel, revert, dismiss.'),
                 ('broker kill 1.5', 'broker kill requires the number of a node.'),
                 ('link set a', 'link set requires two AZs, e.g. a b.')):
             code, _, error = ctl(self.folder, *args.split())
