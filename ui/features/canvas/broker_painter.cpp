@@ -95,7 +95,7 @@ private:
         if (broker_.membership == CanvasBroker::Membership::joins) outline = QPen(az_.line, 1, Qt::DashLine);
         if (marks.isSelected) {
             outline.setColor(c_.accentLine);
-            fill = c_.accentTint;
+            if (!hasFailed()) fill = c_.accentTint;
         }
 
         const bool isAllowed = marks.drop == CardMarks::Drop::allowed;
@@ -174,7 +174,8 @@ private:
 
     /// The meter's length does not depend on the text, so that the bars of all cards can be compared.
     void paintBar(const QRectF& rect) {
-        const qreal textWidth = std::min(rect.width() * 0.56, 160 * canvasScale());
+        const qreal textShare = card_.density == CardDensity::rich ? 0.66 : 0.56;
+        const qreal textWidth = std::min(rect.width() * textShare, 160 * canvasScale());
         paintMeter({rect.left(), qRound(rect.center().y()) - 3.0, rect.width() - textWidth - 6, 6});
 
         const QRectF text = rect.adjusted(rect.width() - textWidth, 0, 0, 0);
@@ -277,34 +278,53 @@ private:
     }
 
     void paintRing(const QRectF& chip, const QColor& color) {
-        painter_.setPen(QPen(color, 2));
+        painter_.setPen(QPen(color, 1.5));
         painter_.setBrush(Qt::NoBrush);
-        painter_.drawRoundedRect(chip.adjusted(-1, -1, 1, 1), 5, 5);
+        painter_.drawRoundedRect(chip.adjusted(-1.75, -1.75, 1.75, 1.75), 6, 6);
+    }
+
+    /// Outlines the replica's chip, or the one that stands for it, if it is marked or has just been elected.
+    void paintMark(const QRectF& chip, const CanvasReplica& replica) {
+        const QColor& yellow = style::darkColors().warning.shape; // The light theme's is too close to AZ b.
+        if (replica.partition == card_.marks.partition)
+            paintRing(chip, c_.text);
+        else if (card_.elections.partitions.contains(replica.partition))
+            paintRing(chip, yellow);
     }
 
     void paintChips() {
         const ChipPlaces& places = card_.places;
-        bool isMarkHidden = card_.marks.partition.has_value();
         for (std::size_t i = 0; i < places.chips.size(); ++i) {
             const CanvasReplica& replica = broker_.replicas[places.first + i];
             drawCanvasReplica(painter_, places.chips[i], replica, az_);
-
-            if (replica.partition == card_.marks.partition) {
-                paintRing(places.chips[i], c_.text);
-                isMarkHidden = false;
-            } else if (card_.elections.partitions.contains(replica.partition)) {
-                paintRing(places.chips[i],
-                          style::darkColors().warning.shape); // The light one is too close to AZ b.
-            }
+            paintMark(places.chips[i], replica);
         }
-        if (places.overflow.isEmpty()) return;
+        if (!places.overflow.isEmpty()) paintOverflow();
+    }
+
+    void paintOverflow() {
+        const ChipPlaces& places = card_.places;
+        const QRectF chip = places.overflow;
+
+        bool hidesLeader = false;
+        const CanvasReplica* notable = nullptr;
+        for (std::size_t i = 0; i < broker_.replicas.size(); ++i) {
+            if (i >= places.first && i < places.first + places.chips.size()) continue;
+
+            const CanvasReplica& replica = broker_.replicas[i];
+            hidesLeader |= replica.state == api::ReplicaState::leader;
+            const bool isFirstElected = !notable && card_.elections.partitions.contains(replica.partition);
+            if (isFirstElected || replica.partition == card_.marks.partition) notable = &replica;
+        }
 
         painter_.setPen(Qt::NoPen);
         painter_.setBrush(c_.track);
-        painter_.drawRoundedRect(places.overflow, 4, 4);
+        painter_.drawRoundedRect(chip, 4, 4);
+        if (hidesLeader) painter_.fillRect(chip.adjusted(3, chip.height() - 2, -3, 0), az_.line);
+
         const QString hidden = u"+%1"_s.arg(broker_.replicas.size() - places.chips.size());
-        drawFitting(painter_, places.overflow, Qt::AlignHCenter, {hidden, u"…"_s}, c_.text);
-        if (isMarkHidden) paintRing(places.overflow, c_.text);
+        drawFitting(painter_, chip, Qt::AlignHCenter, {hidden, u"…"_s}, c_.text);
+        if (notable) paintMark(chip, *notable);
     }
 
     QPainter& painter_;
@@ -327,7 +347,7 @@ ChipPlaces placeChips(const BrokerCardContents& card, QSize size, std::optional<
     const int side = qRound(20 * canvasScale());
     const qreal widestText =
         style::tabularWidth(style::font(style::Text::caption), format::id(replicas.back().partition));
-    const int chipWidth = std::max(side, qRound(widestText) + 6);
+    const int chipWidth = std::max(side, qRound(widestText) + 5);
     const int columns = std::max(2, (area.width() + canvas_chip_gap) / (chipWidth + canvas_chip_gap));
 
     // Chips get lower if that makes room for a second row.

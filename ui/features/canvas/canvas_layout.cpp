@@ -25,7 +25,7 @@ CardLimits cardLimits(CardDensity density, const CanvasRequest& request) {
         return {density, scaled(220 + longId), scaled(560), scaled(156), scaled(156), 8, 10, scaled(30)};
     if (density == CardDensity::compact)
         return {density, scaled(160 + longId), scaled(420), scaled(34), scaled(52), 4, 7, scaled(22)};
-    return {density, scaled(112 + longId), scaled(320), scaled(20), scaled(28), 2, 5, scaled(20)};
+    return {density, scaled(121 + longId), scaled(320), scaled(20), scaled(28), 2, 5, scaled(20)};
 }
 
 int divideRoundingUp(int count, int divisor) {
@@ -89,18 +89,19 @@ private:
         return std::max(1, divideRoundingUp(lanes * az.brokers, mostBrokers_));
     }
 
-    double cardWidth(AzRow row, int lanes) const {
+    int cardWidth(AzRow row, int lanes) const {
         int allLanes = 0;
         int space = request_.available.width() + canvas_az_gap;
         for (const CanvasRequest::Az& az : row) {
             allLanes += lanesOf(az, lanes);
             space -= canvas_az_gap + 2 * limits_.padding + (lanesOf(az, lanes) - 1) * limits_.gap;
         }
-        return static_cast<double>(space) / allLanes;
+        return space / allLanes;
     }
 
-    double narrowestCard(int lanes) const {
-        double narrowest = request_.available.width();
+    /// All cards get this width. Even one more pixel could give a card another wording.
+    int narrowestCard(int lanes) const {
+        int narrowest = request_.available.width();
         for (const AzRow row : rows_) narrowest = std::min(narrowest, cardWidth(row, lanes));
         return narrowest;
     }
@@ -118,17 +119,17 @@ private:
 
         const int header = qRound(az_header_height * request_.scale);
         const int controllersTop = header + cardRows * (cardHeight + limits_.gap);
-        const double laneWidth = narrowestCard(lanes) + limits_.gap;
+        const int laneWidth = narrowestCard(lanes) + limits_.gap;
 
         std::vector<CanvasLayout::Az> placed;
         int bottom = controllersTop - limits_.gap;
-        double left = 0;
+        int left = 0;
         for (const CanvasRequest::Az& az : row) {
             const int ownLanes = lanesOf(az, lanes);
-            const double right = left + ownLanes * laneWidth - limits_.gap + 2 * limits_.padding;
+            const int right = left + ownLanes * laneWidth - limits_.gap + 2 * limits_.padding;
 
             CanvasLayout::Az& it = placed.emplace_back();
-            it.frame = QRect(qRound(left), top, qRound(right) - qRound(left), 0);
+            it.frame = QRect(left, top, right - left, 0);
             const int inner = it.frame.width() - 2 * limits_.padding;
             it.brokers =
                 gridCells({limits_.padding, header, inner, cardHeight}, az.brokers, ownLanes, limits_.gap);

@@ -352,9 +352,11 @@ private:
                                           : std::ranges::any_of(broker.replicas, exists);
         };
         const auto brokers = static_cast<int>(std::ranges::count_if(state_.brokers, isCounted));
-        QStringList parts{
-            CanvasText::tr("%n broker(s)", nullptr, brokers),
-            CanvasText::tr("%1 partition(s)", nullptr, partitions_).arg(format::number(partitions_))};
+        const QString partitions =
+            CanvasText::tr("%1 partition(s)", nullptr, partitions_).arg(format::number(partitions_));
+        QStringList parts{CanvasText::tr("%n broker(s)", nullptr, brokers), partitions};
+        if (!options_.topic.empty())
+            parts = {CanvasText::tr("%1 on %n broker(s)", nullptr, brokers).arg(partitions)};
 
         const bool isStale = !options_.isPast && isMetadataStale(rows_.cluster, options_.timeMs);
         if (rows_.cluster.state == api::ClusterState::running && !isStale) {

@@ -87,6 +87,32 @@ ClientSummary summarizeClient(const api::ClientTraffic& traffic, const api::Clie
     return summary;
 }
 
+/// Makes room for each name, or else divides the row evenly. A status changes, so it has no say.
+std::vector<QRect> clientCells(const std::vector<ClientSummary>& clients, QSize row) {
+    constexpr int gap = 6;
+    const QFontMetrics metrics(style::font(style::Text::caption));
+
+    for (const int besideName : {165, 115}) {
+        std::vector<QRect> cells;
+        int left = 0;
+        for (const ClientSummary& client : clients) {
+            const int width =
+                metrics.horizontalAdvance(clientTitle(client.clientId)) + qRound(besideName * canvasScale());
+            cells.emplace_back(left, 0, width, row.height());
+            left += width + gap;
+        }
+        if (left - gap <= row.width()) return cells;
+    }
+
+    const int fitting = std::max(2, (row.width() + gap) / qRound(170 * canvasScale()));
+    const int count = std::min(fitting, static_cast<int>(clients.size()));
+    const int step = (row.width() + gap) / count;
+
+    std::vector<QRect> cells;
+    for (int i = 0; i < count; ++i) cells.emplace_back(i * step, 0, step - gap, row.height());
+    return cells;
+}
+
 } // namespace
 
 std::vector<ClientSummary> summarizeClients(const api::RowStore& rows, const Health* health) {
@@ -198,17 +224,9 @@ void ClientStrip::advance() {
     for (ClientChip* chip : chips_) chip->advance();
 }
 
-/// The width of a chip depends only on that of the row.
 void ClientStrip::place() {
-    constexpr int gap = 6;
-    const int cells = std::max(2, (width() + gap) / qRound(170 * canvasScale()));
-    const auto cell = [&](std::size_t index) {
-        return QRect(static_cast<int>(index) * (width() + gap) / cells, 0, (width() + gap) / cells - gap,
-                     height());
-    };
-
-    const std::size_t shown =
-        std::ssize(clients_) <= cells ? clients_.size() : static_cast<std::size_t>(cells - 1);
+    const std::vector<QRect> cells = clientCells(clients_, size());
+    const std::size_t shown = clients_.size() <= cells.size() ? clients_.size() : cells.size() - 1;
     while (chips_.size() < shown) addChip();
     while (chips_.size() > shown) {
         chips_.back()->hide();
@@ -218,9 +236,9 @@ void ClientStrip::place() {
 
     for (std::size_t i = 0; i < shown; ++i) {
         chips_[i]->setClient(clients_[i]);
-        chips_[i]->setGeometry(cell(i));
+        chips_[i]->setGeometry(cells[i]);
     }
-    moreButton_->setGeometry(cell(shown));
+    if (shown < clients_.size()) moreButton_->setGeometry(cells.back());
     describeOverflow();
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 // One row above the canvas, with a chip for each load generator and each other client. Its height is fixed
-// and its order ignores health, so nothing moves when a client connects or fails. UI thread.
+// and its order ignores health, so a failing client moves nothing. UI thread.
 
 #include "api/rows/row_store.h"
 #include "ui/core/style/colors.h"

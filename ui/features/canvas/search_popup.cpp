@@ -68,6 +68,7 @@ void SearchPopup::fill(const QVariant& preferred) {
 
         if (item.second.toString() == preferred.toString()) current = list_->count();
         auto* row = new QListWidgetItem(item.first);
+        row->setSizeHint({0, fontMetrics().height() + 8});
         row->setData(Qt::UserRole, item.second);
         list_->addItem(row);
     }

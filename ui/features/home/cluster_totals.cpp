@@ -156,12 +156,14 @@ void showHealthTotals(StatStrip& strip, const Replay& moment, const std::vector<
     const bool isPlanned = summary.verdict == api::Verdict::maintenance;
     const bool hasOfflineBrokers = isRunning && summary.brokers_online < summary.brokers;
 
+    // The health of clients is not recorded.
+    const QString scope = moment.isLive() ? QString() : ClusterTotals::tr("nodes only");
     QStringList why;
     for (const api::Problem& it : problems) why << textOf(it, rows, moment.timeMs()).title;
     if (moment.isLive() && isMetadataStale(rows.cluster, moment.timeMs()))
         strip.set(health, ClusterTotals::tr("Stale"), {}, style::Tone::warning);
     else if (isRunning)
-        strip.set(health, displayName(summary.verdict), {}, toneOf(summary.verdict), why.join(u'\n'));
+        strip.set(health, displayName(summary.verdict), scope, toneOf(summary.verdict), why.join(u'\n'));
     else
         strip.set(health, capitalizedName(rows.cluster), {}, stateTone(rows.cluster.state));
 
