@@ -314,6 +314,18 @@ ProblemText accessProblemText(const api::AccessWarning& warning) {
     return {text.title, text.detail, {{Problems::tr("Show access"), Remedy::access, {}}}};
 }
 
+void describeDueRestart(const api::ClusterRow& cluster, ProblemText& out) {
+    out.title = Problems::tr("A listener or configuration change is incomplete");
+    out.detail = Problems::tr("restart pending: %1").arg(outdatedText(cluster));
+    out.links.push_back({Problems::tr("Restart"), Remedy::restart, {}});
+}
+
+void describeDisabledKey(const api::Problem& problem, ProblemText& out) {
+    out.title = Problems::tr("Key %1 is disabled").arg(problem.total);
+    out.detail = Problems::tr("nodes with files encrypted by this key cannot restart");
+    out.links.push_back({Problems::tr("Show keys"), Remedy::keys, {}});
+}
+
 void describeOverload(const api::Problem& problem, ProblemText& out) {
     out.title = Problems::tr("The machine is overloaded");
     out.detail =
@@ -449,13 +461,9 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::plan_blocked:
     case ProblemKind::plan_interrupted:
     case ProblemKind::plan_failed:
-        out = reassignmentProblemText(problem, rows);
-        if (!problem.stuck) return out; // The engine's detail may start with a topic name.
-        break;
+        return reassignmentProblemText(problem, rows);
     case ProblemKind::restart_due:
-        out.title = Problems::tr("A listener or configuration change is incomplete");
-        out.detail = Problems::tr("restart pending: %1").arg(outdatedText(rows.cluster));
-        out.links.push_back({Problems::tr("Restart"), Remedy::restart, {}});
+        describeDueRestart(rows.cluster, out);
         break;
     case ProblemKind::service_unavailable:
     case ProblemKind::service_jobs_failing:
@@ -466,9 +474,7 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::access_warning:
         return accessProblemText(*problem.access);
     case ProblemKind::key_disabled:
-        out.title = Problems::tr("Key %1 is disabled").arg(problem.total);
-        out.detail = Problems::tr("nodes with files encrypted by this key cannot restart");
-        out.links.push_back({Problems::tr("Show keys"), Remedy::keys, {}});
+        describeDisabledKey(problem, out);
         break;
     }
 

@@ -21,6 +21,7 @@ ProblemText stuckMovesProblemText(const api::Problem& problem, const api::RowSto
                             : ReassignmentProblems::tr("%Ln reassignment(s) are stuck", nullptr,
                                                        static_cast<int>(count));
     text.detail = stuckText(*problem.stuck);
+    text.detail[0] = text.detail[0].toUpper();
 
     if (problem.fault && rows.faults.contains(*problem.fault))
         text.links.push_back(
