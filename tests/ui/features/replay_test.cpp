@@ -116,6 +116,20 @@ private slots:
         QVERIFY(!it.replay.canStepBack());
     }
 
+    void a_new_controller_is_explained_only_by_a_fault_of_the_former_one() {
+        for (const int frozen : {101, 103}) {
+            ReplayRig it(1);
+            it.report(api::ControllerElected{101, 1});
+            it.report(api::FaultStarted{
+                {{1}, api::FaultKind::node_frozen, api::NodeRef{api::NodeKind::controller, frozen}}});
+            it.report(api::ControllerElected{102, 2});
+            it.bridge->drainNow();
+
+            const QString sentence = ui::replaySentence(it.replay.history().steps().back(), false);
+            QCOMPARE(sentence.contains(u"is frozen, so"), frozen == 101);
+        }
+    }
+
     void an_external_cluster_gets_no_invented_cause_or_state() {
         ReplayRig it;
         it.session->next.cluster = rig::runningCluster();

@@ -26,7 +26,7 @@ Replay::Replay(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), histo
 }
 
 QString Replay::disabledReason() const {
-    return isLive() ? QString() : tr("The canvas shows the past. Click “Live” to make changes.");
+    return isLive() ? QString() : tr("The canvas shows the past. Click “Go live” to make changes.");
 }
 
 // ---- Moving

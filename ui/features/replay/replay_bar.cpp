@@ -6,10 +6,12 @@
 #include "ui/core/style/icons.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/form_layout.h"
+#include "ui/core/widgets/status_pill.h"
 #include "ui/features/replay/replay_axis.h"
 #include "ui/features/replay/replay_text.h"
 
 #include <QHideEvent>
+#include <QStackedWidget>
 #include <QToolButton>
 
 namespace ui {
@@ -88,15 +90,25 @@ QLayout* ReplayBar::buildControls() {
 
     zoomOut_ = makeToolButton(tr("Zoom out"), "replayZoomOut", [this] { axis_->zoom(4); });
     zoomIn_ = makeToolButton(tr("Zoom in"), "replayZoomIn", [this] { axis_->zoom(0.25); });
-    live_ = makePrimaryButton(tr("Live"), "replayLive", this, [this] { replay_->goLive(); });
+    live_ = makePrimaryButton(tr("Go live"), "replayLive", this, [this] { replay_->goLive(); });
     live_->setAccessibleName(tr("Return to the present"));
+
+    // The pill takes the button's place, so that nothing moves.
+    auto* present = new QWidget(this);
+    auto* pill = new StatusPill(present);
+    pill->set(tr("Live"), style::colors().ok);
+    beginColumn(present)->addWidget(pill, 0, Qt::AlignCenter);
+
+    liveState_ = new QStackedWidget(this);
+    liveState_->addWidget(present);
+    liveState_->addWidget(live_);
 
     auto* row = new QHBoxLayout;
     row->setSpacing(2);
     for (QWidget* control : QWidgetList{back_, play_, forward_, speed_}) row->addWidget(control);
     row->addSpacing(10);
     row->addWidget(sentence_, 1);
-    for (QWidget* control : QWidgetList{zoomOut_, zoomIn_, live_}) row->addWidget(control);
+    for (QWidget* control : QWidgetList{zoomOut_, zoomIn_, liveState_}) row->addWidget(control);
     return row;
 }
 
@@ -119,6 +131,7 @@ void ReplayBar::refresh() {
     if (!replay_) return;
 
     const bool isLive = replay_->isLive();
+    liveState_->setCurrentIndex(isLive ? 0 : 1);
     sentence_->setText(sentence());
     style::setTone(sentence_, isLive ? style::Tone::muted : style::Tone::normal);
 

@@ -9,6 +9,7 @@
 
 class QLabel;
 class QPushButton;
+class QStackedWidget;
 class QToolButton;
 
 namespace ui {
@@ -43,6 +44,7 @@ private:
     Choice* speed_ = nullptr;
     QLabel* sentence_ = nullptr;
     QPushButton* live_ = nullptr;
+    QStackedWidget* liveState_ = nullptr;
     QTimer clock_;
 };
 

@@ -29,6 +29,11 @@ public:
                 .arg(brokers());
         case Kind::gap:
             return tr("More happened than could be recorded, so only the result is shown");
+        case Kind::other:
+            if (!isExplained()) return eventMessage(step_.event);
+            return tr("%1, so the quorum elected controller %2")
+                .arg(faults())
+                .arg(first<api::ControllerElected>().controller);
         default:
             return step_.events == 1 ? eventMessage(step_.event) : mergedSentence();
         }
@@ -108,7 +113,7 @@ private:
         case api::NodeState::offline:
             return tr("%1 went offline").arg(brokers());
         case api::NodeState::starting:
-            return tr("%1 began to start").arg(brokers());
+            return tr("%1 started").arg(brokers());
         case api::NodeState::fenced:
             return tr("%1 got fenced").arg(brokers());
         case api::NodeState::online:
@@ -130,6 +135,8 @@ private:
 
         if (brokerCount_ > 1)
             return tr("%1, so the controller fenced %n broker(s)", nullptr, brokerCount_).arg(faults());
+        if (step_.faults.begin()->second.node)
+            return withReason(tr("%1, so the controller fenced the broker").arg(faults()), reason);
         return withReason(tr("%1, so the controller fenced broker %2").arg(faults()).arg(event.broker),
                           reason);
     }

@@ -21,7 +21,7 @@ public:
     explicit DraftUndoKeys(LayoutDraft& draft) : QObject(&draft), draft_(draft) {}
 
 protected:
-    bool eventFilter(QObject* watched, QEvent* event) override {
+    bool eventFilter(QObject*, QEvent* event) override {
         if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride) return false;
 
         const QKeyCombination keys = static_cast<QKeyEvent*>(event)->keyCombination();
@@ -32,8 +32,6 @@ protected:
         event->accept();
         if (event->type() == QEvent::ShortcutOverride) return true;
 
-        // A number that is still being typed is the last edit.
-        if (auto* number = qobject_cast<QAbstractSpinBox*>(watched)) number->interpretText();
         // Queued, because the change deletes a card that has received the key.
         QMetaObject::invokeMethod(&draft_, undoes ? &LayoutDraft::undo : &LayoutDraft::redo,
                                   Qt::QueuedConnection);
@@ -78,8 +76,6 @@ void addDraftSizeFields(FormLayout& form, LayoutDraft& draft, int maxAzs) {
 
     QSpinBox* brokers =
         addDraftNumber(row, DraftControls::tr("Brokers"), "brokerCount", int{api::max_local_brokers});
-    brokers->setKeyboardTracking(false); // Typing 12 must not remove all brokers but one first.
-
     QSpinBox* storage = addDraftNumber(row, DraftControls::tr("Storage per broker"), "storage", 16384);
     storage->setSuffix(DraftControls::tr(" GiB"));
     storage->setToolTip(DraftControls::tr("The size of each broker's volume. No disk space is reserved."));
@@ -87,8 +83,10 @@ void addDraftSizeFields(FormLayout& form, LayoutDraft& draft, int maxAzs) {
 
     const auto show = [&draft, azs, brokers, storage] {
         const int count = static_cast<int>(draft.layout().broker_count());
-        brokers->setMinimum(std::min(count, 1));
-        brokers->setValue(count);
+        if (brokers->value() != count) {
+            brokers->setMinimum(std::min(count, 1));
+            brokers->setValue(count);
+        }
 
         azs->button(static_cast<int>(draft.layout().azs.size()))->setChecked(true);
         if (storage->value() != draft.storageGib()) storage->setValue(draft.storageGib());

@@ -208,12 +208,14 @@ void LayoutDraft::setAzCount(int count) {
 
 void LayoutDraft::setBrokerCount(int count) {
     const auto wanted = std::min(static_cast<std::size_t>(count), api::max_local_brokers);
+    const QString text = tr("number of brokers changed");
 
-    State next = state_;
+    // Typing 12 passes through 1, which must not rearrange the brokers that stay.
+    State next = isTyping_ && text == undoText() ? undoSteps_.back().state : state_;
     while (next.layout.broker_count() < wanted)
         smallestDraftAz(next.layout).brokers.push_back(newBroker(next.layout));
     while (next.layout.broker_count() > wanted) removeSurplusBroker(next.layout);
-    commit(std::move(next), tr("number of brokers changed"), Input::typed);
+    commit(std::move(next), text, Input::typed);
 }
 
 void LayoutDraft::removeSurplusBroker(api::ClusterLayout& layout) const {

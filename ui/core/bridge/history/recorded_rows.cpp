@@ -157,6 +157,12 @@ void RecordedRows::Placement::assignTo(api::PartitionRow& row) const {
     row.offsets_unknown = row.size_unknown = true;
 }
 
+void RecordedRows::QuorumLeaders::observe(std::int32_t controller, std::int32_t itsEpoch) {
+    if (itsEpoch <= epoch) return;
+    epoch = itsEpoch;
+    former = std::exchange(active, controller);
+}
+
 /// Applies one event to the latest versions. Brokers report a change after the controller has published its
 /// row, so an event may find its change recorded already, or even a later one.
 class RecordedRows::EventRecorder {
@@ -213,6 +219,7 @@ public:
     }
 
     bool operator()(const api::ControllerElected& event) {
+        rows_.quorum_.observe(event.controller, event.epoch);
         for (const api::ControllerKey& key : rows_.controllers_.keys()) {
             edit(rows_.controllers_, key, [&](api::ControllerRow& row) {
                 if (row.active) row.role = api::QuorumRole::unknown;
@@ -389,6 +396,10 @@ void RecordedRows::recordNodes(const api::RowStore& live, Moment moment, Measure
     matchLiveRows(controllers_, live.controllers, moment, samples);
     matchLiveRows(links_, live.links, moment, samples);
     matchLiveRows(faults_, live.faults, moment, samples);
+
+    if (!isRunning()) quorum_ = {}; // A temporary cluster starts again at the first epoch.
+    for (const auto& [key, controller] : live.controllers)
+        if (controller.active) quorum_.observe(controller.id, controller.epoch);
 }
 
 void RecordedRows::recordTopics(const api::RowStore& live, Moment moment) {

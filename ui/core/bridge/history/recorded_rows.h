@@ -35,6 +35,8 @@ public:
     bool isRunning() const;
     /// The active fault that keeps the node from working or from reaching the others, if any.
     std::optional<api::FaultRow> faultOf(const api::NodeRef& node) const;
+    /// The controller that was active before the current one, or -1.
+    std::int32_t formerController() const { return quorum_.former; }
 
     /// REQUIRES: `to` is not forgotten, and nothing will be recorded at or before it.
     void seek(PastRows& past, Moment to) const;
@@ -53,6 +55,11 @@ private:
         bool describes(const api::PartitionRow& row) const;
         void assignTo(api::PartitionRow& row) const;
     };
+    struct QuorumLeaders {
+        std::int32_t epoch = -1, active = -1, former = -1;
+        /// Ignores an isolated controller that still believes that it leads.
+        void observe(std::int32_t controller, std::int32_t itsEpoch);
+    };
     class EventRecorder;
 
     RowVersions<int, api::ClusterRow> cluster_; ///< Its only key is 0.
@@ -63,6 +70,7 @@ private:
     RowVersions<api::FaultKey, api::FaultRow> faults_;
     RowVersions<api::TopicKey, api::TopicRow> topics_;
     RowVersions<api::PartitionKey, Placement> partitions_;
+    QuorumLeaders quorum_;
     Moment forgottenBefore_ = 0;
 };
 

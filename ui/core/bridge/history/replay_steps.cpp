@@ -32,7 +32,7 @@ struct ReplaySteps::Classified {
     int variant = 0; ///< Only events of the same kind and variant are merged.
     Trend trend = Trend::neutral;
     std::vector<std::int32_t> brokers{};
-    const api::FaultRow* fault = nullptr;
+    std::optional<api::FaultRow> fault{};
 };
 
 /// Returns nothing for an event that changes nothing on the canvas, or that another step describes.
@@ -56,14 +56,14 @@ struct ReplaySteps::Classifier {
 
     Result operator()(const api::FaultStarted& event) const {
         return Classified{
-            Kind::fault, static_cast<int>(event.fault.kind), Trend::intervention, {}, &event.fault};
+            Kind::fault, static_cast<int>(event.fault.kind), Trend::intervention, {}, event.fault};
     }
 
     Result operator()(const api::FaultLifted& event) const {
         const api::FaultRow& fault = event.fault;
         const bool isOfBroker = fault.node && fault.node->kind == api::NodeKind::broker;
         if (isOfBroker && api::stops_node(fault.kind)) return {};
-        return Classified{Kind::faultLifted, 0, Trend::intervention, {}, &fault};
+        return Classified{Kind::faultLifted, 0, Trend::intervention, {}, fault};
     }
 
     Result operator()(const api::BrokerStateChanged& event) const {
@@ -118,7 +118,9 @@ struct ReplaySteps::Classifier {
     }
     Result operator()(const api::RecordsLost&) const { return Classified{Kind::recordsLost}; }
     Result operator()(const api::PartitionsAdded&) const { return Classified(); }
-    Result operator()(const api::ControllerElected&) const { return Classified(); }
+    Result operator()(const api::ControllerElected&) const {
+        return Classified{.fault = rows.faultOf({api::NodeKind::controller, rows.formerController()})};
+    }
 };
 
 std::uint64_t ReplaySteps::add(const api::Event& event, Moment moment, const RecordedRows& rows) {
