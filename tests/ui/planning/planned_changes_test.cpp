@@ -173,6 +173,15 @@ private slots:
         QTRY_VERIFY(f.button("applyChanges")->isEnabled());
     }
 
+    void a_new_broker_goes_before_the_change_that_lacks_it() {
+        PlanningFixture f("ha");
+        f.run(u"broker.drain.1"_s);
+        f.run(u"broker.add.a"_s);
+
+        QCOMPARE(f.text("changeTitle"), u"Add 1 broker"_s);
+        QVERIFY(f.button("applyChanges")->isEnabled());
+    }
+
     void a_balanced_cluster_says_so() {
         PlanningFixture f("ha");
         f.plan(api::change::Balance{});

@@ -70,7 +70,7 @@ std::vector<ActionInfo> planControlActions(const ClusterContext& cluster) {
     };
 
     if (api::has_ended(plan->state)) {
-        if (plan->moves_done == 0) return {};
+        if (plan->moves_done == 0 && plan->added_brokers.empty() && plan->removed_brokers.empty()) return {};
 
         add(u"plan.revert"_s, PlanControl::tr("Revert the last plan"), PlanControl::tr("Revert"),
             [](ClusterContext* of, QWidget* window) { planRevert(*of, window); });
@@ -106,6 +106,7 @@ PlanProgressView::PlanProgressView(ClusterContext& cluster, QWidget* parent)
     buttonRow->alignRowsLeft();
     for (const char* id : {"plan.pause", "plan.resume", "plan.cancel", "plan.throttle", "plan.revert"}) {
         buttons_.push_back(makeButton({}, id, this, [this, id] { runAction(QLatin1StringView(id)); }));
+        if (buttons_.back()->objectName() == "plan.throttle"_L1) style::setKind(buttons_.back(), "link"_L1);
         buttonRow->addWidget(buttons_.back());
     }
 
@@ -149,6 +150,7 @@ void PlanProgressView::setProgress(const api::PlanProgress& progress) {
 
 void PlanProgressView::refreshButtons() {
     const std::vector<ActionInfo> actions = planControlActions(cluster_);
+    const auto focused = std::ranges::find_if(buttons_, &QWidget::hasFocus);
 
     for (QPushButton* button : buttons_) {
         const auto action = std::ranges::find(actions, button->objectName(), &ActionInfo::id);
@@ -158,6 +160,11 @@ void PlanProgressView::refreshButtons() {
         button->setText(action->shortTitle);
         enableUnless(button, action->disabledReason(&cluster_), action->title);
     }
+
+    // Resume takes over the focus of Pause. Qt would pass it to Cancel.
+    const auto firstShown = std::ranges::find_if_not(buttons_, &QWidget::isHidden);
+    const bool hasLostFocus = focused != buttons_.end() && (*focused)->isHidden();
+    if (hasLostFocus && firstShown != buttons_.end()) (*firstShown)->setFocus();
 }
 
 void PlanProgressView::runAction(const QString& id) {

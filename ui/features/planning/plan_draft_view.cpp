@@ -43,10 +43,10 @@ PlanDraftView::PlanDraftView(ClusterContext& cluster, QWidget* parent)
 
 QWidget* PlanDraftView::buildOutcome() {
     auto* outcome = new QWidget(this);
-    QVBoxLayout* column = beginColumn(outcome, 10);
+    QVBoxLayout* column = beginColumn(outcome, 6);
+    column->addWidget(cost_ = new PlanCostView(outcome));
     column->addWidget(figures_ = new PlanFiguresView(outcome));
     column->addWidget(new PlanLimitsEdit(changes_, outcome));
-    column->addWidget(cost_ = new PlanCostView(outcome));
 
     showMoves_ = makeLinkButton(tr("Show all moves"), "showMoves", outcome,
                                 [this] { showPlannedMoves(cluster_, window()); });

@@ -16,9 +16,10 @@ namespace {
 
 QListWidget* makeGoalList(const char* name) {
     auto* list = withName(new QListWidget, name);
-    list->setFixedHeight(9 * list->fontMetrics().height());
+    list->setFixedHeight(8 * list->fontMetrics().height());
     list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list->setTextElideMode(Qt::ElideMiddle);
+    list->setSpacing(2);
     list->setUniformItemSizes(true);
     return list;
 }
@@ -109,10 +110,11 @@ QWidget* PlanGoalDialog::buildOutcome() {
 }
 
 void PlanGoalDialog::addButtons() {
-    add_ = addButton(tr("Add to planned changes"), "addToPlan", [this] {
+    const auto addChange = [this] {
         accept();
         planChange(cluster_, chosenChange(), parentWidget());
-    });
+    };
+    add_ = addButton(tr("Add to planned changes"), "addToPlan", addChange, QDialogButtonBox::ResetRole);
 
     addRule([this] { return missingInput(); });
     addRule([this] { return planStartDisabledReason(cluster_); });
@@ -149,7 +151,8 @@ void PlanGoalDialog::replan() {
     const bool drains = goal() == Goal::drain;
     fields_->setFieldVisible(factor_, goal() == Goal::replicationFactor);
     fields_->setFieldVisible(allTopics_, !drains);
-    fields_->setFieldVisible(topics_, choosesTopics());
+    fields_->setFieldVisible(topics_, !drains);
+    topics_->setEnabled(choosesTopics());
     fields_->setFieldVisible(brokers_, drains);
     fields_->setFieldVisible(thenRemove_, drains && !cluster_.isExternal());
 

@@ -7,13 +7,17 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 #include <algorithm>
+#include <set>
 
 namespace ui {
 namespace {
 
 using namespace Qt::StringLiterals;
 
-struct PlanText {
+class PlanText {
+    Q_DECLARE_TR_FUNCTIONS(ui::PlanText)
+
+public:
     static QString refusal(const api::PlanRefusal& refusal);
 
     static QString topics(const std::vector<std::string>& names) {
@@ -69,6 +73,14 @@ struct PlanText {
         return parts.join(u"; "_s);
     }
 
+    /// "4 in AZ a, 4 in AZ b".
+    static QString newBrokerCounts(const std::vector<std::string>& azs) {
+        QStringList parts;
+        for (const std::string& az : std::set(azs.begin(), azs.end()))
+            parts << tr("%1 in AZ %2").arg(std::ranges::count(azs, az)).arg(qt(az));
+        return parts.join(u", "_s);
+    }
+
     static QString effect(const api::ChangeEffect& effect) {
         const api::MoveCounts& counts = effect.counts;
 
@@ -102,8 +114,6 @@ struct PlanText {
         }
         return {};
     }
-
-    Q_DECLARE_TR_FUNCTIONS(ui::PlanText)
 };
 
 QString PlanText::refusal(const api::PlanRefusal& refusal) {
@@ -209,8 +219,11 @@ QString plannedChangeTitle(const PlanDraft& draft, std::size_t index) {
 QString plannedChangeDetail(const PlanPreview& preview, std::size_t index) {
     if (preview.refusal && preview.refusal->change == index) return planRefusalText(*preview.refusal);
     if (index >= preview.effects.size()) return PlanText::tr("Waits for the refused change above");
+    if (preview.draft.fixed && !preview.plan.empty()) return planStepsText(preview);
 
     const api::PlacementChange* change = preview.draft.fixed ? nullptr : &preview.draft.changes[index];
+    if (const auto* added = std::get_if<api::change::AddBrokers>(change))
+        return PlanText::newBrokerCounts(added->azs);
     if (const auto* move = std::get_if<api::change::MoveReplica>(change))
         return PlanText::tr("from broker %1 to broker %2").arg(move->from).arg(move->to);
     if (const QString effect = PlanText::effect(preview.effects[index]); !effect.isEmpty()) return effect;
@@ -237,8 +250,8 @@ QString planStepsText(const PlanPreview& preview) {
     }
 
     if (const int removed = static_cast<int>(plan.removed_brokers.size()); removed > 0) {
-        sentences << PlanText::tr("Removes broker(s) %1, which cannot be reverted.", nullptr, removed)
-                         .arg(brokerList(plan.removed_brokers));
+        sentences
+            << PlanText::tr("Removes broker(s) %1.", nullptr, removed).arg(brokerList(plan.removed_brokers));
     }
     return sentences.join(u' ');
 }

@@ -57,7 +57,7 @@ PlanFiguresView::PlanFiguresView(QWidget* parent) : QWidget(parent), grid_(new Q
     grid_->setHorizontalSpacing(10);
     grid_->setVerticalSpacing(5);
     grid_->setColumnStretch(0, 1);
-    grid_->setColumnMinimumWidth(1, 40);
+    grid_->setColumnMinimumWidth(1, 62);
 
     grid_->addWidget(makeLabel(tr("Now"), this, style::Text::caption, style::Tone::muted), 0, 0,
                      Qt::AlignRight);

@@ -104,7 +104,15 @@ void PlannedChanges::add(api::PlacementChange change) {
     if (!lockedReason().isEmpty()) return;
 
     PlanDraft next = draft();
-    next.add(std::move(change));
+    const bool isRefused = previewer_.isCurrent() && preview()->refusal;
+
+    // New brokers can only help a refused change if they come before it.
+    if (isRefused && std::holds_alternative<api::change::AddBrokers>(change)) {
+        const auto refused = next.changes.begin() + static_cast<std::ptrdiff_t>(preview()->refusal->change);
+        next.changes.insert(refused, std::move(change));
+    } else {
+        next.add(std::move(change));
+    }
     edit(std::move(next));
 }
 
