@@ -171,7 +171,7 @@ class Container(ContainerCase):
 
         with self.container(*options, RIPARIUM_TOKEN=TOKEN):
             self.assertIn('x' * 500_000, ripariumctl('consume', 'orders'))
-            self.assertIn('its own ports', run_cli('broker', 'add', 'a').stderr)
+            self.assertIn('its own ports', run_cli('broker', 'add', 'd', '--new-az').stderr)
             self.assertIn('localhost:10204', ripariumctl('status'))
 
             self.assertEqual((attached.stop(), folder.exists()), (0, False))

@@ -136,8 +136,8 @@ private slots:
         it.session->next.cluster->external.emplace();
         it.putBroker(2, api::NodeState::offline);
         it.putTopic(1, {1, 3});
-        it.report(api::BrokerStateChanged{2, api::NodeState::offline});
         it.reportFailover();
+        it.report(api::BrokerStateChanged{2, api::NodeState::offline});
         it.bridge->drainNow();
 
         it.replay.seek(0);

@@ -4,6 +4,7 @@
 
 #include <QDateTime>
 #include <algorithm>
+#include <numeric>
 
 namespace ui {
 namespace {
@@ -22,6 +23,18 @@ bool isInFaultPeriod(const api::RowStore& rows) {
     if (!rows.cluster.external) return !rows.faults.empty();
     return std::ranges::any_of(rows.brokers,
                                [](const auto& it) { return it.second.state != api::NodeState::online; });
+}
+
+/// Returns indexes into `events`. A poll reports its partitions first, but a broker's change explains theirs.
+std::vector<std::size_t> recordingOrder(const std::vector<api::Event>& events, bool arePolled) {
+    std::vector<std::size_t> order(events.size());
+    std::iota(order.begin(), order.end(), 0);
+
+    const auto isOfBroker = [&](std::size_t index) {
+        return std::holds_alternative<api::BrokerStateChanged>(events[index].body);
+    };
+    if (arePolled) std::ranges::stable_partition(order, isOfBroker);
+    return order;
 }
 
 } // namespace
@@ -98,15 +111,13 @@ void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
     if (isFull || dropped > 0 || bridge_.cluster().external) recordTouchedRows();
     if (dropped > 0) steps_.addGap(latest_);
 
-    for (const api::Event& event : events) {
-        if (isFull && event.time_ms < openedMs_)
-            keep(event, {});
-        else if (isFull || dropped > 0)
-            keep(event, {latest_, 0});
-        else
-            keep(event, record(event));
+    std::vector<EventPosition> positions(events.size());
+    for (const std::size_t index : recordingOrder(events, bridge_.cluster().external.has_value())) {
+        if (isFull && events[index].time_ms < openedMs_) continue;
+        positions[index] = isFull || dropped > 0 ? EventPosition{latest_, 0} : record(events[index]);
     }
 
+    for (std::size_t index = 0; index < events.size(); ++index) keep(events[index], positions[index]);
     emit appended(static_cast<int>(events.size()));
 }
 
@@ -118,6 +129,10 @@ History::EventPosition History::record(const api::Event& event) {
     // The rows have the last word, so that a misread event cannot outlast its drain.
     if (rows_.added() != versions) touched_.topics = touched_.allPartitions = true;
     if (std::holds_alternative<api::FaultStarted>(event.body)) recordFaultPeriod(true);
+
+    // The state of an external cluster is only that of the connection to it.
+    if (bridge_.cluster().external && std::holds_alternative<api::ClusterStateChanged>(event.body))
+        return {moment, 0};
     if (isShown) return {moment, steps_.add(event, moment, rows_)};
 
     constexpr qint64 max_row_delay_ms = 1000;

@@ -124,7 +124,7 @@ QString ReplayBar::sentence() const {
 
     const qint64 ageMs = (replay_->moment() - step->last) / moments_per_ms;
     if (ageMs > 0) return tr("%1 (%2 earlier).").arg(text, format::durationMs(ageMs));
-    return isExternal ? tr("%1 (since the previous poll).").arg(text) : QString(text + u'.');
+    return isExternal ? tr("%1 (seen in a poll).").arg(text) : QString(text + u'.');
 }
 
 void ReplayBar::refresh() {
