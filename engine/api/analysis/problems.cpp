@@ -15,6 +15,8 @@ namespace {
 
 /// MSK's best practices ask for action at this value of KafkaDataLogsDiskUsed.
 constexpr double nearly_full_ratio = 0.85;
+/// Below this, it is only a notice.
+constexpr double urgently_full_ratio = 0.9;
 
 /// Collects the partitions that are in one state.
 class PartitionCollector {
@@ -139,12 +141,13 @@ void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state
     const bool full = state == DiskState::full;
     if (state == DiskState::ok && used < nearly_full_ratio) return;
 
+    const bool is_urgent = state != DiskState::slow && used >= urgently_full_ratio;
     Problem result{.kind = full                       ? ProblemKind::disk_full
                            : state == DiskState::slow ? ProblemKind::disk_slow
                                                       : ProblemKind::disk_nearly_full,
-                   .severity = full                       ? Severity::bad
-                               : state == DiskState::slow ? Severity::info
-                                                          : Severity::warning,
+                   .severity = full        ? Severity::bad
+                               : is_urgent ? Severity::warning
+                                           : Severity::info,
                    .node = node};
 
     for (const auto& [key, fault] : rows.faults) {

@@ -34,6 +34,9 @@ class StatusCheck(unittest.TestCase):
         result = run_cli('status', '--check', '-o', 'json', *where, code=None)
         status = json.loads(result.stdout)
         self.assertEqual(result.returncode, 1 if status['check_failures'] else 0)
+
+        # Over Kafka's protocol, the brokers report the disk of this machine.
+        status['check_failures'] = [it for it in status['check_failures'] if it != 'disk_nearly_full']
         return status
 
     def start_producer(self, topic, protocol='plaintext'):
@@ -83,7 +86,9 @@ class StatusCheck(unittest.TestCase):
 
             for finding in self.check(where)['best_practices']:
                 command = finding['fix'].replace('reassign execute', 'reassign execute --yes')
-                subprocess.run(command, shell=True, check=True, cwd=self.enterContext(Folder()), env=environment)
+                result = subprocess.run(command, shell=True, check=False, cwd=self.enterContext(Folder()), env=environment,
+                                        capture_output=True, text=True)
+                self.assertEqual(result.returncode, 0, result.stderr)
             until_equal(lambda: self.check(where)['check_failures'], [])
 
     def test_processes_with_the_default_id_and_clients_without_a_name_are_listed(self):
