@@ -133,6 +133,13 @@ private slots:
         QCOMPARE(proposal->effects[2].counts, (MoveCounts{.partitions = 1, .dropped_replicas = 1}));
     }
 
+    void a_replica_may_stay_on_a_broker_that_is_drained_of_another_topic() {
+        Cluster cluster("aaa");
+        const PartitionKey key = cluster.add("t", {1, 2}).key;
+        cluster.add("u", {1});
+        QVERIFY(plan(cluster, {change::Drain{{1}, {"u"}}, change::MoveReplica{key, 2, 3}}));
+    }
+
     void a_balance_repairs_the_spread_and_uses_a_new_az() {
         Cluster cluster("aab");
         cluster.add_many("t", 4, {1, 2, 3});

@@ -70,6 +70,7 @@ private slots:
 
         partition.min_insync_replicas.reset();
         partition.size.reset();
+        QCOMPARE(plan(cluster, {change::MakeLeader{partition.key, 2}})->plan.moves[0].bytes, 0);
         QCOMPARE(verdict_on_replicas(cluster, {2, 1}), "accepted");
         VERIFY_CONTAINS(verdict_on_replicas(cluster, {1}), "min.insync.replicas is unknown");
         VERIFY_CONTAINS(verdict_on_replicas(cluster, {1, 3}), "may not fit on broker 3");

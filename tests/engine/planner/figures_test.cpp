@@ -18,12 +18,14 @@ private slots:
         PartitionRow& moving = row_fixtures::put(rows, "t", 1, {1, 2}, {1}, 1);
         moving.adding = {2};
         moving.size = 7;
+        moving.bytes_in_rate = std::nan("");
 
         const Placement placement = placement_of(rows);
         QVERIFY(!placement.find_broker(0)->is_live);
         QVERIFY(!placement.is_live(3));
         QVERIFY(placement.find_broker(1)->is_disk_full);
         QCOMPARE(placement.find_broker(2)->incoming_bytes, 7);
+        QCOMPARE(placement.partitions[1].bytes_in_rate, 0);
         QCOMPARE(placement.partitions[0].leader, -1);
         QCOMPARE(placement.partitions[0].size, std::nullopt);
         QCOMPARE(placement.partitions[0].topic_id, base::Uuid::metadata_topic());
@@ -128,6 +130,10 @@ private slots:
         QCOMPARE(cost.bytes, 800 * mb);
         QCOMPARE(cost.duration_ms, 100'500);
         QVERIFY(!cost.has_unchecked_disks);
+        QCOMPARE(count_moves(cluster, raise).leaders, 0);
+
+        const ClusterPlan replacement = plan(cluster, {change::ReplaceBroker{1, "a"}})->plan;
+        QVERIFY(!cost_of(cluster, replacement, {}).has_unchecked_disks);
 
         for (const std::int64_t throttle : {0 * mb, 2 * mb}) {
             QCOMPARE(cost_of(cluster, raise, {throttle}).duration_ms, std::nullopt);
