@@ -58,6 +58,19 @@ std::optional<std::vector<api::PlacementChange>> requested_placement_changes(con
     return std::nullopt;
 }
 
+/// Without this, "Nothing to reassign" would seem to cover data that could not be read.
+void report_unread_plan_inputs(const api::ExternalRow& external) {
+    for (const auto& [kind, name] : {std::pair(api::DataKind::log_sizes, "log sizes"),
+                                     std::pair(api::DataKind::reassignments, "reassignments")}) {
+        const auto status = external.data.find(kind);
+        if (status == external.data.end() || status->second.availability == api::Availability::available)
+            continue;
+
+        report_done(printable(
+            fmt::format("The plan may be incomplete. Cannot read {}: {}", name, status->second.detail)));
+    }
+}
+
 /// Prints one example for each cause.
 void report_left_out(const std::vector<api::PlanRefusal>& left_out) {
     using Cause = std::pair<api::PlanRefusal::Reason, std::optional<std::int32_t>>;
@@ -78,6 +91,8 @@ int print_reassignment_plan(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
     if (!check_rows_complete(cluster.rows())) return exit_failed;
+
+    if (const auto& external = cluster.rows().cluster.external) report_unread_plan_inputs(*external);
 
     const api::Placement placement = api::placement_of(cluster.rows());
     const auto proposal = api::plan_changes(placement, *changes);

@@ -88,6 +88,8 @@ EXPECTED = {
     'reassign shared 0 1': needs('Alter on the cluster'),
     **{f'reassign {verb}': (1, 'Describe') for verb in ('list', 'cancel')},
     **{f'reassign {verb}': (1, '(?i)no (failed )?plan') for verb in ('pause', 'resume', 'revert', 'dismiss')},
+    'reassign plan --balance': (0, 'Cannot read log sizes: .*Describe on the cluster'),
+    'what-if --broker 1': (0, 'Offline: 1 partition'),
     'reassign execute -': (1, 'JSON'),
     **{f'schema {line}': NO_REGISTRY for line in ('list', 'get s', 'register s s.avsc', 'delete s', 'config')},
     'schema check s s.avsc': (2, NO_REGISTRY[1]),
