@@ -31,11 +31,13 @@ double niceCeiling(double value) {
 }
 
 QString retentionText(const api::TopicRow& row) {
-    if (row.cleanup_policy.empty()) return QString(format::none);      // The configuration is not known.
-    if (row.cleanup_policy == "compact") return QString(format::none); // Retention does not apply.
+    if (row.cleanup_policy.empty()) return QString(format::none);       // The configuration is not known.
+    if (row.cleanup_policy == "compact") return qt(row.cleanup_policy); // Retention does not apply.
+
     QString text = quantityText(Quantity::duration, row.retention_ms);
     if (row.retention_bytes >= 0)
         text += QStringLiteral(" · ") + quantityText(Quantity::bytes, row.retention_bytes);
+    if (row.cleanup_policy.find("compact") != std::string::npos) text += QStringLiteral(" · compact");
     return text;
 }
 
@@ -59,7 +61,6 @@ std::pair<int, int> changedColumnRange(const api::TopicRow& a, const api::TopicR
         false, // The consumers are not in the row.
         a.retention_ms != b.retention_ms || a.retention_bytes != b.retention_bytes ||
             a.cleanup_policy != b.cleanup_policy,
-        a.cleanup_policy != b.cleanup_policy,
         a.last_record_ms != b.last_record_ms};
 
     int first = TopicsModel::columns, last = -1;
@@ -235,9 +236,6 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
         return row.bytes_in_rate < 0.5 ? QString(format::none) : format::byteRate(row.bytes_in_rate);
     case retention:
         return retentionText(row);
-    case cleanup:
-        return row.cleanup_policy.empty() ? QString(format::none)
-                                          : QString::fromStdString(row.cleanup_policy);
     case lastRecord:
         if (!row.last_record_ms) return QString(format::none);
         return format::relativeTime(*row.last_record_ms, QDateTime::currentMSecsSinceEpoch());
@@ -368,7 +366,7 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
     case health:
         return tr("Health");
     case replication:
-        return tr("Replicas");
+        return QStringLiteral("RF");
     case consumers:
         return tr("Consumers");
     case records:
@@ -379,8 +377,6 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
         return tr("In");
     case retention:
         return tr("Retention");
-    case cleanup:
-        return tr("Cleanup");
     case lastRecord:
         return tr("Last record");
     }

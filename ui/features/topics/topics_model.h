@@ -25,7 +25,6 @@ public:
         rate,
         consumers,
         retention,
-        cleanup,
         lastRecord,
         columns
     };
