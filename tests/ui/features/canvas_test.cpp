@@ -110,6 +110,15 @@ private slots:
         }
     }
 
+    void a_small_window_shows_every_az_beside_the_plan_panel() {
+        CanvasFixture f;
+        f.window().resize(1100, 700);
+        f.changes.add(api::change::MakeLeader{{"orders", 0}, 2});
+        QTRY_VERIFY(f.window().findChild<ui::PlanPanel*>()->isVisible());
+        support::settle(f);
+        VERIFY_EMPTY(f.clippedCards());
+    }
+
     void a_hundred_external_brokers_fit_with_and_without_racks() {
         for (const int racks : {6, 0}) {
             const CanvasFixture f(100, racks, true);

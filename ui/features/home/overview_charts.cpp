@@ -16,9 +16,9 @@ using namespace std::chrono_literals;
 OverviewCharts::OverviewCharts(ClusterContext& cluster, Page& page) : QWidget(&page), cluster_(cluster) {
     buildNextStep();
 
-    auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setSpacing(10);
+    grid_ = new QGridLayout(this);
+    grid_->setContentsMargins(0, 0, 0, 0);
+    grid_->setSpacing(10);
 
     auto* charts = new ChartSet(cluster_, page, 3s);
     const auto chart = [&](const QString& title, const char* metric,
@@ -26,22 +26,44 @@ OverviewCharts::OverviewCharts(ClusterContext& cluster, Page& page) : QWidget(&p
         return charts->add({title.toStdString(), {metric, by}}, this);
     };
 
-    grid->addWidget(chart(tr("Bytes in"), "BytesInPerSec"), 0, 0, 1, 2);
-    grid->addWidget(nextStepStack_, 0, 2);
+    cards_ = {chart(tr("Bytes in"), "BytesInPerSec"), nextStepStack_};
 
     // Kafka's APIs report no request times.
-    grid->addWidget(cluster_.isExternal() ? chart(tr("Records in"), "MessagesInPerSec")
-                                          : chart(tr("Produce time, p99"), "ProduceTotalTimeMsP99"),
-                    1, 0);
-    grid->addWidget(chart(tr("Consumer lag"), "SumOffsetLag", api::Dimension::group), 1, 1);
+    cards_.push_back(cluster_.isExternal() ? chart(tr("Records in"), "MessagesInPerSec")
+                                           : chart(tr("Produce time, p99"), "ProduceTotalTimeMsP99"));
+    cards_.push_back(chart(tr("Consumer lag"), "SumOffsetLag", api::Dimension::group));
     diskChart_ = chart(tr("Disk used"), "KafkaDataLogsDiskUsed");
-    grid->addWidget(diskChart_, 1, 2);
-    for (int column = 0; column < 3; ++column) grid->setColumnStretch(column, 1);
+    cards_.push_back(diskChart_);
+
+    // The charts must not make the canvas above them wider than the page.
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    arrange(3);
 
     connect(charts, &ChartSet::spanChosen, this, [this] { cluster_.go(u"dashboards"_s, {u"cluster"_s}); });
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &OverviewCharts::refreshNextStep);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &OverviewCharts::refreshNextStep);
     refreshNextStep();
+}
+
+void OverviewCharts::resizeEvent(QResizeEvent*) {
+    const bool isNarrow = width() < fontMetrics().height() * 46;
+    arrange(isNarrow ? 2 : 3);
+}
+
+void OverviewCharts::arrange(int columns) {
+    if (std::exchange(columns_, columns) == columns) return;
+
+    // One card takes two cells, so that the rows are full.
+    const QWidget* wide = columns == 3 ? cards_.front() : cards_.back();
+    int cell = 0;
+    for (QWidget* card : cards_) {
+        const int span = card == wide ? 2 : 1;
+        grid_->removeWidget(card);
+        grid_->addWidget(card, cell / columns, cell % columns, 1, span);
+        cell += span;
+    }
+
+    for (int column = 0; column < 3; ++column) grid_->setColumnStretch(column, column < columns ? 1 : 0);
 }
 
 void OverviewCharts::setDiskForecast(const QString& text) {

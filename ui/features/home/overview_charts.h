@@ -5,6 +5,7 @@
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
 
+class QGridLayout;
 class QStackedWidget;
 
 namespace ui {
@@ -20,11 +21,18 @@ public:
 
     void setDiskForecast(const QString& text);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void arrange(int columns);
     void buildNextStep();
     void refreshNextStep();
 
     ClusterContext& cluster_;
+    QGridLayout* grid_ = nullptr;
+    std::vector<QWidget*> cards_;
+    int columns_ = 0;
     QStackedWidget* nextStepStack_ = nullptr;
     EmptyState* stoppedPlaceholder_ = nullptr;
     TimeChart* diskChart_ = nullptr;
