@@ -222,7 +222,8 @@ private slots:
         f.click("applyChanges");
 
         f.script.add_topic("late", 6, 0);
-        TRY_VERIFY_CONTAINS(f.text("planWarnings"), u"planned again"_s);
+        const auto* warnings = f.find<QWidget>("planPanel")->findChild<QLabel*>(u"planWarnings"_s);
+        TRY_VERIFY_CONTAINS(warnings->text(), u"planned again"_s);
 
         f.submit();
         QVERIFY(ui::hasSameSteps(f.sent<api::ExecutePlan>().at(0).plan, shown));
