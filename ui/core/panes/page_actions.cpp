@@ -1,12 +1,14 @@
 #include "ui/core/panes/page_actions.h"
 
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>
 #include <QDeadlineTimer>
+#include <QMenu>
 #include <QTimer>
 #include <chrono>
 
@@ -121,6 +123,39 @@ ActionInfo resourceAction(ResourceType subject, const QString& id, const QString
         });
     };
     return action;
+}
+
+void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo>& actions, QWidget* window) {
+    menu.setToolTipsVisible(true);
+
+    int group = actions.empty() ? 0 : actions.front().group;
+    QMenu* submenu = nullptr;
+    for (const ActionInfo& info : actions) {
+        if (!info.appliesTo(&cluster)) continue;
+
+        if (info.group != group) menu.addSeparator();
+        group = info.group;
+
+        if (!info.category.isEmpty() && (!submenu || submenu->title() != info.category))
+            (submenu = menu.addMenu(info.category))->setToolTipsVisible(true);
+        QMenu* target = info.category.isEmpty() ? &menu : submenu;
+
+        QAction* made = target->addAction(info.shortTitle.isEmpty() ? info.title : info.shortTitle);
+        made->setObjectName(info.id);
+        const QString disabledReason = info.disabledReason ? info.disabledReason(&cluster) : QString();
+        made->setEnabled(disabledReason.isEmpty());
+        made->setToolTip(disabledReason.isEmpty() ? info.title : disabledReason);
+
+        QObject::connect(made, &QAction::triggered, &cluster,
+                         [run = info.run, &cluster, window] { run(&cluster, window); });
+    }
+}
+
+void submitOrReport(ClusterContext& cluster, api::Command command, QWidget* window) {
+    cluster.bridge().submit(std::move(command), window, [window](const api::ResponseBody& response) {
+        const auto* failed = response.get_if<api::Failed>();
+        if (failed) showMessageBox(window, PageActions::tr("Operation failed"), failureMessage(*failed));
+    });
 }
 
 } // namespace ui

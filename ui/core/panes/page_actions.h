@@ -1,7 +1,10 @@
 #pragma once
-// Makes the tabs and buttons inside a page available in the command palette. UI thread.
+// Makes the tabs and buttons inside a page available in the command palette, and puts actions into menus.
+// UI thread.
 
 #include "ui/core/panes/pane_registry.h"
+
+class QMenu;
 
 namespace ui {
 
@@ -31,5 +34,17 @@ void withSelectedResource(ClusterContext& cluster, QWidget* window, ResourceType
 /// Like pageAction(), for a topic's or group's page. The subject's name is prepended to the path.
 ActionInfo resourceAction(ResourceType subject, const QString& id, const QString& title,
                           const QString& keywords, const QStringList& path, const QString& button = {});
+
+/// Adds the actions by their short titles, with separators between groups and tooltips on disabled ones.
+/// Actions with a category go into a submenu of that title.
+void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo>& actions, QWidget* window);
+
+/// Submits a command and shows a message box over `window` if it fails.
+void submitOrReport(ClusterContext& cluster, api::Command command, QWidget* window);
+/// An `ActionInfo::run` function that submits a command without parameters.
+template <class Command>
+void runCommand(ClusterContext* cluster, QWidget* window) {
+    submitOrReport(*cluster, Command{}, window);
+}
 
 } // namespace ui

@@ -291,39 +291,6 @@ std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
     return all;
 }
 
-void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo>& actions, QWidget* window) {
-    menu.setToolTipsVisible(true);
-
-    int group = actions.empty() ? 0 : actions.front().group;
-    QMenu* submenu = nullptr;
-    for (const ActionInfo& info : actions) {
-        if (!info.appliesTo(&cluster)) continue;
-
-        if (info.group != group) menu.addSeparator();
-        group = info.group;
-
-        if (!info.category.isEmpty() && (!submenu || submenu->title() != info.category))
-            (submenu = menu.addMenu(info.category))->setToolTipsVisible(true);
-        QMenu* target = info.category.isEmpty() ? &menu : submenu;
-
-        QAction* made = target->addAction(info.shortTitle.isEmpty() ? info.title : info.shortTitle);
-        made->setObjectName(info.id);
-        const QString disabledReason = info.disabledReason ? info.disabledReason(&cluster) : QString();
-        made->setEnabled(disabledReason.isEmpty());
-        made->setToolTip(disabledReason.isEmpty() ? info.title : disabledReason);
-
-        QObject::connect(made, &QAction::triggered, &cluster,
-                         [run = info.run, &cluster, window] { run(&cluster, window); });
-    }
-}
-
-void submitOrReport(ClusterContext& cluster, api::Command command, QWidget* window) {
-    cluster.bridge().submit(std::move(command), window, [window](const api::ResponseBody& response) {
-        const auto* failed = response.get_if<api::Failed>();
-        if (failed) showMessageBox(window, Faults::tr("Operation failed"), failureMessage(*failed));
-    });
-}
-
 void submitAfterWarning(ClusterContext& cluster, api::Command command, const api::Loss& loss,
                         const QString& verb, QWidget* window) {
     const api::WhatIf would = api::what_if(cluster.bridge().rows(), loss);

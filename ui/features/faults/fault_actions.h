@@ -3,9 +3,7 @@
 // the command palette all use them. UI thread.
 
 #include "api/analysis/what_if.h"
-#include "ui/core/panes/pane_registry.h"
-
-class QMenu;
+#include "ui/core/panes/page_actions.h"
 
 namespace ui {
 
@@ -18,17 +16,6 @@ std::vector<ActionInfo> remoteStoreFaults(const ClusterContext& cluster);
 /// All faults, with a submenu for each AZ, link and node, and for the remote store.
 std::vector<ActionInfo> allFaults(const ClusterContext& cluster);
 
-/// Adds the actions by their short titles, with separators between groups and tooltips on disabled ones.
-/// Actions with a category go into a submenu of that title.
-void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo>& actions, QWidget* window);
-
-/// Submits a command and shows a message box over `window` if it fails.
-void submitOrReport(ClusterContext& cluster, api::Command command, QWidget* window);
-/// An `ActionInfo::run` function that submits a command without parameters.
-template <class Command>
-void runCommand(ClusterContext* cluster, QWidget* window) {
-    submitOrReport(*cluster, Command{}, window);
-}
 /// Like submitOrReport(), but first requests confirmation if `loss` would cause an outage or lose data.
 void submitAfterWarning(ClusterContext& cluster, api::Command command, const api::Loss& loss,
                         const QString& verb, QWidget* window);

@@ -1,9 +1,9 @@
 #include "ui/features/planning/plan_control.h"
 
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/wrap_layout.h"
-#include "ui/features/faults/fault_actions.h"
 #include "ui/features/planning/plan_activity.h"
 #include "ui/features/planning/plan_apply.h"
 #include "ui/features/planning/plan_text.h"

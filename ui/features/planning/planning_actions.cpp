@@ -2,8 +2,8 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/features/faults/fault_actions.h"
 #include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/planning/plan_apply.h"
 #include "ui/features/planning/plan_control.h"
@@ -246,8 +246,7 @@ std::vector<ActionInfo> inPlanningSubmenu(std::vector<ActionInfo> actions, const
 std::vector<ActionInfo> clusterMenuPlanningActions(const ClusterContext& cluster) {
     PlanningActions list;
     list.addGoals();
-    for (const ActionInfo& control : planControlActions(cluster))
-        list.actions.emplace_back(control).group = 1;
+    for (const ActionInfo& control : planControlActions(cluster)) list.actions.push_back(control);
 
     return inPlanningSubmenu(std::move(list.actions), u"cluster"_s, PlanningActions::tr("Plan"));
 }
