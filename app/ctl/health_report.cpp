@@ -50,9 +50,11 @@ read_stalled_groups(const Invocation& call, const api::RowStore& rows, std::span
         query.add_response(*response);
     }
 
-    for (const api::LaggingGroup& group : query.groups())
-        if (auto found = api::judge_group(group, query.backlog_of(group)))
+    for (const api::LaggingGroup& group : query.groups()) {
+        if (auto found = api::judge_group(group, query.backlog_of(group))) {
             stalled.push_back(std::move(*found));
+        }
+    }
 
     // In a local cluster, these groups have no client that could commit.
     if (!rows.cluster.external || std::ranges::all_of(stalled, &api::StalledGroup::is_abandoned))
@@ -111,9 +113,11 @@ std::string pasteable_word(const std::string& text) {
 /// Omits single client properties, which can hold a password.
 std::string cluster_options_of(const Invocation& call) {
     std::string options;
-    for (const char* name : {"--data-dir", "--context", "--bootstrap-server", "--command-config"})
-        if (const auto value = call.value(name))
+    for (const char* name : {"--data-dir", "--context", "--bootstrap-server", "--command-config"}) {
+        if (const auto value = call.value(name)) {
             options += fmt::format(" {} {}", name, pasteable_word(*value));
+        }
+    }
     return options;
 }
 

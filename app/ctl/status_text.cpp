@@ -110,9 +110,10 @@ std::string counts_text(const ClusterStatus& status) {
         "{}, {}: {} offline, {} under min ISR, {} at min ISR, {} under-replicated\n",
         api::split_count_text(topics, "topic"), api::split_count_text(partitions, "partition"),
         figure(offline), min_isr_figure(under_min_isr), min_isr_figure(at_min_isr), figure(under_replicated));
-    if (counts.count(volume_full) > 0)
+    if (counts.count(volume_full) > 0) {
         out +=
             fmt::format("{} on a full volume\n", api::split_count_text(in_state(volume_full), "partition"));
+    }
     if (counts.count(writes_wait) > 0) {
         out += fmt::format("{} where writes with acks=all wait: a replica in the ISR is not fetching\n",
                            api::split_count_text(in_state(writes_wait), "partition"));

@@ -172,9 +172,10 @@ private slots:
         QFETCH(const int, racks);
 
         api::RowStore rows;
-        for (int id = 0; id < brokers; ++id)
+        for (int id = 0; id < brokers; ++id) {
             rows.brokers[{id}] = {
                 .id = id, .az = std::to_string(id % racks), .state = api::NodeState::online};
+        }
         for (int p = 0; p < 5'050; ++p) {
             const std::vector<std::int32_t> replicas{p % brokers, (p + 1) % brokers, (p + 2) % brokers};
             const api::PartitionRow it =

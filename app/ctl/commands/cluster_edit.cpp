@@ -88,12 +88,14 @@ private:
 
     base::Result<> remove_az(const std::string& name) {
         const auto az = std::ranges::find(layout_.azs, name, &api::AzLayout::name);
-        if (az == layout_.azs.end())
+        if (az == layout_.azs.end()) {
             return invalid(
                 fmt::format("There is no AZ \"{}\". Without options, this command lists them.", name));
-        if (!az->brokers.empty())
+        }
+        if (!az->brokers.empty()) {
             return invalid(
                 fmt::format("AZ {} still has broker {}. Move or remove it too.", name, az->brokers[0].id));
+        }
 
         layout_.azs.erase(az);
         return {};

@@ -99,9 +99,10 @@ void warn_if_no_such_group(BlockingSession& cluster, const ConfigResource& owner
     if (owner.kind != ConfigResource::group) return;
 
     const auto group = describe_group(cluster, owner.name);
-    if (!group && group.error().code == kafka::ErrorCode::group_id_not_found)
+    if (!group && group.error().code == kafka::ErrorCode::group_id_not_found) {
         report_done(printable(
             fmt::format("Warning: There is no group {} yet. Its configs apply once it exists.", owner.name)));
+    }
 }
 
 int alter_configs(const Invocation& call, const ConfigTarget& target, const api::AlterConfig& command) {

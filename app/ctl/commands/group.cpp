@@ -298,10 +298,11 @@ int group_delete_offsets(const Invocation& call) {
     if (!group) return report_group_error(group.error(), id);
 
     const auto partitions = std::ranges::count(group->offsets, *topic, &api::GroupOffset::topic);
-    if (partitions == 0)
+    if (partitions == 0) {
         return report_failure(fmt::format(
             "Group {0} has no committed offsets in topic {1}. 'ripariumctl group describe {0}' lists them.",
             id, *topic));
+    }
 
     const api::DeleteGroupOffsets command{id, *topic};
     const std::string offsets =

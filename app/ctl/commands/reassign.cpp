@@ -64,12 +64,14 @@ base::Result<api::PlanProgress> await_plan_end(BlockingSession& cluster) {
         const bool is_interrupted = is_same_plan && row.plan->state == api::PlanState::interrupted;
         if (!cluster.is_external() && (is_interrupted || row.state != api::ClusterState::running))
             return base::Error(aborted, "The cluster was stopped. The plan continues at its next start.");
-        if (is_interrupted)
+        if (is_interrupted) {
             return base::Error(aborted,
                                "The plan was interrupted. Run 'reassign resume' or 'reassign cancel'.");
-        if (!is_same_plan)
+        }
+        if (!is_same_plan) {
             return base::Error(
                 aborted, "The plan has ended, and another has replaced its result. See 'reassign list'.");
+        }
 
         // A cause gets a line of its own, because it is too long to be redrawn.
         if (row.plan->is_blocked && std::exchange(shown_detail, row.plan->detail) != row.plan->detail) {
@@ -124,9 +126,11 @@ int start_plan(const Invocation& call, BlockingSession& cluster, const api::Exec
 int review_and_start_plan(const Invocation& call, BlockingSession& cluster, const api::ClusterPlan& plan,
                           const api::PlanLimits& limits) {
     if (call.has("--no-wait") && cluster.is_external()) return refuse_no_wait();
-    if (const auto& current = cluster.rows().cluster.plan)
-        if (const auto ended = api::check_plan_ended(*current); !ended)
+    if (const auto& current = cluster.rows().cluster.plan) {
+        if (const auto ended = api::check_plan_ended(*current); !ended) {
             return report_failure(ended.error().detail);
+        }
+    }
 
     const api::Placement placement = api::placement_of(cluster.rows());
     const auto checked = api::check_plan(placement, plan, api::spread_check_of(plan));
@@ -264,9 +268,10 @@ int cancel_listed_moves(const Invocation& call, std::optional<std::int32_t> part
 
     // A script that cancels its plan just after it has ended must not hit the moves of others.
     const std::string count = pluralize(std::ssize(command.partitions), "reassignment");
-    if (!names_topic && !call.has("--all") && !is_interactive())
+    if (!names_topic && !call.has("--all") && !is_interactive()) {
         return report_failure(
             fmt::format("No plan is in progress. To cancel {} of other tools, add --all.", count));
+    }
 
     const std::string question = fmt::format("Roll back {}{}?", count, names_topic ? "" : " of other tools");
     if (!confirm(call, question, {command.impact()})) return exit_failed;

@@ -82,9 +82,10 @@ std::optional<api::TopicsResponse> describe_with_moves(BlockingSession& cluster,
     auto response =
         cluster.send_request<api::TopicsResponse>(api::DescribeTopics{names, cluster.is_external()});
     if (!response) return std::nullopt;
-    if (response->are_reassignments_unknown)
+    if (response->are_reassignments_unknown) {
         report_done("Warning: The reassignments cannot be listed, so a replica that is being added counts as "
                     "out of sync.");
+    }
 
     for (api::TopicMetadata& topic : response->topics) {
         for (api::PartitionMetadata& partition : topic.partitions) {
@@ -138,9 +139,11 @@ TopicHealthFacts fetch_health_facts(BlockingSession& cluster, const std::vector<
     if (!configs) return facts;
 
     for (const auto& [topic, entries] : configs->entries) {
-        for (const api::ConfigEntry& entry : entries)
-            if (entry.name == query.keys[0] && entry.value)
+        for (const api::ConfigEntry& entry : entries) {
+            if (entry.name == query.keys[0] && entry.value) {
                 facts.min_isr[topic] = std::atoi(entry.value->c_str());
+            }
+        }
     }
     return facts;
 }

@@ -45,9 +45,11 @@ std::string unchecked_partitions_text(const api::TransactionsResponse& response)
     constexpr std::size_t max_named = 5;
 
     std::vector<std::string> names;
-    for (const auto& [key, error] : response.unchecked)
-        if (names.size() < max_named)
+    for (const auto& [key, error] : response.unchecked) {
+        if (names.size() < max_named) {
             names.push_back(fmt::format("{}-{} ({})", key.first, key.second, error));
+        }
+    }
     if (response.unchecked.size() > max_named) names.emplace_back("and others");
 
     return fmt::format("{} could not be checked: {}. A check needs the partition's leader, and the "

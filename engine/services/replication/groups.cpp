@@ -1,9 +1,9 @@
 // Copies consumer group offsets and ACLs.
 
-#include "kafka/client/admin/groups.h"
 #include "base/topics/service_topics.h"
 #include "kafka/client/admin/acls.h"
 #include "kafka/client/admin/group_batch.h"
+#include "kafka/client/admin/groups.h"
 #include "kafka/client/concurrently.h"
 #include "services/replication/selection.h"
 #include "services/replication/steps.h"
@@ -20,9 +20,11 @@ using SourceEpochEnds = std::map<client::ClusterClient::TopicPartition, std::map
 /// Groups share the requests. Each round asks for one epoch of every partition.
 SourceEpochEnds read_commit_epoch_ends(CopyState& state, const CommitsByGroup& groups) {
     SourceEpochEnds all;
-    for (const auto& [group, commits] : groups)
-        for (const client::GroupOffset& commit : commits)
+    for (const auto& [group, commits] : groups) {
+        for (const client::GroupOffset& commit : commits) {
             all[{commit.topic, commit.partition}][commit.leader_epoch] = -1;
+        }
+    }
 
     for (std::ptrdiff_t round = 0;; ++round) {
         std::vector<PartitionRef> partitions;
@@ -157,9 +159,10 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
 
     std::map<std::string, GroupOffsets> found;
     for (const auto& [group, commits] : copied) {
-        for (const client::GroupOffset& at : commits)
+        for (const client::GroupOffset& at : commits) {
             found[group][{at.topic, static_cast<std::size_t>(at.partition)}] =
                 std::min(at.offset, max_offset);
+        }
     }
     return found;
 }
@@ -251,9 +254,10 @@ void GroupSync::commit(std::map<std::string, GroupOffsets> groups) {
 
     for (std::size_t index = 0; const auto& [group, offsets] : groups) {
         const ForwardCommit& result = results[index++];
-        for (const std::string& topic : result.topics_ahead)
+        for (const std::string& topic : result.topics_ahead) {
             state_.warn(fmt::format("Group {} is further ahead in {} on the target, and is not moved back.",
                                     group, topic));
+        }
 
         if (!result.done && is_refused_for_members(result.done.error())) {
             state_.warn(fmt::format("Group {} has members on the target, so its offsets were not "

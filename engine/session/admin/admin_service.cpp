@@ -35,9 +35,11 @@ Awaitable<base::Result<>> create_topic(ClusterClient& client, const api::CreateT
 Awaitable<void> add_reassignments(ClusterClient& client, api::TopicsResponse& response) {
     std::map<ClusterClient::TopicPartition, api::PartitionMetadata*> out_of_sync;
     for (api::TopicMetadata& topic : response.topics) {
-        for (api::PartitionMetadata& partition : topic.partitions)
-            if (partition.isr.size() < partition.replicas.size())
+        for (api::PartitionMetadata& partition : topic.partitions) {
+            if (partition.isr.size() < partition.replicas.size()) {
                 out_of_sync[{topic.name, partition.index}] = &partition;
+            }
+        }
     }
     if (out_of_sync.empty()) co_return;
 

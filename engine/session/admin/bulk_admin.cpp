@@ -46,9 +46,10 @@ BulkResult create_many_topics(client::ClusterClient& client, api::CreateTopics c
 
     base::Result<> ready;
     if (!created.empty()) ready = co_await client::await_topics(client, created);
-    if (!ready)
+    if (!ready) {
         co_return base::Error(ready.error(),
                               "The topics were created, but are not ready yet: " + ready.error().detail);
+    }
 
     co_return to_api_rejections(*rejections, typeid(api::CreateTopic));
 }

@@ -91,9 +91,10 @@ base::Error explain_config_error(const api::ConfigResource& owner, const base::E
 
     if (owner.kind == api::ConfigResource::group && !owner.name.empty())
         return {error, "Group configs need Kafka 4.0 or later (KIP-848): " + error.detail};
-    if (owner.kind == api::ConfigResource::broker_logger && error.detail.starts_with("Unexpected "))
+    if (owner.kind == api::ConfigResource::broker_logger && error.detail.starts_with("Unexpected ")) {
         return {error, "Broker " + owner.name +
                            " is offline or does not exist. Only a running broker has log levels."};
+    }
     return error;
 }
 

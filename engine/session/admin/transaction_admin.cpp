@@ -113,9 +113,11 @@ Awaitable<base::Result<api::TransactionsResponse>> describe_transactions(client:
     if (!after) co_return after.error();
 
     api::TransactionsResponse response = merge_transactions(*known, *before, *after);
-    for (const auto& [key, error] : unchecked)
-        if (error.code != kafka::ErrorCode::unknown_topic_or_partition)
+    for (const auto& [key, error] : unchecked) {
+        if (error.code != kafka::ErrorCode::unknown_topic_or_partition) {
             response.unchecked[key] = kafka::name(error.code);
+        }
+    }
     co_return std::move(response);
 }
 

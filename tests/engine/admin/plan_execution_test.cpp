@@ -19,9 +19,10 @@ struct Rig {
     explicit Rig(int partitions, std::optional<std::int64_t> size = gigabyte) {
         placement.is_local = true;
         *placement.layout = *api::preset("ha6");
-        for (const char* az : {"a", "b", "c", "a", "b", "c"})
+        for (const char* az : {"a", "b", "c", "a", "b", "c"}) {
             placement.brokers.push_back(
                 {.id = static_cast<std::int32_t>(placement.brokers.size()) + 1, .az = az});
+        }
 
         for (int index = 0; index < partitions; ++index)
             plan.moves.push_back({.key = add_partition(size).key, .to = {4, 2, 3}});

@@ -374,9 +374,10 @@ private slots:
     void a_flood_of_unnamed_clients_does_not_hide_a_named_one() {
         metrics::ClientRegistry registry;
         registry.take(api::AccessRefused{.cause = api::RefusalCause::user_unknown, .client_id = "shop"});
-        for (int n = 0; n < 1500; ++n)
+        for (int n = 0; n < 1500; ++n) {
             registry.take(
                 api::AccessRefused{.cause = api::RefusalCause::plaintext_on_tls, .host = std::to_string(n)});
+        }
         registry.tick({}, {}, 1000);
 
         QCOMPARE(registry.clients().size(), metrics::ClientRegistry::max_unnamed_clients + 1);

@@ -57,9 +57,11 @@ private slots:
     }
 
     void thirty_brokers_fit_however_they_are_spread() {
-        for (int a = 0; a <= 30; ++a)
-            for (int b = 0; a + b <= 30; ++b)
+        for (int a = 0; a <= 30; ++a) {
+            for (int b = 0; a + b <= 30; ++b) {
                 QCOMPARE_LE(canvasLayoutFor({a, b, 30 - a - b}, {880, 460}).height, 460);
+            }
+        }
     }
 
     void cards_are_readable_and_apart_for_any_counts_and_size() {

@@ -155,9 +155,10 @@ QString outcomeText(const api::GroupOutcome& outcome) {
         parts << GroupText::tr("%1 of its members also fail").arg(outcome.lost.size());
     if (outcome.coordinator_moves && outcome.coordinator >= 0)
         parts << GroupText::tr("broker %1 is its coordinator").arg(outcome.coordinator);
-    if (outcome.moved > 0)
+    if (outcome.moved > 0) {
         parts << GroupText::tr("%1 partition(s) change leader", nullptr, format::plural(outcome.moved))
                      .arg(outcome.moved);
+    }
     return parts.join(QStringLiteral("; "));
 }
 

@@ -32,9 +32,10 @@ QString leaderText(const api::PartitionRow& row, const api::RowStore& rows) {
 } // namespace
 
 QString partitionCountText(std::int64_t n, std::int64_t internal) {
-    if (internal > 0 && internal == n)
+    if (internal > 0 && internal == n) {
         return PartitionText::tr("%1 internal partition(s)", nullptr, format::plural(n))
             .arg(format::number(n));
+    }
 
     const std::int64_t own = n - internal;
     const QString text =

@@ -23,9 +23,10 @@ ProblemText stuckMovesProblemText(const api::Problem& problem, const api::RowSto
     text.detail = stuckText(*problem.stuck);
     text.detail[0] = text.detail[0].toUpper();
 
-    if (problem.fault && rows.faults.contains(*problem.fault))
+    if (problem.fault && rows.faults.contains(*problem.fault)) {
         text.links.push_back(
             {undoFaultText(rows.faults.at(*problem.fault)), Remedy::undo_fault, problem.fault});
+    }
 
     const api::StuckCause cause = problem.stuck->cause;
     const bool isSlow = cause == api::StuckCause::throttle_too_low || cause == api::StuckCause::no_progress;

@@ -71,10 +71,11 @@ QString partitionsHint(int partitions, int brokers) {
             .arg(brokers - partitions)
             .arg(brokers);
     }
-    if (brokers > 1 && partitions % brokers != 0)
+    if (brokers > 1 && partitions % brokers != 0) {
         return TopicRules::tr("Not a multiple of %1 broker(s): some lead more than others.", nullptr,
                               format::plural(brokers))
             .arg(brokers);
+    }
     if (partitions > 1000) return TopicRules::tr("This many partitions slow down startup and failover.");
     return TopicRules::tr("At most %1 consumer(s) of one group share the work.", nullptr,
                           format::plural(partitions))

@@ -447,9 +447,10 @@ void TimeChart::drawLegend(QPainter& painter) const {
 
     painter.setOpacity(1);
     painter.setPen(style::colors().textMuted);
-    if (named < content_.timeseries.size())
+    if (named < content_.timeseries.size()) {
         painter.drawText(legendCell(named), Qt::AlignVCenter,
                          tr("%1 more").arg(content_.timeseries.size() - named));
+    }
 
     const QRect foot = rect().adjusted(chartInset, 0, -2 * chartInset, -7);
     painter.drawText(foot, Qt::AlignBottom, small.elidedText(content_.caption, Qt::ElideRight, foot.width()));
@@ -555,9 +556,11 @@ QString TimeChart::toolTipAt(const QPoint& at) const {
     }
 
     // The messages contain names that clients have chosen.
-    for (const ChartEventGroup& group : eventGroups_)
-        if (eventMarker(group).contains(at))
+    for (const ChartEventGroup& group : eventGroups_) {
+        if (eventMarker(group).contains(at)) {
             return u"<p style='white-space:pre'>%1</p>"_s.arg(group.lines(16).join(u'\n').toHtmlEscaped());
+        }
+    }
     return {};
 }
 

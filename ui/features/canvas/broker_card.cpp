@@ -140,9 +140,10 @@ std::optional<std::int32_t> BrokerCard::partitionAt(const QPoint& position) cons
 
 QString BrokerCard::toolTipAt(const QPoint& position) const {
     const CanvasBroker& it = broker();
-    if (overflowRect().contains(position))
+    if (overflowRect().contains(position)) {
         return tr("List the %n replica(s) of the topic on this broker", nullptr,
                   static_cast<int>(it.replicas.size()));
+    }
 
     QStringList lines;
     if (const std::optional<std::int32_t> partition = partitionAt(position)) {

@@ -111,9 +111,10 @@ private:
         painter_.setBrush(fill);
         painter_.drawRoundedRect(frame_.adjusted(inset, inset, -inset, -inset), 6, 6);
 
-        if (broker_.copied)
+        if (broker_.copied) {
             drawMeter(painter_, {6, frame_.bottom() - 3, frame_.width() - 12, 2}, *broker_.copied,
                       c_.info.shape);
+        }
     }
 
     /// Returns the space that is left in `rect`.
@@ -205,9 +206,10 @@ private:
 
         if (!broker_.topic.isEmpty())
             paintNotes(rest, Qt::AlignLeft);
-        else if (!paintNotes(rest, Qt::AlignRight) && broker_.isOnline)
+        else if (!paintNotes(rest, Qt::AlignRight) && broker_.isOnline) {
             drawFitting(painter_, rest, Qt::AlignRight, {BrokerCardText::tr("%1 in").arg(broker_.bytesIn)},
                         c_.textMuted);
+        }
     }
 
     void paintRich() {
@@ -363,9 +365,10 @@ ChipPlaces placeChips(const BrokerCardContents& card, QSize size, std::optional<
     const int top = area.top() + (area.height() + canvas_chip_gap - rows * step.height()) / 2;
 
     ChipPlaces places;
-    for (int i = 0; i < cells; ++i)
+    for (int i = 0; i < cells; ++i) {
         places.chips.emplace_back(left + i % columns * step.width(), top + i / columns * step.height(),
                                   chipWidth, chipHeight);
+    }
     if (cells == count) return places;
 
     places.overflow = places.chips.back().adjusted(-1, 0, 4, 0); // Room for the plus sign.

@@ -50,9 +50,11 @@ CanvasOverlay::CanvasOverlay(QWidget* parent) : QWidget(parent) {
 void CanvasOverlay::setArrows(std::vector<Arrow> arrows) {
     if (arrows == arrows_) return;
 
-    for (const std::vector<Arrow>* list : {&arrows_, &arrows})
-        for (const Arrow& arrow : *list)
+    for (const std::vector<Arrow>* list : {&arrows_, &arrows}) {
+        for (const Arrow& arrow : *list) {
             update(arrowCurve(arrow).boundingRect().toRect().adjusted(-8, -8, 8, 8));
+        }
+    }
     arrows_ = std::move(arrows);
 }
 

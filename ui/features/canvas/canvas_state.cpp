@@ -255,9 +255,10 @@ private:
         }
 
         const int behind = broker.replicaStates[static_cast<std::size_t>(api::ReplicaState::catching_up)];
-        if (behind > transfers.incoming)
+        if (behind > transfers.incoming) {
             broker.notes.push_back(
                 {{CanvasText::tr("%1 catching up").arg(format::number(behind)), u"!"_s}, &c.warning});
+        }
     }
 
     void addTopic() {

@@ -44,16 +44,18 @@ ClientSummary summarizeGenerator(const api::RowStore& rows, std::int32_t id, con
     QStringList& details = summary.details;
     if (const auto* writes = std::get_if<api::ProducerPlan>(&row.plan)) {
         details << ClientStrip::tr("writes to %1, %2").arg(qt(writes->topic), format::recordRate(row.rate));
-        if (row.failed > 0)
+        if (row.failed > 0) {
             details << ClientStrip::tr("%1 record(s) failed", nullptr, format::plural(row.failed))
                            .arg(format::number(row.failed));
+        }
     } else {
         const auto& reads = std::get<api::ConsumerPlan>(row.plan);
         details
             << ClientStrip::tr("reads for group %1, %2").arg(qt(reads.group), format::recordRate(row.rate));
-        if (row.missing > 0)
+        if (row.missing > 0) {
             details << ClientStrip::tr("%1 record(s) missing", nullptr, format::plural(row.missing))
                            .arg(format::number(row.missing));
+        }
     }
 
     if (client)

@@ -51,9 +51,10 @@ void ConfigurationPage::listBrokers() {
 
     // The log levels of a local cluster are on the Logs page.
     if (cluster_.isExternal()) {
-        for (const auto& [key, row] : cluster_.bridge().brokers())
+        for (const auto& [key, row] : cluster_.bridge().brokers()) {
             items.emplaceBack(tr("Log levels of broker %1").arg(key.id),
                               QString(logger_scope_prefix + QString::number(key.id)));
+        }
     }
     brokerCombo_->setItems(items);
 

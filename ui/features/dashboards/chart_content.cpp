@@ -34,9 +34,10 @@ QString chartLineName(const api::TimeSeries& line) {
 
 /// An AZ has its own colour. So has a broker of a small cluster, with another dash for each one in the AZ.
 int preferredLineColour(const api::TimeSeries& line, const api::RowStore& rows) {
-    if (line.az)
+    if (line.az) {
         return (line.az->empty() ? style::seriesColorCount - 1 : style::azIndex(*line.az)) %
                style::seriesColorCount;
+    }
 
     const auto own = rows.brokers.find({metrics::broker_id_of(line.series.broker).value_or(-1)});
     if (own == rows.brokers.end() || hasManyBrokers(rows)) return -1;

@@ -162,11 +162,12 @@ void ChartSet::poll() {
         const auto onResponse = [this, request, round = pollSequence_,
                                  to = widget](const api::ResponseBody& response) {
             if (round != pollSequence_) return;
-            if (--pendingResponses_ == 0 && range_.until == 0 && !pollTimer_.isActive())
+            if (--pendingResponses_ == 0 && range_.until == 0 && !pollTimer_.isActive()) {
                 pollTimer_.start(
                     request.step_s >= 10
                         ? 10s
                         : std::max(pollInterval_, timeBetweenNewValues(cluster_.bridge().rows())));
+            }
 
             pendingUpdates_.emplace_back(to, contentOf(request, response));
             if (to->content().timeseries.empty()) showNext(); // Fill a new chart immediately.

@@ -160,9 +160,11 @@ void DataFlowPage::refresh() {
     stop_ = {};
 
     FlowInputs current = sources_->inputs();
-    for (const api::TopicRow& topic : current.topics)
-        if (topic.records_in_rate > 0 || liveTopics_.contains(topic.name))
+    for (const api::TopicRow& topic : current.topics) {
+        if (topic.records_in_rate > 0 || liveTopics_.contains(topic.name)) {
             current.liveTopics.insert(topic.name);
+        }
+    }
     liveTopics_ = current.liveTopics;
 
     const FlowFilter filter{filter_->text().trimmed(), focusId_, problemsOnly_->isChecked()};

@@ -114,9 +114,10 @@ void promptMaintenance(ClusterContext* cluster, QWidget* window) {
 
     Choice::Items downtimes{{Operations::tr("only while it restarts"), 0},
                             {Operations::tr("for 1 minute"), 1}};
-    for (const int minutes : {2, 5, 10, 15})
+    for (const int minutes : {2, 5, 10, 15}) {
         downtimes.emplaceBack(
             Operations::tr("for %1 minute(s)", nullptr, format::plural(minutes)).arg(minutes), minutes);
+    }
     const Choice* hold = withName(dialog->form().addChoice(Operations::tr("Each broker stays down"),
                                                            downtimes, QSettings().value(holdKey, 0).toInt()),
                                   "hold");

@@ -186,10 +186,10 @@ void HomePage::refreshClients() {
 
     // Kafka has no API that lists the clients of a broker.
     clients_->setVisible(!cluster_.isExternal() || !bridge.applications().empty());
-    if (Replay::of(bridge).isLive())
+    if (Replay::of(bridge).isLive()) {
         clients_->setClients(summarizeClients(bridge.rows(), &Health::of(bridge)),
                              tr("No clients are connected."));
-    else
+    } else
         clients_->setClients({}, tr("A replay does not show clients."));
 }
 

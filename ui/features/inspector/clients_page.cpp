@@ -172,9 +172,11 @@ void ClientsPage::open(const QStringList& path) {
     if (path.isEmpty()) return;
     filter_->clear();
     refresh();
-    for (const api::Client& client : Health::of(cluster_.bridge()).clients())
-        if (clientPath(client.name).mid(0, path.size()) == path)
+    for (const api::Client& client : Health::of(cluster_.bridge()).clients()) {
+        if (clientPath(client.name).mid(0, path.size()) == path) {
             return list_->select(RowKey::of(client.name));
+        }
+    }
 }
 
 void ClientsPage::refresh() {

@@ -230,9 +230,10 @@ QString PartitionsModel::toolTip(const api::PartitionRow& row, int column) const
     case partition: {
         // A narrow table leaves some of these columns out.
         QStringList lines{partitionName(row.key)};
-        for (const int figure : {epoch, highWatermark, logEnd, logStart, size})
+        for (const int figure : {epoch, highWatermark, logEnd, logStart, size}) {
             lines << headerData(figure, Qt::Horizontal, Qt::DisplayRole).toString() + u": "_s +
                          text(row, figure);
+        }
         return lines.join(u'\n');
     }
     case state:

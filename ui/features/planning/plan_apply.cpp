@@ -29,9 +29,10 @@ base::Result<api::ClusterPlan> readPlanFile(const QString& path) {
     };
 
     const QFileInfo info(path);
-    if (!info.isFile() || info.size() > max_bytes)
+    if (!info.isFile() || info.size() > max_bytes) {
         return failure(
             PlanApply::tr("A plan must be a regular file of at most %1.").arg(format::bytes(max_bytes)));
+    }
 
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return failure(file.errorString());
@@ -103,9 +104,10 @@ void promptApplyPlan(ClusterContext& cluster, QWidget* window) {
         cost->setPreview(preview.get(), limits);
         dialog->body().addWidget(cost);
 
-        if (limits.throttle == 0)
+        if (limits.throttle == 0) {
             dialog->addText(PlanApply::tr("Without a throttle, the copying can slow clients down."),
                             style::Tone::warning);
+        }
         dialog->addText(PlanApply::tr("You can pause, cancel or revert the moves."), style::Tone::muted);
     }
 
@@ -167,9 +169,10 @@ void openPlanFile(ClusterContext& cluster, const QString& path, QWidget* window)
 void planRevert(ClusterContext& cluster, QWidget* window) {
     cluster.bridge().submit(api::GetRevertPlan{}, window,
                             [&cluster, window](const api::ResponseBody& response) {
-                                if (const auto* failed = response.get_if<api::Failed>())
+                                if (const auto* failed = response.get_if<api::Failed>()) {
                                     return showMessageBox(window, PlanApply::tr("Cannot revert the plan"),
                                                           failureMessage(*failed));
+                                }
 
                                 if (const auto* revert = response.get_if<api::RevertPlanResponse>())
                                     showFixedPlan(cluster, {FixedPlan::Origin::revert, {}, revert->plan});

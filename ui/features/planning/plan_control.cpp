@@ -77,12 +77,13 @@ std::vector<ActionInfo> planControlActions(const ClusterContext& cluster) {
         return actions;
     }
 
-    if (plan->state == api::PlanState::running)
+    if (plan->state == api::PlanState::running) {
         add(u"plan.pause"_s, PlanControl::tr("Pause the plan"), PlanControl::tr("Pause"),
             runCommand<api::PausePlan>);
-    else
+    } else {
         add(u"plan.resume"_s, PlanControl::tr("Resume the plan"), PlanControl::tr("Resume"),
             runCommand<api::ResumePlan>);
+    }
 
     add(u"plan.cancel"_s, PlanControl::tr("Cancel the plan…"), PlanControl::tr("Cancel…"), promptCancelPlan);
     add(u"plan.throttle"_s, PlanControl::tr("Change the throttle of the plan…"), PlanControl::tr("Throttle…"),

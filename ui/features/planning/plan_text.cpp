@@ -67,9 +67,10 @@ public:
         for (const api::NewBroker& broker : brokers) idsByAz[broker.az].push_back(broker.id);
 
         QStringList parts;
-        for (const auto& [az, ids] : idsByAz)
+        for (const auto& [az, ids] : idsByAz) {
             parts << tr("broker(s) %1 in AZ %2", nullptr, static_cast<int>(ids.size()))
                          .arg(brokerList(ids), qt(az));
+        }
         return parts.join(u"; "_s);
     }
 
@@ -329,15 +330,17 @@ QString planProgressText(const api::PlanProgress& progress) {
         lines << text.arg(brokerList(progress.removed_brokers));
     }
 
-    if (progress.moves > 0)
+    if (progress.moves > 0) {
         lines << PlanText::tr("%1 of %Ln partition(s) done", nullptr, progress.moves)
                      .arg(format::number(progress.moves_done));
+    }
     if (progress.moves_skipped > 0)
         lines << PlanText::tr("%Ln partition(s) skipped", nullptr, progress.moves_skipped);
 
-    if (progress.bytes.value_or(0) > 0)
+    if (progress.bytes.value_or(0) > 0) {
         lines << PlanText::tr("%1 of %2 copied")
                      .arg(format::bytes(progress.bytes_copied), format::bytes(*progress.bytes));
+    }
     if (progress.remaining_ms && progress.state == api::PlanState::running)
         lines << PlanText::tr("About %1 left").arg(PlanText::roughDuration(*progress.remaining_ms));
     return lines.join(u'\n');

@@ -318,9 +318,10 @@ void promptAddBrokers(ClusterContext& cluster, QWidget* window, const std::strin
 
 void promptMoveReplica(ClusterContext& cluster, QWidget* window, const api::PartitionKey& key,
                        std::optional<std::int32_t> from) {
-    if (isPlanningAllowed(planningDisabledReason(cluster), window))
+    if (isPlanningAllowed(planningDisabledReason(cluster), window)) {
         openDialog(cluster,
                    new ReplicaChangeDialog(cluster, ReplicaChangeDialog::Goal::move, key, from, window));
+    }
 }
 
 void fillReplicaPlanMenu(QMenu& menu, ClusterContext& cluster, const api::PartitionKey& key,

@@ -117,9 +117,11 @@ ReplaceBrokerDialog::ReplaceBrokerDialog(ClusterContext& cluster, std::optional<
     withName(this, "replaceBrokerDialog");
 
     Choice::Items brokers;
-    for (const api::Placement::Broker& placed : changes_.placement().brokers)
-        if (cluster.bridge().brokers().contains({placed.id}))
+    for (const api::Placement::Broker& placed : changes_.placement().brokers) {
+        if (cluster.bridge().brokers().contains({placed.id})) {
             brokers.emplaceBack(placedBrokerText(placed), placed.id);
+        }
+    }
 
     broker_ = withName(form().addChoice(tr("Broker"), brokers, broker.value_or(-1)), "replacedBroker");
     az_ = withName(form().addChoice(tr("Move to"), {}), "targetAz");

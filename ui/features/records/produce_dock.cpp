@@ -574,9 +574,10 @@ void ProduceDock::finish() {
 
     QStringList notes{lastResponse_->offset >= 0 ? format::duration(sinceSend_.nsecsElapsed() / 1000)
                                                  : tr("not acknowledged: acks is none")};
-    if (recordsSent_ > 1)
+    if (recordsSent_ > 1) {
         notes << tr("%1 record(s) sent", nullptr, format::plural(recordsSent_))
                      .arg(format::number(recordsSent_));
+    }
     if (stopped) notes << tr("stopped");
 
     showMessage(head, notes.join(u" · "_s));

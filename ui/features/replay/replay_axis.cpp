@@ -241,9 +241,10 @@ void ReplayAxis::paintMarks(QPainter& painter) const {
     }
 
     const bool needsMilliseconds = isZoomed_ && length_ < 10'000 * moments_per_ms;
-    for (const Moment end : {from_, from_ + length_})
+    for (const Moment end : {from_, from_ + length_}) {
         labels.add(format::clockTime(end / moments_per_ms).chopped(needsMilliseconds ? 0 : 4), xOf(end),
                    false);
+    }
 }
 
 void ReplayAxis::paintCursor(QPainter& painter) const {

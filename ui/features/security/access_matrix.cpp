@@ -51,9 +51,10 @@ QString withoutAclsTitle(api::ResourceKind kind) {
 }
 
 QString verdictReasonText(const api::AccessVerdict& verdict) {
-    if (verdict.may_be_allowed_by_default)
+    if (verdict.may_be_allowed_by_default) {
         return AccessMatrix::tr(
             "Unknown: the resource has no ACL, and the brokers hide allow.everyone.if.no.acl.found.");
+    }
 
     switch (verdict.reason) {
     case api::AccessReason::admin:

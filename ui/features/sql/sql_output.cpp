@@ -170,10 +170,10 @@ void SqlOutput::refresh() {
         parts << tr("Running…");
     else
         parts << (rows.isOpen() ? tr("Live") : endMessage_);
-    if (shown < model_->received())
+    if (shown < model_->received()) {
         parts << tr("The last %1 of %2 row(s)", nullptr, format::plural(model_->received()))
                      .arg(format::number(shown), format::number(model_->received()));
-    else if (!model_->columns().empty())
+    } else if (!model_->columns().empty())
         parts << tr("Rows: %1").arg(format::number(shown));
     parts << confirmation_;
     parts.removeAll(QString());

@@ -77,9 +77,11 @@ void CreateTopicDialog::showDefaults(const api::ConfigResponse& broker) {
     showIfSet(retentionSize_, "log.retention.bytes");
     showIfSet(messageSize_, "message.max.bytes");
 
-    for (const std::string key : {"local.retention.ms", "local.retention.bytes"})
-        if (const QString value = valueOf("log." + key); !value.isEmpty())
+    for (const std::string key : {"local.retention.ms", "local.retention.bytes"}) {
+        if (const QString value = valueOf("log." + key); !value.isEmpty()) {
             tiering_->showDefault(key, value.toLongLong());
+        }
+    }
 
     if (const QString policy = valueOf("log.cleanup.policy"); !policy.isEmpty())
         defaultCleanup_ = policy.toStdString();

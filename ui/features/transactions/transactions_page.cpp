@@ -156,9 +156,10 @@ void TransactionsPage::refresh() {
     QStringList summary;
     if (!transactions_.empty()) summary << tr("%1 open").arg(format::number(open));
     if (hanging > 0) summary << tr("%1 hanging").arg(format::number(hanging));
-    if (held > 0)
+    if (held > 0) {
         summary << tr("%1 record(s) blocked", nullptr, format::plural(held))
                        .arg(sumText(format::number(held), isHeldPartial));
+    }
     summary_->setText(summary.join(u" · "_s));
 
     list_->ensureSelection();

@@ -226,9 +226,10 @@ void DraftColumn::rebuildCards() {
 
     qDeleteAll(findChildren<DraftCard*>());
     const int count = static_cast<int>(azs[static_cast<std::size_t>(az_)].brokers.size());
-    for (int place = 0; place < count; ++place)
+    for (int place = 0; place < count; ++place) {
         cards_->addWidget(new DraftCard(draft_, az_, place, largest > max_full_size, this), place / across,
                           place % across);
+    }
 }
 
 void DraftColumn::paintEvent(QPaintEvent*) {

@@ -74,9 +74,10 @@ private:
         if (draft_.layout().azs.size() <= draft_.stored().azs.size()) return {};
 
         QString note = tr("Amazon MSK cannot add an AZ to a cluster.");
-        if (draft_.stored().controllers == 1)
+        if (draft_.stored().controllers == 1) {
             note += u' ' +
                     tr("This cluster keeps its only controller, and does not survive an outage of that AZ.");
+        }
         return note;
     }
 
@@ -94,9 +95,10 @@ private:
 QString editLayoutDisabledReason(const ClusterContext* cluster) {
     if (cluster->isActive())
         return EditLayoutDialog::tr("The cluster is running. Change it on the canvas, or stop it first.");
-    if (cluster->bridge().cluster().created_by_msk)
+    if (cluster->bridge().cluster().created_by_msk) {
         return EditLayoutDialog::tr(
             "The MSK API manages the layout of this cluster. Start it, and use the MSK page.");
+    }
     return Replay::disabledReasonOf(cluster->bridge());
 }
 

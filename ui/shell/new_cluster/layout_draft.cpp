@@ -93,9 +93,11 @@ int LayoutDraft::storageGib() const {
 }
 
 int LayoutDraft::azOf(int id) const {
-    for (std::size_t az = 0; az < layout().azs.size(); ++az)
-        if (std::ranges::count(layout().azs[az].brokers, id, &api::BrokerLayout::id) > 0)
+    for (std::size_t az = 0; az < layout().azs.size(); ++az) {
+        if (std::ranges::count(layout().azs[az].brokers, id, &api::BrokerLayout::id) > 0) {
             return static_cast<int>(az);
+        }
+    }
     return -1;
 }
 

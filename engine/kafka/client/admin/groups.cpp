@@ -223,9 +223,10 @@ Awaitable<base::Result<>> delete_group_offsets(const ClusterClient& cluster, std
     requested.name = topic;
     for (const GroupOffset& offset : *committed)
         if (offset.topic == topic) requested.partitions.emplace_back().partition_index = offset.partition;
-    if (requested.partitions.empty())
+    if (requested.partitions.empty()) {
         co_return base::Error(base::ErrorCategory::not_found,
                               fmt::format("Group {} has no committed offsets in topic {}.", id, topic));
+    }
 
     const auto error_of = [](const wire::OffsetDeleteResponse& response) {
         return response.error_code == 0 ? first_rejected_offset(response) : broker_error(response.error_code);
@@ -235,10 +236,11 @@ Awaitable<base::Result<>> delete_group_offsets(const ClusterClient& cluster, std
     if (done) co_return base::Result<>();
 
     const base::Error& error = done.error();
-    if (error.code == kafka::ErrorCode::group_subscribed_to_topic)
+    if (error.code == kafka::ErrorCode::group_subscribed_to_topic) {
         co_return base::Error(
             error, fmt::format("A member of group {} subscribes to topic {}. Stop or unsubscribe it first.",
                                id, topic));
+    }
     if (error.code != kafka::ErrorCode::group_id_not_found) co_return error;
 
     const auto shared = co_await delete_share_group_offsets(cluster, id, topic);

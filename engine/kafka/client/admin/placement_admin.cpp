@@ -88,9 +88,11 @@ LogSizes log_sizes_in(const wire::DescribeLogDirsResponse& response) {
     std::set<std::pair<std::int64_t, std::int64_t>> volumes; // Directories can share a volume.
     for (const auto& directory : response.results) {
         for (const auto& topic : directory.topics) {
-            for (const auto& log : topic.partitions)
-                if (!log.is_future_key)
+            for (const auto& log : topic.partitions) {
+                if (!log.is_future_key) {
                     sizes.by_partition[{topic.name, log.partition_index}] = limited(log.partition_size);
+                }
+            }
         }
         if (directory.usable_bytes >= 0 &&
             directory.total_bytes >= std::max<std::int64_t>(directory.usable_bytes, 1))

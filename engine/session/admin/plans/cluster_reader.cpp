@@ -90,9 +90,11 @@ client::Awaitable<base::Result<>> ClusterReader::read_settings(client::ClusterCl
     min_isr_by_topic_.clear();
     for (const auto& [topic, configs] : *described) {
         if (!configs) continue;
-        for (const client::TopicConfig& config : *configs)
-            if (config.name == keys.front() && config.value)
+        for (const client::TopicConfig& config : *configs) {
+            if (config.name == keys.front() && config.value) {
                 min_isr_by_topic_[topic] = std::atoi(config.value->c_str());
+            }
+        }
     }
 
     const auto registered = co_await client::list_registered_brokers(client);

@@ -242,9 +242,10 @@ void PlanExecution::follow_copy(std::size_t index, const Partition& partition,
                                 const ClusterObservation& cluster) {
     api::PartitionMove& move = record_.plan.moves[index];
     if (!has_target(partition, move)) {
-        if (has_waited(index, settle_ms))
+        if (has_waited(index, settle_ms)) {
             skip(index, fmt::format("The reassignment of {} was cancelled or replaced by another.",
                                     move_name(move)));
+        }
         return;
     }
 
@@ -274,9 +275,10 @@ void PlanExecution::follow_copy(std::size_t index, const Partition& partition,
     const std::vector<std::int32_t> awaited = api::awaited_replicas(partition);
     if (watch.catch_up.is_stalled() && !awaited.empty())
         stuck = api::StuckMove{api::StuckCause::no_progress, awaited.front()};
-    if (stuck)
+    if (stuck) {
         block(fmt::format("{} is stuck: {}. {}", move_name(move), api::stuck_text(*stuck),
                           api::stuck_advice(*stuck)));
+    }
 }
 
 void PlanExecution::follow_election(std::size_t index, const Partition& partition, PlanStep& step) {
@@ -290,9 +292,10 @@ void PlanExecution::follow_election(std::size_t index, const Partition& partitio
         return;
     }
 
-    if (move.from == move.to)
+    if (move.from == move.to) {
         return skip(index,
                     fmt::format("Broker {} could not become the leader of {}.", preferred, move_name(move)));
+    }
     ++record_.status.failed_elections;
     set_state(index, MoveState::done);
 }
@@ -461,10 +464,10 @@ void PlanExecution::note_refilled_brokers(const api::Placement& placement) {
 void PlanExecution::on_started(const MoveRejections& rejections) {
     for (const std::size_t index : std::exchange(requested_, {})) {
         const api::PartitionMove& move = record_.plan.moves[index];
-        if (const auto rejection = rejections.find(move.key); rejection != rejections.end())
+        if (const auto rejection = rejections.find(move.key); rejection != rejections.end()) {
             skip(index, fmt::format("The controller refused {}: {}.", move_name(move),
                                     rejection->second.with_name()));
-        else
+        } else
             set_state(index, MoveState::copying);
     }
     count_progress();
@@ -501,9 +504,10 @@ void PlanExecution::finish() {
     api::PlanProgress& progress = record_.status.progress;
     if (progress.state == PlanState::cancelling)
         progress.state = PlanState::cancelled;
-    else if (!api::has_ended(progress.state))
+    else if (!api::has_ended(progress.state)) {
         progress.state =
             status.failure.empty() && progress.moves_skipped == 0 ? PlanState::completed : PlanState::failed;
+    }
 
     std::vector<std::string> notes{status.failure};
     if (progress.moves_skipped > 0) {
@@ -512,9 +516,10 @@ void PlanExecution::finish() {
             progress.moves_skipped == 1 ? "1 move was" : fmt::format("{} moves were", progress.moves_skipped),
             status.first_skip));
     }
-    if (status.failed_elections > 0)
+    if (status.failed_elections > 0) {
         notes.emplace_back(
             "Not every preferred leader could be elected. Elect them when their brokers are in sync.");
+    }
     notes.push_back(refill_note_);
     for (const std::int32_t broker : status.throttled.brokers) {
         notes.push_back(

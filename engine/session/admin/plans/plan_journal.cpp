@@ -127,9 +127,10 @@ base::Result<> PlanJournal::erase() {
 
 base::Result<> PlanJournal::leave_request(const PlanControl& control) {
     const platform::DirectoryLock guard(folder_);
-    if (read_request())
+    if (read_request()) {
         return base::Error(base::ErrorCategory::aborted,
                            "Another command for this plan is waiting. Try again.");
+    }
     return write(plan_request_name, journal_text(control), false);
 }
 

@@ -106,9 +106,10 @@ Awaitable<base::Result<>> observe_cluster(client::ClusterClient& client, PlanRun
     if (!run.reader) co_return base::Result<>();
 
     auto cluster = co_await run.reader->read(client, plan, run.now_ms);
-    if (!cluster)
+    if (!cluster) {
         co_return base::Error(cluster.error(),
                               "The cluster's state cannot be read: " + cluster.error().detail);
+    }
     run.cluster = std::move(*cluster);
     co_return base::Result<>();
 }
@@ -127,9 +128,10 @@ Awaitable<base::Result<>> prepare_plan(client::ClusterClient& client, PlanRun& r
 
     const api::Placement& placement = run.cluster.placement;
     auto plan = api::check_plan(placement, command.plan, api::spread_check_of(command.plan));
-    if (!plan)
+    if (!plan) {
         co_return base::Error(base::ErrorCategory::refused,
                               api::refusal_text(plan.error()) + " Nothing was changed.");
+    }
 
     const WantedThrottle wanted(placement, plan->moves, command.limits.throttle);
     const auto can_throttle = co_await run.throttle.check(client, wanted);

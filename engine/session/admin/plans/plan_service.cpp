@@ -353,9 +353,10 @@ void PlanService::change_brokers() {
         if (--*unfinished == 0) schedule_round({});
     };
 
-    for (const api::NewBroker& broker : step.add_brokers)
+    for (const api::NewBroker& broker : step.add_brokers) {
         host_.add_broker(broker,
                          std::bind_front(on_changed, fmt::format("Broker {} was not added. ", broker.id)));
+    }
     if (step.remove_broker)
         host_.remove_broker(*step.remove_broker, std::bind_front(on_changed, std::string()));
 }

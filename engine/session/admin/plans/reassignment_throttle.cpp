@@ -234,9 +234,10 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::set(client::ClusterClien
 
         sent_rates_.erase(broker);
         const auto limited = co_await client.alter_broker_config(broker, rates);
-        if (!limited)
+        if (!limited) {
             co_return base::Error(limited.error(),
                                   fmt::format("broker {}: {}", broker, limited.error().detail));
+        }
         sent_rates_[broker] = wanted.bytes_per_second;
     }
 

@@ -95,9 +95,10 @@ base::Result<> LayoutService::edit(const api::EditLayout& command) {
     if (!current) return current.error();
 
     const api::ClusterLayout before = current->stored.layout;
-    if (before.azs != command.before)
+    if (before.azs != command.before) {
         return layout_error(
             "The layout has changed since this edit began. Nothing was saved. Edit it again.");
+    }
     if (const auto refusal = api::layout_edit_refusal(current->description, command.after))
         return layout_error(api::layout_refusal_message(*refusal));
 

@@ -89,18 +89,20 @@ void TopologyService::remove_broker(api::RequestId request_id, const api::Remove
     };
 
     // After a restart, the AWS gateway repeats a removal that the cluster has already resumed.
-    if (const auto is_free = plans_.check_no_plan(); !is_free)
+    if (const auto is_free = plans_.check_no_plan(); !is_free) {
         return respond_at_end(api::contains(cluster_.row.plan->removed_brokers, broker) ? base::Result<>()
                                                                                         : is_free);
+    }
     if (const auto removable = membership_->check_removable(broker); !removable)
         return responder.respond(request_id, removable);
 
     const std::vector<api::PlacementChange> drain{
         api::change::Drain{.brokers = {broker}, .then_remove = true}};
     const auto proposal = api::plan_changes(api::placement_of(current_rows()), drain);
-    if (!proposal)
+    if (!proposal) {
         return responder.fail(request_id, base::ErrorCategory::invalid_argument,
                               api::refusal_text(proposal.error()));
+    }
 
     plans_.execute({proposal->plan, {.throttle = command.throttle}}, respond_at_end);
 }
@@ -113,9 +115,10 @@ base::Result<> TopologyService::removal_result(std::int32_t broker) const {
     // A move that was skipped, because its topic was deleted, does not matter to the removal.
     if (is_removed && (plan.state != api::PlanState::failed || plan.moves_skipped > 0)) return {};
     if (plan.state == api::PlanState::failed) return base::Error(aborted, plan.detail);
-    if (plan.state == api::PlanState::cancelled)
+    if (plan.state == api::PlanState::cancelled) {
         return base::Error(aborted,
                            fmt::format("Broker {} was not removed, because the plan was cancelled.", broker));
+    }
     return base::Error(aborted, "The cluster was stopped. The removal continues at its next start.");
 }
 
