@@ -4,7 +4,7 @@
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/features/canvas/az_canvas.h"
-#include "ui/features/faults/problems_dock.h"
+#include "ui/features/problems/problems_dock.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/menus.h"
 

@@ -12,6 +12,7 @@
 #include "ui/features/partitions/partition_panes.h"
 #include "ui/features/pipelines/pipelines_page.h"
 #include "ui/features/planning/planning_actions.h"
+#include "ui/features/problems/problem_panes.h"
 #include "ui/features/quotas/quota_panes.h"
 #include "ui/features/records/record_panes.h"
 #include "ui/features/replay/replay_bar.h"
@@ -33,6 +34,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addHomePanes(registry);
     addReplayActions(registry);
     addBrokerPanes(registry);
+    addProblemPanes(registry);
     addFaultPanes(registry);
     addPlanningActions(registry);
     addTopicPanes(registry);

@@ -11,8 +11,8 @@
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
-#include "ui/features/faults/problems_dock.h"
 #include "ui/features/planning/ongoing_moves.h"
+#include "ui/features/problems/problems_dock.h"
 
 #include <QCheckBox>
 #include <QDateTime>

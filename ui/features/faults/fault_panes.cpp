@@ -4,7 +4,6 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
-#include "ui/features/faults/problems_dock.h"
 #include "ui/features/faults/what_if_dialog.h"
 
 #include <QCoreApplication>
@@ -18,25 +17,9 @@ struct FaultPanes {
     Q_DECLARE_TR_FUNCTIONS(ui::FaultPanes)
 };
 
-QString problemCount(const ClusterContext& cluster) {
-    const int count = currentProblemCount(cluster);
-    return count > 0 ? QString::number(count) : QString();
-}
-
 } // namespace
 
 void addFaultPanes(PaneRegistry& registry) {
-    registry.add(PaneInfo{.id = u"problems"_s,
-                          .title = FaultPanes::tr("Problems"),
-                          .help = "faults.md#see-what-happened",
-                          .area = PaneArea::panel,
-                          .order = 0,
-                          .icon = u"warning"_s,
-                          .create = makePage<ProblemsDock>,
-                          .count = problemCount,
-                          .keywords = u"health, errors, injected faults, best practices"_s,
-                          .isCreatedEarly = true});
-
     registry.add(ActionInfo{
         .id = u"cluster.what_if"_s,
         .title = FaultPanes::tr("What if…"),

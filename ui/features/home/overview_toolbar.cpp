@@ -6,8 +6,8 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/features/canvas/canvas_painting.h"
 #include "ui/features/canvas/search_popup.h"
-#include "ui/features/faults/problems_dock.h"
 #include "ui/features/planning/planning_actions.h"
+#include "ui/features/problems/problems_dock.h"
 
 #include <QDateTime>
 #include <QSettings>

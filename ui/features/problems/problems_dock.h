@@ -6,7 +6,7 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
-#include "ui/features/faults/problem_list.h"
+#include "ui/features/problems/problem_list.h"
 
 #include <QDeadlineTimer>
 

@@ -1,4 +1,4 @@
-#include "ui/features/faults/problem_list.h"
+#include "ui/features/problems/problem_list.h"
 
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/card.h"

@@ -1,4 +1,4 @@
-#include "ui/features/faults/practice_entries.h"
+#include "ui/features/problems/practice_entries.h"
 
 #include "ui/core/style/format.h"
 #include "ui/features/planning/planning_actions.h"

@@ -3,7 +3,7 @@
 
 #include "api/planner/best_practices.h"
 #include "ui/core/panes/cluster_context.h"
-#include "ui/features/faults/problem_list.h"
+#include "ui/features/problems/problem_list.h"
 
 namespace ui {
 

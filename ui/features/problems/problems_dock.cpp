@@ -1,4 +1,4 @@
-#include "ui/features/faults/problems_dock.h"
+#include "ui/features/problems/problems_dock.h"
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/plan_commands.h"
@@ -16,11 +16,11 @@
 #include "ui/core/widgets/layouts.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
-#include "ui/features/faults/practice_entries.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 #include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/planning/plan_control.h"
+#include "ui/features/problems/practice_entries.h"
 #include "ui/features/topics/create_topic_dialog.h"
 
 #include <QDateTime>

@@ -1,0 +1,8 @@
+#pragma once
+
+namespace ui {
+
+class PaneRegistry;
+void addProblemPanes(PaneRegistry& registry);
+
+} // namespace ui
