@@ -250,6 +250,13 @@
             <numerusform>%1 partitions</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 on %n broker(s)</source>
+        <translation>
+            <numerusform>%1 on %n broker</numerusform>
+            <numerusform>%1 on %n brokers</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::CauseTab</name>
@@ -1121,13 +1128,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Removes broker(s) %1, which cannot be reverted.</source>
-        <translation>
-            <numerusform>Removes broker %1, which cannot be reverted.</numerusform>
-            <numerusform>Removes brokers %1, which cannot be reverted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln partition(s) left out. %1</source>
         <translation>
             <numerusform>%Ln partition left out. %1</numerusform>
@@ -1153,6 +1153,13 @@
         <translation>
             <numerusform>%Ln partition skipped</numerusform>
             <numerusform>%Ln partitions skipped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Removes broker(s) %1.</source>
+        <translation>
+            <numerusform>Removes broker %1.</numerusform>
+            <numerusform>Removes brokers %1.</numerusform>
         </translation>
     </message>
 </context>

@@ -137,21 +137,6 @@
     </message>
 </context>
 <context>
-    <name>ChartContent</name>
-    <message>
-        <source>Removed brokers</source>
-        <translation>Broker đã gỡ</translation>
-    </message>
-    <message>
-        <source>AZ %1</source>
-        <translation>AZ %1</translation>
-    </message>
-    <message>
-        <source>All</source>
-        <translation>Tất cả</translation>
-    </message>
-</context>
-<context>
     <name>ConfigRules</name>
     <message>
         <source>Retention</source>
@@ -3245,6 +3230,12 @@ Bảng cho biết những việc còn lại.</translation>
         <source>planned to lead</source>
         <translation>dự kiến làm leader</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 on %n broker(s)</source>
+        <translation>
+            <numerusform>%1 trên %n broker</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::CauseTab</name>
@@ -3658,6 +3649,18 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Includes your browsing</source>
         <translation>Gồm cả phần bạn xem</translation>
+    </message>
+    <message>
+        <source>Removed brokers</source>
+        <translation>Broker đã gỡ</translation>
+    </message>
+    <message>
+        <source>AZ %1</source>
+        <translation>AZ %1</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tất cả</translation>
     </message>
 </context>
 <context>
@@ -4426,6 +4429,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>A replay has no record counts.</source>
         <translation>Khi phát lại không có số bản ghi.</translation>
+    </message>
+    <message>
+        <source>nodes only</source>
+        <translation>chỉ node</translation>
     </message>
 </context>
 <context>
@@ -9023,10 +9030,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::FaultPanes</name>
     <message>
-        <source>Problems</source>
-        <translation>Vấn đề</translation>
-    </message>
-    <message>
         <source>What if…</source>
         <translation>Giả sử…</translation>
     </message>
@@ -9299,10 +9302,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The link has no fault.</source>
         <translation>Liên kết không có sự cố.</translation>
-    </message>
-    <message>
-        <source>Operation failed</source>
-        <translation>Thao tác thất bại</translation>
     </message>
     <message>
         <source>No faults are active.</source>
@@ -13943,6 +13942,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Continue</source>
         <translation>Tiếp tục</translation>
     </message>
+    <message>
+        <source>Operation failed</source>
+        <translation>Thao tác thất bại</translation>
+    </message>
 </context>
 <context>
     <name>ui::PageList</name>
@@ -14430,10 +14433,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>%1 trong %2 topic</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 + %2 internal</source>
-        <translation>%1 + %2 nội bộ</translation>
     </message>
     <message numerus="yes">
         <source>%1 partition(s) are filtered out.</source>
@@ -15655,12 +15654,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Reassigns %1: %2.</source>
         <translation>Gán lại %1: %2.</translation>
     </message>
-    <message numerus="yes">
-        <source>Removes broker(s) %1, which cannot be reverted.</source>
-        <translation>
-            <numerusform>Gỡ broker %1; việc này không đảo ngược được.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The amount to copy is not known.</source>
         <translation>Chưa biết lượng dữ liệu cần chép.</translation>
@@ -15776,6 +15769,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>About %1 left</source>
         <translation>Còn khoảng %1</translation>
+    </message>
+    <message>
+        <source>%1 in AZ %2</source>
+        <translation>%1 trong AZ %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Removes broker(s) %1.</source>
+        <translation>
+            <numerusform>Gỡ broker %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17063,6 +17066,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>%n thông báo</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Vấn đề</translation>
     </message>
 </context>
 <context>
@@ -18605,8 +18612,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::Replay</name>
     <message>
-        <source>The canvas shows the past. Click “Live” to make changes.</source>
-        <translation>Sơ đồ đang hiển thị quá khứ. Nhấp “Trực tiếp” để thay đổi.</translation>
+        <source>The canvas shows the past. Click “Go live” to make changes.</source>
+        <translation>Sơ đồ đang hiển thị quá khứ. Bấm “Về hiện tại” để thay đổi.</translation>
     </message>
 </context>
 <context>
@@ -18683,10 +18690,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>%1 (%2 trước đó).</translation>
     </message>
     <message>
-        <source>%1 (since the previous poll).</source>
-        <translation>%1 (kể từ lần thăm dò trước).</translation>
-    </message>
-    <message>
         <source>No earlier event is recorded.</source>
         <translation>Không có sự kiện nào sớm hơn được ghi.</translation>
     </message>
@@ -18713,6 +18716,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Play or pause the replay</source>
         <translation>Phát hoặc tạm dừng phát lại</translation>
+    </message>
+    <message>
+        <source>Go live</source>
+        <translation>Về hiện tại</translation>
+    </message>
+    <message>
+        <source>%1 (seen in a poll).</source>
+        <translation>%1 (thấy khi thăm dò).</translation>
     </message>
 </context>
 <context>
@@ -18818,10 +18829,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>%1 chuyển sang ngoại tuyến</translation>
     </message>
     <message>
-        <source>%1 began to start</source>
-        <translation>%1 bắt đầu khởi động</translation>
-    </message>
-    <message>
         <source>%1 got fenced</source>
         <translation>%1 bị cách ly</translation>
     </message>
@@ -18920,6 +18927,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>%n topic đã bị xóa</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, so the quorum elected controller %2</source>
+        <translation>%1, nên quorum đã bầu controller %2</translation>
+    </message>
+    <message>
+        <source>%1 started</source>
+        <translation>%1 đã khởi động</translation>
+    </message>
+    <message>
+        <source>%1, so the controller fenced the broker</source>
+        <translation>%1, nên controller đã fence broker</translation>
     </message>
 </context>
 <context>
@@ -24400,10 +24419,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Thời hạn giữ</translation>
     </message>
     <message>
-        <source>Cleanup</source>
-        <translation>Dọn</translation>
-    </message>
-    <message>
         <source>Last record</source>
         <translation>Bản ghi cuối</translation>
     </message>
@@ -24460,10 +24475,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Health</source>
         <translation>Tình trạng</translation>
-    </message>
-    <message>
-        <source>Replicas</source>
-        <translation>Replica</translation>
     </message>
     <message>
         <source>Consumers</source>
