@@ -7,6 +7,12 @@ void Volumes::set_size(base::BrokerId broker, std::int64_t bytes) {
     volumes_[broker].size = bytes;
 }
 
+std::int64_t Volumes::size(base::BrokerId broker) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = volumes_.find(broker);
+    return found == volumes_.end() ? 0 : found->second.size;
+}
+
 bool Volumes::set_used(base::BrokerId broker, std::int64_t bytes) {
     const std::lock_guard lock(mutex_);
     Volume& volume = volumes_[broker];

@@ -17,6 +17,8 @@ public:
     bool enforced() const { return enforced_.load(std::memory_order_relaxed); }
     void set_enforced(bool enforced) { enforced_ = enforced; }
     void set_size(base::BrokerId broker, std::int64_t bytes);
+    /// Returns 0 if the volume is unlimited.
+    std::int64_t size(base::BrokerId broker) const;
     /// Records the size of the broker's logs. Returns whether they fill the volume, enforced or not.
     bool set_used(base::BrokerId broker, std::int64_t bytes);
     /// Returns the first of `brokers` whose volume is full, if sizes are enforced.

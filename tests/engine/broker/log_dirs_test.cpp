@@ -79,6 +79,20 @@ private slots:
         QVERIFY(!dir->is_cordoned);
     }
 
+    void other_files_of_the_host_use_none_of_a_volume() {
+        constexpr std::int64_t small = 100'000'000, larger_than_host = std::int64_t{1} << 60;
+        LogDirsFixture rig;
+        QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), log_dirs_timeout_ms);
+
+        for (const std::int64_t size : {small, larger_than_host}) {
+            rig.config(1).volumes->set_size(base::BrokerId(1), size);
+            const auto dir = rig.described();
+            QVERIFY(dir);
+            QCOMPARE(dir->usable_bytes, dir->total_bytes);
+            QCOMPARE(dir->total_bytes == size, size == small);
+        }
+    }
+
     void a_cordoned_directory_is_reported_and_gets_no_new_partitions() {
         LogDirsFixture rig;
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), log_dirs_timeout_ms);

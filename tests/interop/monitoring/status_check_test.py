@@ -35,8 +35,6 @@ class StatusCheck(unittest.TestCase):
         status = json.loads(result.stdout)
         self.assertEqual(result.returncode, 1 if status['check_failures'] else 0)
 
-        # Over Kafka's protocol, the brokers report the disk of this machine.
-        status['check_failures'] = [it for it in status['check_failures'] if it != 'disk_nearly_full']
         return status
 
     def start_producer(self, topic, protocol='plaintext'):

@@ -8,6 +8,7 @@
 #include "kafka/storage/log_dir.h"
 #include "kafka/wire/messages/replica_dirs.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -26,6 +27,24 @@ ErrorCode validate_replica_move(BrokerContext& broker, const std::string& path, 
         return ErrorCode::unknown_topic_or_partition;
     return broker.replicas().partitions().contains({info->id, index}) ? ErrorCode::none
                                                                       : ErrorCode::replica_not_available;
+}
+
+/// The space of the broker's volume, of which the host's other files use nothing. A host with less room
+/// makes the volume smaller, in steps, so that its size does not change with every write.
+platform::Space volume_space_of(BrokerContext& broker, platform::Space host) {
+    constexpr std::uint64_t step = std::uint64_t{64} << 20U;
+    const auto size = static_cast<std::uint64_t>(broker.config().volumes->size(broker.config().id));
+    if (size == 0) return host;
+
+    std::uint64_t used = 0;
+    for (const auto& [key, partition] : broker.replicas().partitions())
+        used += static_cast<std::uint64_t>(partition->size());
+    const std::uint64_t capacity = std::min<std::uint64_t>(size, (used + host.free) / step * step);
+
+    platform::Space volume;
+    volume.total = std::max(capacity, step); // Clients take 0 for unknown.
+    volume.free = capacity - std::min(used, capacity);
+    return volume;
 }
 
 } // namespace
@@ -80,8 +99,9 @@ void handle_describe_log_dirs(BrokerContext& broker, node::Request request) {
     dir.is_cordoned = broker.replicas().cordoned();
 
     if (const auto space = broker.replicas().log_dir().space()) {
-        dir.total_bytes = static_cast<std::int64_t>(space->total);
-        dir.usable_bytes = static_cast<std::int64_t>(space->free);
+        const platform::Space volume = volume_space_of(broker, *space);
+        dir.total_bytes = static_cast<std::int64_t>(volume.total);
+        dir.usable_bytes = static_cast<std::int64_t>(volume.free);
     } else {
         dir.error_code = node::to_wire(space.error().code);
     }
