@@ -97,8 +97,15 @@ std::optional<double> Placement::Broker::disk_usage(double more_bytes) const {
 }
 
 bool Placement::Broker::has_room_for(double bytes) const {
-    const double usage = disk_usage(bytes + static_cast<double>(incoming_bytes)).value_or(0);
-    return !is_disk_full && usage <= max_planned_disk_percent / 100.0;
+    constexpr double ample_free_bytes = 2.0 * (1 << 30), negligible_share = 0.02;
+    if (is_disk_full) return false;
+
+    const double added = bytes + static_cast<double>(incoming_bytes);
+    if (disk_usage(added).value_or(0) <= max_planned_disk_percent / 100.0) return true;
+
+    // Apache Kafka reports its whole file system, which other files may keep above the limit for good.
+    const double free = static_cast<double>(*disk_size) - static_cast<double>(*disk_used);
+    return free >= ample_free_bytes && added <= negligible_share * free;
 }
 
 const Placement::Broker* Placement::find_broker(std::int32_t id) const {

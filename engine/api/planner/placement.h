@@ -19,7 +19,8 @@ struct Placement {
 
         /// The used share of the disk with that many more bytes, where 1 is full.
         std::optional<double> disk_usage(double more_bytes = 0) const;
-        /// Whether the disk stays within max_planned_disk_percent. True if it reports no size.
+        /// Whether the disk stays within max_planned_disk_percent, or has 2 GiB free and loses at most 2 %
+        /// of its free space. True if it reports no size.
         bool has_room_for(double bytes) const;
     };
 

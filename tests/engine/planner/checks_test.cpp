@@ -93,6 +93,19 @@ private slots:
             QVERIFY(!PlanRefusal{reason}.is_temporary());
     }
 
+    void a_large_disk_above_the_limit_takes_only_a_negligible_copy() {
+        api::Placement::Broker broker{.disk_used = 920'000 * mb, .disk_size = 1'000'000 * mb};
+        QVERIFY(broker.has_room_for(5e6));
+        QVERIFY(!broker.has_room_for(2e9));
+
+        broker.incoming_bytes = 2'000 * mb;
+        QVERIFY(!broker.has_room_for(5e6));
+
+        broker.incoming_bytes = 0;
+        broker.disk_used = 999'000 * mb;
+        QVERIFY(!broker.has_room_for(5e6));
+    }
+
     void a_disk_must_hold_its_new_replicas_before_it_loses_any() {
         Cluster cluster("---", 100);
         cluster.add_many("t", 2, {1}, 20);
