@@ -255,6 +255,22 @@ private slots:
         QCOMPARE(revert.moves[0].to, (Ids{1, 2, 3}));
     }
 
+    void a_cancellation_waits_while_only_a_new_replica_is_in_sync() {
+        Rig rig(1);
+        rig.plan.moves[0].to = {4, 5, 6};
+        rig.start();
+        rig.round();
+        rig.partition(0).leader = 4;
+        rig.partition(0).isr = {4};
+
+        rig.execution->apply({Action::cancel});
+        VERIFY_EMPTY(rig.round().cancel);
+        VERIFY_CONTAINS(rig.progress().detail, "none of its old replicas is in sync");
+
+        rig.partition(0).isr = {4, 1};
+        QCOMPARE(std::ssize(rig.round().cancel), 1);
+    }
+
     void the_time_left_follows_the_copy_until_it_stalls() {
         Rig rig(2);
         rig.start();

@@ -89,6 +89,18 @@ class AnyCluster:
         self.ctl('reassign cancel --all')
         until_equal(lambda: self.assignments('orders'), [[1, 2]])
 
+    def test_a_move_is_not_rolled_back_while_only_a_new_replica_has_all_records(self):
+        self.create_topic('orders', [[2]])
+        self.ctl('config set topic orders unclean.leader.election.enable=true min.insync.replicas=1')
+        self.server.ctl('broker', 'stop', 6)
+        other_tool.reassign(self.server.address(), 'orders', 0, [5, 6])
+        until_equal(lambda: sorted(self.partitions('orders')[0]['isr']), [2, 5])
+
+        self.server.ctl('broker', 'stop', 2)
+        until_equal(lambda: self.partitions('orders')[0]['isr'], [5])
+        self.assertIn('records could be lost', self.ctl('reassign cancel orders 0', code=1).stderr)
+        self.assertIn(5, self.assignments('orders')[0])
+
 
 class LocalCluster(AnyCluster, plan_case.PlanTest):
     def selection(self):

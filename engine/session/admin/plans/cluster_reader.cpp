@@ -15,6 +15,9 @@ constexpr std::int64_t full_read_interval_ms = 60'000, size_read_interval_ms = 1
 api::Placement assignments_of(const client::Metadata& metadata, const client::OngoingReassignments& ongoing) {
     api::Placement placement;
     placement.has_rates = false;
+    for (const client::Node& node : metadata.nodes)
+        placement.brokers.push_back({.id = node.id, .az = node.rack.value_or("")});
+    std::ranges::sort(placement.brokers, {}, &api::Placement::Broker::id);
 
     for (const client::Topic& topic : metadata.topics) {
         for (const client::Partition& listed : topic.partitions) {
@@ -40,6 +43,17 @@ api::Placement assignments_of(const client::Metadata& metadata, const client::On
 
 } // namespace
 
+client::Awaitable<base::Result<api::Placement>> read_assignments(client::ClusterClient& client) {
+    // The list comes first, so that the metadata is likely to show the end of a move that is not listed.
+    const auto ongoing = co_await client::list_reassignments(client);
+    if (!ongoing) co_return ongoing.error();
+    const std::optional<std::vector<std::string>> all_topics;
+    const auto metadata = co_await client.metadata(all_topics);
+    if (!metadata) co_return metadata.error();
+
+    co_return assignments_of(*metadata, *ongoing);
+}
+
 client::Awaitable<base::Result<ClusterObservation>>
 ClusterReader::read(client::ClusterClient& client, const api::ClusterPlan& plan, std::int64_t now_ms) {
     const bool reads_all = now_ms >= next_full_read_ms_;
@@ -48,15 +62,10 @@ ClusterReader::read(client::ClusterClient& client, const api::ClusterPlan& plan,
         if (!settings) co_return settings.error();
     }
 
-    // The list comes first, so that the metadata is likely to show the end of a move that is not listed.
-    const auto ongoing = co_await client::list_reassignments(client);
-    if (!ongoing) co_return ongoing.error();
-    const std::optional<std::vector<std::string>> all_topics;
-    const auto metadata = co_await client.metadata(all_topics);
-    if (!metadata) co_return metadata.error();
-
-    update_brokers(*metadata);
-    api::Placement placement = assignments_of(*metadata, *ongoing);
+    auto assignments = co_await read_assignments(client);
+    if (!assignments) co_return assignments.error();
+    api::Placement placement = std::move(*assignments);
+    update_brokers(placement);
 
     SizeQueries queries;
     const auto query = [&](const api::Placement::Partition& partition, std::vector<std::int32_t> brokers) {
@@ -103,16 +112,14 @@ client::Awaitable<base::Result<>> ClusterReader::read_settings(client::ClusterCl
     co_return base::Result<>();
 }
 
-void ClusterReader::update_brokers(const client::Metadata& metadata) {
-    for (const client::Topic& topic : metadata.topics) {
-        for (const client::Partition& partition : topic.partitions)
-            for (const std::int32_t id : partition.replicas) brokers_.try_emplace(id);
-    }
+void ClusterReader::update_brokers(const api::Placement& assignments) {
+    for (const api::Placement::Partition& partition : assignments.partitions)
+        for (const std::int32_t id : partition.replicas) brokers_.try_emplace(id);
 
     for (auto& [id, broker] : brokers_) broker.is_live = false;
-    for (const client::Node& node : metadata.nodes) {
-        brokers_[node.id].az = node.rack.value_or("");
-        brokers_[node.id].is_live = true;
+    for (const api::Placement::Broker& live : assignments.brokers) {
+        brokers_[live.id].az = live.az;
+        brokers_[live.id].is_live = true;
     }
 }
 
@@ -161,6 +168,7 @@ ClusterObservation ClusterReader::complete(api::Placement placement) const {
         }
     }
 
+    placement.brokers.clear();
     for (const auto& [id, known] : brokers_) {
         api::Placement::Broker& broker = placement.brokers.emplace_back(known);
         broker.id = id;

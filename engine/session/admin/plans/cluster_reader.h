@@ -7,6 +7,9 @@
 
 namespace admin {
 
+/// Reads the replicas, ISR and reassignment of every partition, and the live brokers with their AZs.
+client::Awaitable<base::Result<api::Placement>> read_assignments(client::ClusterClient& client);
+
 class ClusterReader {
 public:
     /// Assignments, leaders and ISRs are always fresh. Sizes and min ISRs are read for the partitions of
@@ -22,7 +25,7 @@ private:
     client::Awaitable<base::Result<>> read_settings(client::ClusterClient& client,
                                                     const api::ClusterPlan& plan);
     client::Awaitable<void> read_sizes(client::ClusterClient& client, const SizeQueries& queries);
-    void update_brokers(const client::Metadata& metadata);
+    void update_brokers(const api::Placement& assignments);
     ClusterObservation complete(api::Placement placement) const;
 
     std::map<std::int32_t, api::Placement::Broker> brokers_; ///< A dead one keeps its AZ.

@@ -63,6 +63,16 @@ std::vector<std::int32_t> new_replicas_of(const api::PartitionMove& move) {
     return added;
 }
 
+base::Result<> check_rollback(const PlacedPartition& partition) {
+    const auto is_old = [&](std::int32_t id) { return !api::contains(partition.adding, id); };
+    if (partition.adding.empty() || std::ranges::any_of(partition.isr, is_old)) return {};
+
+    return base::Error(base::ErrorCategory::refused,
+                       fmt::format("{}-{} cannot be rolled back yet: none of its old replicas is in sync, so "
+                                   "records could be lost. Start their brokers.",
+                                   partition.key.topic, partition.key.partition));
+}
+
 PlanRecord new_plan_record(const api::Placement& placement, api::ClusterPlan plan, api::PlanLimits limits,
                            std::int64_t started_ms) {
     PlanRecord record;
@@ -381,20 +391,25 @@ bool PlanExecution::may_start(std::size_t index, const api::Placement& placement
 }
 
 void PlanExecution::cancel_moves(const api::Placement& placement, PlanStep& step) {
+    // What held up a move does not hold up its cancellation.
+    record_.status.progress.is_blocked = false;
+    record_.status.progress.detail.clear();
+
     for (std::size_t index = 0; index < watches_.size() && step.cancel.size() < max_batch; ++index) {
         if (record_.status.moves[index] != MoveState::copying) continue;
 
         const api::PartitionMove& move = record_.plan.moves[index];
         const Partition* partition = partition_of(placement, move);
         if (!partition || !partition->is_moving() || !has_target(*partition, move)) continue;
+        if (const auto safe = check_rollback(*partition); !safe) {
+            block(safe.error().detail);
+            continue;
+        }
 
         requested_.push_back(index);
         step.cancel.push_back(move.key);
     }
 
-    // What held up a move does not hold up its cancellation.
-    record_.status.progress.is_blocked = false;
-    record_.status.progress.detail.clear();
     step.is_last = count(MoveState::copying) + count(MoveState::restoring) + count(MoveState::electing) == 0;
 }
 

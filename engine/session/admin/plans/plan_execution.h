@@ -53,6 +53,10 @@ base::Result<> check_control(api::PlanState state, const PlanControl& control);
 /// The brokers of `to` that have to copy the partition.
 std::vector<std::int32_t> new_replicas_of(const api::PartitionMove& move);
 
+/// Fails if no old replica of a moving partition is in sync. With unclean.leader.election.enable, which is
+/// MSK's default, Kafka would accept the cancellation and delete the only replicas that have all records.
+base::Result<> check_rollback(const api::Placement::Partition& partition);
+
 class PlanExecution {
 public:
     /// A broker's metadata lags behind the controller's, so a surprise counts only if it lasts this long.

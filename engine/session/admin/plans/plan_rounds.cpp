@@ -158,7 +158,22 @@ Awaitable<base::Result<>> run_plan_round(client::ClusterClient& client, PlanRun&
 
 Awaitable<base::Result<>> cancel_reassignments(client::ClusterClient& client,
                                                const api::CancelReassignments& command) {
-    const client::Assignments cancellations = cancellations_of(command.partitions);
+    const auto placement = co_await read_assignments(client);
+    if (!placement) co_return placement.error();
+
+    // A move that has to stay does not hold up the cancellation of the others.
+    base::Result<> outcome;
+    std::vector<api::PartitionKey> safe;
+    for (const api::PartitionKey& key : command.partitions) {
+        const api::Placement::Partition* partition = placement->find_partition(key);
+        const base::Result<> checked = partition ? check_rollback(*partition) : base::Result<>();
+        if (checked)
+            safe.push_back(key);
+        else
+            outcome = checked;
+    }
+
+    const client::Assignments cancellations = cancellations_of(safe);
     const auto rejections = co_await assign_replicas(client, cancellations);
     if (!rejections) co_return rejections.error();
 
@@ -167,7 +182,7 @@ Awaitable<base::Result<>> cancel_reassignments(client::ClusterClient& client,
         co_return base::Error(error, fmt::format("The reassignment of {}-{} was not cancelled: {}", key.topic,
                                                  key.partition, error.detail));
     }
-    co_return base::Result<>();
+    co_return outcome;
 }
 
 } // namespace admin
