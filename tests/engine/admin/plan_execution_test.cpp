@@ -271,6 +271,30 @@ private slots:
         QCOMPARE(std::ssize(rig.round().cancel), 1);
     }
 
+    void a_cancellation_whose_response_was_lost_still_restores_the_order() {
+        Rig rig(1);
+        rig.start();
+        rig.round();
+        rig.execution->apply({Action::cancel});
+        Rig::settle(rig.partition(0), {4});
+
+        rig.run_to_end();
+        QCOMPARE(rig.partition(0).replicas, (Ids{1, 2, 3}));
+        QCOMPARE(rig.progress().moves_skipped, 0);
+    }
+
+    void a_move_is_repeated_after_a_retriable_error() {
+        Rig rig(1);
+        rig.start();
+        const admin::PlanStep step = rig.execution->advance({rig.placement, {}}, rig.now_ms);
+
+        admin::MoveRejections rejections;
+        rejections[step.start.at(0).key] = base::Error(kafka::ErrorCode::request_timed_out);
+        rig.execution->on_started(rejections);
+        rig.run_to_end();
+        QCOMPARE(rig.progress().state, PlanState::completed);
+    }
+
     void the_time_left_follows_the_copy_until_it_stalls() {
         Rig rig(2);
         rig.start();

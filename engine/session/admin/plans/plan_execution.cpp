@@ -252,11 +252,15 @@ void PlanExecution::follow_copy(std::size_t index, const Partition& partition,
                                 const ClusterObservation& cluster) {
     api::PartitionMove& move = record_.plan.moves[index];
     if (!has_target(partition, move)) {
-        if (has_waited(index, settle_ms)) {
-            skip(index, fmt::format("The reassignment of {} was cancelled or replaced by another.",
-                                    move_name(move)));
-        }
-        return;
+        if (!has_waited(index, settle_ms)) return;
+
+        // The response to the plan's own cancellation was lost, or its process was killed.
+        const bool is_rolled_back = std::ranges::is_permutation(partition.replicas, move.from);
+        if (is_rolled_back && progress().state == PlanState::cancelling)
+            return set_state(index, MoveState::restoring);
+
+        return skip(index, fmt::format("The reassignment of {} was cancelled or replaced by another.",
+                                       move_name(move)));
     }
 
     const std::vector<std::int32_t> added = new_replicas_of(move);
@@ -479,11 +483,18 @@ void PlanExecution::note_refilled_brokers(const api::Placement& placement) {
 void PlanExecution::on_started(const MoveRejections& rejections) {
     for (const std::size_t index : std::exchange(requested_, {})) {
         const api::PartitionMove& move = record_.plan.moves[index];
-        if (const auto rejection = rejections.find(move.key); rejection != rejections.end()) {
-            skip(index, fmt::format("The controller refused {}: {}.", move_name(move),
-                                    rejection->second.with_name()));
-        } else
+        const auto rejection = rejections.find(move.key);
+        if (rejection == rejections.end()) {
             set_state(index, MoveState::copying);
+            continue;
+        }
+
+        const base::Error& error = rejection->second;
+        std::string cause = fmt::format("The controller refused {}: {}.", move_name(move), error.with_name());
+        if (kafka::retriable(error.code))
+            block(std::move(cause));
+        else
+            skip(index, std::move(cause));
     }
     count_progress();
 }
