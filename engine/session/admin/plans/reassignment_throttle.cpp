@@ -138,6 +138,11 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::read_marks(client::Clust
     const auto ongoing = co_await client::list_reassignments(client);
     if (!ongoing) co_return ongoing.error();
 
+    // A mark that cannot be read must not count as removed.
+    client::Rejections unread = overrides->rejections;
+    std::erase_if(unread, [&](const auto& rejection) { return !own_.topics.contains(rejection.first); });
+    if (const auto readable = check_topic_rejections(unread); !readable) co_return readable;
+
     std::set<std::string> moved_by_others;
     for (const auto& entry : *ongoing)
         if (!own_.topics.contains(entry.first.first)) moved_by_others.insert(entry.first.first);
