@@ -65,6 +65,17 @@ class Healthy(LargeCluster):
         self.remote('acl allow --principal bob --operation read', *(f'--topic={name}' for name in names))
         self.remote('acl remove --principal bob --yes')
 
+    def test_a_plan_throttles_its_topics_together(self):
+        describe_configs, incremental_alter_configs = 32, 44
+        path = os.path.join(temporary_state_dir(), 'drain.json')
+        with open(path, 'w') as file:
+            file.write(self.ctl('reassign plan --context far --drain 1 -o json', *(f'--topic={name}' for name in self.topics)).stdout)
+
+        self.proxy.requests.clear()
+        self.assertIn('Completed', self.ctl('reassign execute --context far --yes', path).stderr)
+        requests = collections.Counter(self.proxy.requests)
+        self.assertLess(max(requests[describe_configs], requests[incremental_alter_configs]), COUNT / 3, requests)
+
     def test_the_source_of_a_copy_is_read(self):
         target = self.enterContext(Folder())
         with Server('--preset', 'single', '--data-dir', target):

@@ -3,6 +3,7 @@
 #include "api/analysis/internal.h"
 #include "kafka/client/admin/bulk.h"
 #include "kafka/client/admin/topics.h"
+#include "kafka/client/concurrently.h"
 
 #include <algorithm>
 
@@ -124,11 +125,18 @@ void ClusterReader::update_brokers(const api::Placement& assignments) {
 }
 
 client::Awaitable<void> ClusterReader::read_sizes(client::ClusterClient& client, const SizeQueries& queries) {
-    for (const auto& query : queries) {
-        const std::int32_t id = query.first;
+    std::vector<std::int32_t> asked;
+    std::vector<client::Awaitable<base::Result<client::LogSizes>>> requests;
+    for (const auto& [id, partitions] : queries) {
         if (!brokers_.contains(id) || !brokers_[id].is_live) continue;
+        asked.push_back(id);
+        requests.push_back(client::describe_log_sizes(client, id, partitions));
+    }
+    const auto responses = co_await client::collect_concurrently(std::move(requests));
 
-        const auto logs = co_await client::describe_log_sizes(client, id, query.second);
+    for (std::size_t index = 0; index < asked.size(); ++index) {
+        const std::int32_t id = asked[index];
+        const base::Result<client::LogSizes>& logs = responses[index];
         if (!logs) {
             // Metadata lists a dead broker until its session expires.
             if (kafka::retriable(logs.error().code)) brokers_[id].is_live = false;

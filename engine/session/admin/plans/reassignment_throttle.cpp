@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "kafka/client/admin/bulk.h"
 #include "kafka/client/admin/reassignments.h"
+#include "kafka/client/concurrently.h"
 #include "session/admin/awaitables.h"
 #include "session/admin/plans/plan_execution.h"
 
@@ -69,6 +70,19 @@ alter_replica_lists(client::ClusterClient& client,
     const auto rejections = co_await client::alter_topic_configs(client, changes, validate_only);
     if (!rejections) co_return rejections.error();
     co_return check_topic_rejections(*rejections);
+}
+
+/// Each broker takes only its own configs. The results are in the order of `brokers`.
+client::Awaitable<std::vector<base::Result<>>> alter_throttle_rates(client::ClusterClient& client,
+                                                                    const std::vector<std::int32_t>& brokers,
+                                                                    const client::ConfigChanges& rates) {
+    std::vector<client::Awaitable<base::Result<>>> requests;
+    for (const std::int32_t broker : brokers) requests.push_back(client.alter_broker_config(broker, rates));
+    return client::collect_concurrently(std::move(requests));
+}
+
+base::Error throttle_rate_error(std::int32_t broker, const base::Error& cause) {
+    return {cause, fmt::format("broker {}: {}", broker, cause.detail)};
 }
 
 bool is_throttle_key(const std::string& key) {
@@ -175,11 +189,12 @@ ReassignmentThrottle::check_no_other_throttle(client::ClusterClient& client, con
         if (!read) co_return read;
     }
 
-    for (const std::int32_t broker : wanted.brokers) {
-        if (own_.brokers.contains(broker)) continue;
-        const auto checked = co_await check_no_rate(client, broker);
+    std::vector<client::Awaitable<base::Result<>>> checks;
+    for (const std::int32_t broker : wanted.brokers)
+        if (!own_.brokers.contains(broker)) checks.push_back(check_no_rate(client, broker));
+    const auto results = co_await client::collect_concurrently(std::move(checks));
+    for (const base::Result<>& checked : results)
         if (!checked) co_return checked;
-    }
 
     std::vector<std::string> names;
     for (const auto& topic : wanted.topics)
@@ -234,17 +249,17 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::set(client::ClusterClien
     sent_lists_ = lists;
 
     const client::ConfigChanges rates = throttled_rates(std::to_string(wanted.bytes_per_second));
-    for (const std::int32_t broker : wanted.brokers) {
-        if (sent_rates_[broker] == wanted.bytes_per_second) continue;
+    std::vector<std::int32_t> brokers;
+    for (const std::int32_t broker : wanted.brokers)
+        if (sent_rates_[broker] != wanted.bytes_per_second) brokers.push_back(broker);
+    const auto results = co_await alter_throttle_rates(client, brokers, rates);
 
-        sent_rates_.erase(broker);
-        const auto limited = co_await client.alter_broker_config(broker, rates);
-        if (!limited) {
-            co_return base::Error(limited.error(),
-                                  fmt::format("broker {}: {}", broker, limited.error().detail));
-        }
-        sent_rates_[broker] = wanted.bytes_per_second;
+    base::Result<> limited;
+    for (std::size_t index = 0; index < brokers.size(); ++index) {
+        sent_rates_[brokers[index]] = results[index] ? wanted.bytes_per_second : 0;
+        if (!results[index]) limited = throttle_rate_error(brokers[index], results[index].error());
     }
+    if (!limited) co_return limited;
 
     co_return co_await clear_topics_except(client, lists);
 }
@@ -268,15 +283,19 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::remove(client::ClusterCl
     if (!read) co_return read;
 
     std::erase_if(own_.brokers, [&](std::int32_t broker) { return shared_brokers_.contains(broker); });
-    const std::set<std::int32_t> brokers = own_.brokers;
+    const std::vector<std::int32_t> brokers(own_.brokers.begin(), own_.brokers.end());
     const client::ConfigChanges no_rates = throttled_rates({});
-    for (const std::int32_t broker : brokers) {
-        const auto done = co_await client.alter_broker_config(broker, no_rates);
+    const auto results = co_await alter_throttle_rates(client, brokers, no_rates);
+
+    base::Result<> removed;
+    for (std::size_t index = 0; index < brokers.size(); ++index) {
+        const base::Result<>& done = results[index];
         if (done || done.error().code == kafka::ErrorCode::broker_id_not_registered)
-            own_.brokers.erase(broker);
-        else if (placement.is_live(broker))
-            co_return done;
+            own_.brokers.erase(brokers[index]);
+        else if (placement.is_live(brokers[index]))
+            removed = throttle_rate_error(brokers[index], done.error());
     }
+    if (!removed) co_return removed;
 
     TopicChanges marks;
     if (!own_.brokers.empty() && !own_.topics.empty())
