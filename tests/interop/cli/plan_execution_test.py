@@ -142,6 +142,14 @@ class LocalCluster(AnyCluster, plan_case.PlanTest):
         self.ctl('reassign revert --yes')
         self.assert_settled([OLD] * 3)
 
+    def test_a_stopped_cluster_keeps_its_brokers_until_its_plan_has_ended(self):
+        self.start_slow_plan()
+        self.server.stop()
+
+        self.assertIn('a plan has not ended', run_cli('cluster', 'edit', self.folder, '--move-broker', '5=a', code=1).stderr)
+        run_cli('cluster', 'edit', self.folder, '--storage-gib', '200')
+        self.server.start()
+
     def test_a_damaged_journal_is_reported_and_does_not_block_the_cluster(self):
         self.start_slow_plan()
         self.server.stop()

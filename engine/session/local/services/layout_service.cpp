@@ -2,6 +2,7 @@
 
 #include "api/analysis/layout_edit.h"
 #include "base/log.h"
+#include "session/admin/plans/plan_journal.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/topology/layout_merge.h"
 
@@ -31,6 +32,25 @@ base::Result<std::int64_t> count_partition_folders(platform::Disk& disk,
         return entry.directory && ends_in_number && entry.name != "__cluster_metadata-0";
     };
     return std::int64_t{std::ranges::count_if(*entries, is_partition)};
+}
+
+std::map<std::int32_t, std::string> azs_by_broker_id(const api::ClusterLayout& layout) {
+    std::map<std::int32_t, std::string> azs;
+    for (const auto& [id, placement] : broker_placements_of(layout)) azs[id] = placement.az;
+    return azs;
+}
+
+/// The next start continues a plan, which was checked against the brokers and AZs of its time.
+base::Result<> check_no_stored_plan(platform::Disk& disk, const DataDir& folder) {
+    if (folder.path().empty() || !disk.exists(folder.path())) return {};
+    const auto cluster_id = folder.cluster_id();
+    if (!cluster_id) return cluster_id.error();
+    if (!*cluster_id) return {};
+
+    const auto status = admin::PlanJournal(folder.path(), (*cluster_id)->text(), false).read_status();
+    if (!status || api::has_ended(status->progress.state)) return {};
+    return layout_error("The brokers cannot change, because a plan has not ended. Start the cluster, and let "
+                        "the plan finish or cancel it.");
 }
 
 } // namespace
@@ -106,6 +126,11 @@ base::Result<> LayoutService::edit(const api::EditLayout& command) {
     after.azs = command.after;
     if (const auto problems = api::problems_of(after); !problems.empty())
         return layout_error(problems.front().message);
+    if (azs_by_broker_id(before) != azs_by_broker_id(after)) {
+        if (const auto is_free = check_no_stored_plan(cluster_.posix_disk, cluster_.data_dir); !is_free) {
+            return is_free;
+        }
+    }
 
     std::map<std::string, std::string> settings;
     if (current->description.controllers > 0) settings = api::kept_replication_defaults(before, after);

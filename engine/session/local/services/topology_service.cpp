@@ -1,6 +1,7 @@
 #include "session/local/services/topology_service.h"
 
 #include "api/analysis/partition_state.h"
+#include "api/analysis/reassignments.h"
 #include "api/commands/storage_commands.h"
 #include "api/planner/planner.h"
 #include "session/local/topology/kafka_export.h"
@@ -18,11 +19,24 @@ base::Result<> enforce_volume_size(ClusterContext& cluster, bool enabled) {
     return {};
 }
 
+/// A plan knows its brokers by ID, so it would fill or remove another broker that took one of them.
+base::Result<> check_id_outside_plan(const ClusterContext& cluster, const api::AddBroker& command) {
+    const std::optional<api::PlanProgress>& plan = cluster.row.plan;
+    if (!plan) return {};
+
+    const std::int32_t id = command.id.value_or(api::next_broker_id(cluster.layout));
+    const bool is_planned =
+        api::contains(plan->added_brokers, id) || api::contains(plan->removed_brokers, id);
+    return is_planned ? api::check_plan_ended(*plan) : base::Result<>();
+}
+
 } // namespace
 
 void TopologyService::register_commands(router::CommandRouter& router) {
     const router::Precondition running = cluster_.when_running();
     router.add<api::AddBroker>(running, [this](api::RequestId request_id, const api::AddBroker& command) {
+        if (const auto is_free = check_id_outside_plan(cluster_, command); !is_free)
+            return cluster_.responder.respond(request_id, is_free);
         membership_->add(request_id, command);
     });
     router.add<api::RemoveBroker>(running, std::bind_front(&TopologyService::remove_broker, this));
