@@ -179,8 +179,10 @@ void MainWindow::connectParts() {
     connect(menus_, &Menus::openRecent, this, [this](const QString& path) { openDocument(path, false); });
     connect(menus_, &Menus::resetLayout, panel_, &BottomPanel::reset);
     connect(background_, &Background::quitRequested, this, [this] {
-        closing_->setQuitting(true);
-        closing_->stopNow(allClusters(), [this] { forceClose(); });
+        confirmLeavingPlans(allClusters(), this, [this] {
+            closing_->setQuitting(true);
+            closing_->stopNow(allClusters(), [this] { forceClose(); });
+        });
     });
     connect(status_, &StatusLine::problemsRequested, panel_, [this] { panel_->reveal(u"problems"_s); });
 }

@@ -8,6 +8,7 @@
 #include "base/extensions.h"
 #include "base/text.h"
 #include "services/aws_sdk/msk_client.h"
+#include "session/admin/plans/plan_journal.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/connection_check.h"
@@ -209,6 +210,20 @@ int context_add(const Invocation& call) {
     return edit_and_save_context(call, std::move(*context), confirmation);
 }
 
+void warn_of_unfinished_plan(const api::Context& context) {
+    const std::string cluster_id = contexts::recorded_cluster_id(context);
+    if (cluster_id.empty()) return;
+
+    admin::PlanJournal journal(contexts::ContextStore::plan_folder(cluster_id), cluster_id, true);
+    const std::optional<admin::PlanStatus> status = journal.read_status();
+    if (!status || api::has_ended(status->progress.state)) return;
+
+    std::cerr << fmt::format("Warning: the plan of {} has not ended, and its replication throttle stays set "
+                             "until then. 'reassign resume' and 'reassign cancel' need write access to that "
+                             "cluster.\n",
+                             context.name);
+}
+
 int context_set(const Invocation& call) {
     auto context = find_context(call.arguments[0]);
     if (!context) return usage_error(context.error().detail);
@@ -229,13 +244,18 @@ int context_set(const Invocation& call) {
             fmt::format("The context {} now uses the cluster with the ID {}.", context->name, *id));
     }
 
+    warn_of_unfinished_plan(*context);
     return edit_and_save_context(call, std::move(*context),
                                  fmt::format("Updated the context {}.", call.arguments[0]));
 }
 
 int context_remove(const Invocation& call) {
-    for (const std::string& name : call.arguments)
-        if (const auto context = find_context(name); !context) return usage_error(context.error().detail);
+    for (const std::string& name : call.arguments) {
+        const auto context = find_context(name);
+        if (!context) return usage_error(context.error().detail);
+        warn_of_unfinished_plan(*context);
+    }
+
     if (!confirm(
             call,
             fmt::format("Remove {} with the stored secrets, metrics and alarms? The cluster is not changed.",

@@ -84,6 +84,11 @@ base::Result<> check_cluster_id(const api::Context& context, const std::string& 
                                    context.bootstrap_servers, id, record.accepted, next_step));
 }
 
+std::string recorded_cluster_id(const api::Context& context) {
+    const std::filesystem::path file = cluster_id_file(context);
+    return file.empty() ? "" : read_cluster_id(file, context).accepted;
+}
+
 base::Result<std::string> accept_refused_cluster_id(const api::Context& context) {
     const std::filesystem::path file = cluster_id_file(context);
     const std::string id = file.empty() ? "" : read_cluster_id(file, context).refused;

@@ -13,6 +13,9 @@ namespace contexts {
 base::Result<> check_cluster_id(const api::Context& context, const std::string& cluster_id,
                                 const std::string& previous_id = {});
 
+/// Returns an empty string if the context has never connected with its bootstrap servers.
+std::string recorded_cluster_id(const api::Context& context);
+
 /// Records the ID that check_cluster_id() has last refused, and returns it. Returns an empty string, and
 /// changes nothing, if the last check has passed.
 base::Result<std::string> accept_refused_cluster_id(const api::Context& context);

@@ -185,7 +185,7 @@ class ExternalCluster(AnyCluster, plan_case.PlanTest):
         self.cluster = '--context', 'guarded'
         process = self.start_slow_plan()
 
-        run_cli('context', 'set', 'guarded', '--read-only')
+        self.assertIn('throttle stays set', run_cli('context', 'set', 'guarded', '--read-only').stderr)
         self.assertIn('interrupted', self.outcome(process)[1])
         for verb in 'resume', 'cancel':
             self.assertIn('read-only', self.ctl(f'reassign {verb}', code=1).stderr)

@@ -10,6 +10,7 @@
 #include "ui/features/planning/plan_apply.h"
 #include "ui/features/planning/planned_changes.h"
 #include "ui/features/planning/planning_actions.h"
+#include "ui/shell/background.h"
 
 #include <QListWidget>
 #include <QMenu>
@@ -420,6 +421,24 @@ private slots:
         QCOMPARE(f.dialog()->objectName(), u"leavePlans"_s);
         f.submit();
         QVERIFY(!f.window().isVisible());
+    }
+
+    void the_tray_and_the_dialogs_of_a_context_warn_of_its_plan() {
+        PlanningFixture f(support::sample_context("payments"));
+        for (const api::PlanState state : {api::PlanState::interrupted, api::PlanState::running}) {
+            f.reportPlan(state);
+            for (const QString& id : {u"context.edit"_s, u"context.remove"_s}) {
+                f.run(id);
+                const auto* warning = f.dialog()->findChild<QLabel*>(u"unfinishedPlans"_s);
+                QVERIFY(warning);
+                VERIFY_CONTAINS(warning->text(), u"throttle"_s);
+                f.dialog()->reject();
+            }
+        }
+
+        emit f.window().background().quitRequested();
+        QVERIFY(f.dialog());
+        QCOMPARE(f.dialog()->objectName(), u"leavePlans"_s);
     }
 
     void changes_survive_a_new_window_and_closing_warns_of_them() {

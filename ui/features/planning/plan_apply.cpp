@@ -197,7 +197,8 @@ QString unfinishedPlansText(const std::vector<ClusterContext*>& clusters) {
         if (cluster->isExternal() && isUnderway) {
             paragraphs << PlanApply::tr(
                               "The plan of %1 has not ended. If this window runs it, closing interrupts it: "
-                              "no further move starts until you connect again and resume it.")
+                              "no further move starts until you connect again and resume it. Its "
+                              "replication throttle stays set.")
                               .arg(cluster->name());
         }
     }
