@@ -159,6 +159,20 @@ private slots:
         QCOMPARE(f.changes().draft().size(), 1U);
     }
 
+    void redo_without_planned_changes_leaves_faults_alone() {
+        PlanningFixture f;
+        f.cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 6}});
+        f.settle();
+        f.window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
+        QTest::keyClick(f.window().windowHandle(), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(f.script.count<api::LiftAllFaults>(), 0);
+
+        QTest::keyClick(f.window().windowHandle(), Qt::Key_R, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_COMPARE(f.script.count<api::LiftAllFaults>(), 1);
+    }
+
     void a_refusal_is_shown_at_its_change_and_blocks_apply() {
         PlanningFixture f("ha");
         f.plan(api::change::MakeLeader{first_, 2});

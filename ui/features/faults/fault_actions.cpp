@@ -326,7 +326,7 @@ void addFaultActions(PaneRegistry& registry) {
                    .menu = u"faults"_s,
                    .group = 0,
                    .icon = u"undo"_s,
-                   .shortcut = QKeySequence(u"Ctrl+Shift+Z"_s),
+                   .shortcut = QKeySequence(u"Ctrl+Shift+R"_s),
                    .disabledReason = anyFault,
                    .run = [](ClusterContext* cluster,
                              QWidget* window) { submitOrReport(*cluster, api::LiftAllFaults{}, window); },

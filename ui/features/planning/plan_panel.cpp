@@ -119,18 +119,15 @@ void PlanPanel::showEvent(QShowEvent* event) {
     window()->installEventFilter(this);
 }
 
-// Ctrl+Shift+Z is also the shortcut of "Undo all faults", and Qt ignores a key that has two shortcuts. So the
-// panel overrides that shortcut while it shows planned changes. A text field still gets both keys first.
+// The window gets only the keys that the focused widget has ignored, so a text field keeps its own undo.
 bool PlanPanel::eventFilter(QObject*, QEvent* event) {
-    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
-    if (!parentWidget()->isVisible()) return false;
+    if (event->type() != QEvent::KeyPress || !parentWidget()->isVisible()) return false;
 
     const auto* key = static_cast<QKeyEvent*>(event);
     const bool isUndo = key->matches(QKeySequence::Undo);
-    const bool isRedo = key->matches(QKeySequence::Redo) && showsDraft();
-    if (!isUndo && !isRedo) return false;
+    if (!isUndo && !key->matches(QKeySequence::Redo)) return false;
 
-    if (event->type() == QEvent::KeyPress) isUndo ? changes_.undo() : changes_.redo();
+    isUndo ? changes_.undo() : changes_.redo();
     event->accept();
     return true;
 }
