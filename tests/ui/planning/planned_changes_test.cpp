@@ -230,18 +230,71 @@ private slots:
         QCOMPARE_GE(*refreshed.figuresBefore.busiest_broker, 1e7);
     }
 
-    void apply_sends_the_plan_that_the_question_showed() {
+    void only_other_brokers_or_assignments_outdate_a_plan() {
+        PlanningFixture f;
+        const ui::PlanDraft draft{{move_}, {}};
+        api::Placement placement = api::placement_of(f.cluster.bridge().rows());
+        const ui::PlanPreview shown = ui::previewOf(placement, draft);
+
+        ui::PlanPreview afterElection = shown;
+        afterElection.before.partitions[0].leader = 2;
+        afterElection.plan.moves[0].to = {2, 4, 3};
+        QVERIFY(!ui::isPlanOutdated(shown, afterElection));
+
+        // The topic is re-created with the same assignments.
+        for (api::Placement::Partition& partition : placement.partitions)
+            partition.topic_id = base::Uuid::parse("MkU3OEVBNTcwNTJENDM2Qg").value();
+        QVERIFY(ui::isPlanOutdated(shown, ui::refreshedPreview(shown, placement)));
+    }
+
+    void a_drain_that_misses_a_new_topic_is_not_applied() {
         PlanningFixture f;
         f.run(u"broker.drain.4"_s);
-        const api::ClusterPlan shown = f.changes().preview()->plan;
         f.click("applyChanges");
 
         f.script.add_topic("late", 6, 0);
-        const auto* warnings = f.find<QWidget>("planPanel")->findChild<QLabel*>(u"planWarnings"_s);
-        TRY_VERIFY_CONTAINS(warnings->text(), u"planned again"_s);
+        QTRY_VERIFY(!f.dialog()->submitButton()->isEnabled());
+        f.submit();
+        QCOMPARE(f.script.count<api::ExecutePlan>(), 0);
+
+        f.dialog()->reject();
+        const api::ClusterPlan shown = f.changes().preview()->plan;
+        f.click("applyChanges");
+        VERIFY_CONTAINS(f.dialog()->findChild<QLabel*>(u"planWarnings"_s)->text(), u"planned again"_s);
 
         f.submit();
         QVERIFY(ui::hasSameSteps(f.sent<api::ExecutePlan>().at(0).plan, shown));
+    }
+
+    void apply_now_asks_first_if_the_moves_were_planned_again() {
+        PlanningFixture f;
+        f.run(u"plan.drain"_s);
+        f.find<QListWidget>("goalBrokers")->item(3)->setCheckState(Qt::Checked);
+        QTRY_VERIFY(f.dialog()->submitButton()->isEnabled());
+
+        f.script.add_topic("late", 6, 0);
+        TRY_VERIFY_CONTAINS(f.dialog()->findChild<QLabel*>(u"planWarnings"_s)->text(), u"planned again"_s);
+        f.submit();
+        QCOMPARE(f.script.count<api::ExecutePlan>(), 0);
+
+        f.submit();
+        QCOMPARE(f.script.count<api::ExecutePlan>(), 1);
+        QVERIFY(!f.dialog());
+    }
+
+    void nothing_is_planned_or_applied_while_a_plan_is_starting() {
+        PlanningFixture f;
+        f.plan(move_);
+        f.click("applyChanges");
+        f.dialog()->submit();
+        f.dialog()->reject();
+
+        VERIFY_CONTAINS(ui::planningDisabledReason(f.cluster), u"is starting"_s);
+        QVERIFY(!f.button("applyChanges")->isEnabled());
+
+        f.settle();
+        QVERIFY(f.changes().isEmpty());
+        VERIFY_EMPTY(ui::planningDisabledReason(f.cluster));
     }
 
     void a_target_that_dies_refuses_the_move() {

@@ -3,6 +3,7 @@
 #include "api/planner/plan_file.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/planning/plan_text.h"
@@ -44,40 +45,26 @@ void showFixedPlan(ClusterContext& cluster, FixedPlan plan) {
     cluster.go(u"home"_s);
 }
 
-} // namespace
-
-QString noPlanReason(const PlanPreviewer& previewer) {
-    if (previewer.draft().size() == 0) return PlanApply::tr("No changes are planned.");
-    if (!previewer.isCurrent()) return PlanApply::tr("Planning…");
-    if (previewer.preview()->refusal) return PlanApply::tr("A change is refused.");
-    return previewer.preview()->plan.empty() ? PlanApply::tr("Nothing would change.") : QString();
+/// Why the plan that a dialog has shown can no longer be applied, or an empty string.
+QString outdatedPlanReason(const PlanPreviewer& previewer, const PlanPreview& shown) {
+    if (noPlanReason(previewer).isEmpty() && !isPlanOutdated(shown, *previewer.preview())) return {};
+    return PlanApply::tr("The cluster has changed. Review the plan again.");
 }
 
-QString planStartDisabledReason(const ClusterContext& cluster) {
-    if (const QString reason = reassignDisabledReason(cluster); !reason.isEmpty()) return reason;
-
-    const PlannedChanges* changes = PlannedChanges::find(cluster.bridge());
-    return changes ? changes->busyReason() : QString();
-}
-
-QString applyDisabledReason(const ClusterContext& cluster) {
-    if (const QString reason = planStartDisabledReason(cluster); !reason.isEmpty()) return reason;
-
-    const PlannedChanges* changes = PlannedChanges::find(cluster.bridge());
-    return changes ? noPlanReason(changes->previewer()) : PlanApply::tr("No changes are planned.");
-}
-
-void applyPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreview& preview) {
+void sendPlan(ClusterContext& cluster, DialogFrame& dialog, const api::ExecutePlan& command) {
     PlannedChanges& changes = PlannedChanges::of(cluster.bridge());
-    const api::ExecutePlan command{preview.plan, changes.limits()};
     const QPointer<DialogFrame> open(&dialog);
     const QPointer<QWidget> window(dialog.parentWidget());
     dialog.beginWork();
+    changes.setApplying(true);
 
-    // The dialog is not the context, because closing it does not stop a plan that has been sent.
+    // Closing the dialog does not stop a plan that has been sent. So it offers no Cancel, and is not the
+    // context of the response.
+    dialog.dismissButton()->setText(PlanApply::tr("Close"));
     const auto onResponse = [&cluster, &changes, open, window](const api::ResponseBody& response) {
+        changes.setApplying(false);
         if (const auto* failed = response.get_if<api::Failed>()) {
-            if (open) return open->showError(failureMessage(*failed));
+            if (open && open->isVisible()) return open->showError(failureMessage(*failed));
             return showMessageBox(window, PlanApply::tr("Plan failed"), failureMessage(*failed));
         }
 
@@ -88,12 +75,21 @@ void applyPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreview& 
     cluster.bridge().submit(command, &changes, onResponse);
 }
 
-void promptApplyPlan(ClusterContext& cluster, QWidget* window) {
-    if (!applyDisabledReason(cluster).isEmpty()) return;
+void applyShownPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreviewer& previewer,
+                    const std::shared_ptr<const PlanPreview>& shown) {
+    const api::ExecutePlan command{shown->plan, PlannedChanges::of(cluster.bridge()).limits()};
 
-    const PlannedChanges& changes = PlannedChanges::of(cluster.bridge());
-    const std::shared_ptr<const PlanPreview> preview = changes.preview();
-    const api::PlanLimits& limits = changes.limits();
+    // A production cluster can change while the user types its name.
+    confirmJob(cluster, &dialog, command.impact(), [&cluster, &dialog, &previewer, shown, command] {
+        const QString reason = outdatedPlanReason(previewer, *shown);
+        if (!reason.isEmpty()) return dialog.showError(reason);
+        sendPlan(cluster, dialog, command);
+    });
+}
+
+DialogFrame* openApplyQuestion(ClusterContext& cluster, const PlanPreviewer& previewer, QWidget* window) {
+    const std::shared_ptr<const PlanPreview> preview = previewer.preview();
+    const api::PlanLimits& limits = PlannedChanges::of(cluster.bridge()).limits();
 
     auto* dialog =
         new DialogFrame(PlanApply::tr("Apply the planned changes to %1?").arg(cluster.name()), {}, window);
@@ -118,9 +114,51 @@ void promptApplyPlan(ClusterContext& cluster, QWidget* window) {
             dialog->addText(PlanApply::tr("New risk: %1").arg(survivalText(after)), style::Tone::warning);
     }
 
+    dialog->addRule([&previewer, preview] { return outdatedPlanReason(previewer, *preview); });
+    QObject::connect(&previewer, &PlanPreviewer::changed, dialog, &DialogFrame::validate);
+
     const auto kind = preview->plan.removed_brokers.empty() ? DialogFrame::primary : DialogFrame::danger;
-    const auto apply = [&cluster, dialog, preview] { applyPlan(cluster, *dialog, *preview); };
+    const auto apply = [&cluster, &previewer, dialog, preview] {
+        applyShownPlan(cluster, *dialog, previewer, preview);
+    };
     withName(dialog, "confirmPlan")->openWithAction(cluster, PlanApply::tr("Apply"), apply, kind);
+    return dialog;
+}
+
+} // namespace
+
+QString noPlanReason(const PlanPreviewer& previewer) {
+    if (previewer.draft().size() == 0) return PlanApply::tr("No changes are planned.");
+    if (!previewer.isCurrent()) return PlanApply::tr("Planning…");
+    if (previewer.preview()->refusal) return PlanApply::tr("A change is refused.");
+    return previewer.preview()->plan.empty() ? PlanApply::tr("Nothing would change.") : QString();
+}
+
+QString planStartDisabledReason(const ClusterContext& cluster) {
+    if (const QString reason = reassignDisabledReason(cluster); !reason.isEmpty()) return reason;
+
+    const PlannedChanges* changes = PlannedChanges::find(cluster.bridge());
+    return changes ? changes->busyReason() : QString();
+}
+
+QString applyDisabledReason(const ClusterContext& cluster) {
+    if (const QString reason = planStartDisabledReason(cluster); !reason.isEmpty()) return reason;
+
+    const PlannedChanges* changes = PlannedChanges::find(cluster.bridge());
+    return changes ? noPlanReason(changes->previewer()) : PlanApply::tr("No changes are planned.");
+}
+
+void applyPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreviewer& previewer) {
+    if (!previewer.preview()->isReplanned)
+        return applyShownPlan(cluster, dialog, previewer, previewer.preview());
+
+    const DialogFrame* question = openApplyQuestion(cluster, previewer, &dialog);
+    QObject::connect(question, &QDialog::accepted, &dialog, &QDialog::accept);
+}
+
+void promptApplyPlan(ClusterContext& cluster, QWidget* window) {
+    if (applyDisabledReason(cluster).isEmpty())
+        openApplyQuestion(cluster, PlannedChanges::of(cluster.bridge()).previewer(), window);
 }
 
 void showPlannedMoves(ClusterContext& cluster, QWidget* window) {

@@ -16,11 +16,12 @@ QString planStartDisabledReason(const ClusterContext& cluster);
 /// The first of those two reasons, for the cluster's planned changes.
 QString applyDisabledReason(const ClusterContext& cluster);
 
-/// Sends the plan as the work of `dialog`, which has shown it. Once the cluster has accepted it, the planned
-/// changes are cleared and the canvas is shown. On a production cluster, the bridge asks for the name first.
-void applyPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreview& preview);
-/// Asks whether to apply the current plan of the planned changes. It sends that plan, even if the cluster
-/// changes while the question is open; the engine refuses it if it has become stale.
+/// Sends the previewer's plan as the work of `dialog`, which shows it. It asks first if the moves were
+/// planned again, because that can happen just before the click. Once the cluster has accepted the plan, the
+/// planned changes are cleared and the canvas is shown. REQUIRES: noPlanReason() is empty.
+void applyPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreviewer& previewer);
+/// Asks whether to apply the current plan of the planned changes. It sends that plan or, after
+/// isPlanOutdated(), none.
 void promptApplyPlan(ClusterContext& cluster, QWidget* window);
 
 void showPlannedMoves(ClusterContext& cluster, QWidget* window);

@@ -119,7 +119,7 @@ void PlanGoalDialog::addButtons() {
     addRule([this] { return missingInput(); });
     addRule([this] { return planStartDisabledReason(cluster_); });
     addRule([this] { return noPlanReason(previewer_); });
-    setSubmit(tr("Apply now"), [this] { applyPlan(cluster_, *this, *previewer_.preview()); });
+    setSubmit(tr("Apply now"), [this] { applyPlan(cluster_, *this, previewer_); });
     setEnterButton(add_);
 }
 

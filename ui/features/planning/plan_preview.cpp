@@ -18,11 +18,15 @@ bool isSameBrokerForPlanning(const api::Placement::Broker& a, const api::Placeme
            a.disk_size == b.disk_size;
 }
 
-bool isSamePartitionForPlanning(const api::Placement::Partition& a, const api::Placement::Partition& b) {
+bool isSameAssignmentForPlanning(const api::Placement::Partition& a, const api::Placement::Partition& b) {
     const bool hasSameReplicas = a.replicas == b.replicas && a.adding == b.adding && a.removing == b.removing;
+    return a.key == b.key && a.topic_id == b.topic_id && hasSameReplicas;
+}
+
+bool isSamePartitionForPlanning(const api::Placement::Partition& a, const api::Placement::Partition& b) {
     const bool hasSameState = a.leader == b.leader && std::ranges::is_permutation(a.isr, b.isr);
 
-    return a.key == b.key && a.topic_id == b.topic_id && hasSameReplicas && hasSameState &&
+    return isSameAssignmentForPlanning(a, b) && hasSameState &&
            a.min_insync_replicas == b.min_insync_replicas && a.size.has_value() == b.size.has_value();
 }
 
@@ -123,9 +127,18 @@ PlanPreview refreshedPreview(const PlanPreview& previous, api::Placement placeme
     return preview;
 }
 
+bool isPlanOutdated(const PlanPreview& shown, const PlanPreview& current) {
+    if (hasSameSteps(shown.plan, current.plan)) return false;
+
+    return !std::ranges::equal(shown.before.brokers, current.before.brokers, isSameBrokerForPlanning) ||
+           !std::ranges::equal(shown.before.partitions, current.before.partitions,
+                               isSameAssignmentForPlanning);
+}
+
 bool hasSameSteps(const api::ClusterPlan& a, const api::ClusterPlan& b) {
     const auto isSameMove = [](const api::PartitionMove& one, const api::PartitionMove& other) {
-        return one.key == other.key && one.from == other.from && one.to == other.to;
+        return one.key == other.key && one.topic_id == other.topic_id && one.from == other.from &&
+               one.to == other.to;
     };
 
     return a.added_brokers == b.added_brokers && a.removed_brokers == b.removed_brokers &&

@@ -52,6 +52,11 @@ PlanPreview previewOf(api::Placement placement, const PlanDraft& draft);
 /// moves stay the same while the user reviews them.
 PlanPreview refreshedPreview(const PlanPreview& previous, api::Placement placement);
 
+/// Whether other brokers or assignments have given the same draft another plan. The shown one may still be
+/// valid, but miss its goal: a drain would leave the replicas of a new topic behind. Leaders, ISRs and sizes
+/// do not count, because a busy cluster changes them all the time.
+bool isPlanOutdated(const PlanPreview& shown, const PlanPreview& current);
+
 /// Compares two plans, apart from the sizes of their partitions.
 bool hasSameSteps(const api::ClusterPlan& a, const api::ClusterPlan& b);
 

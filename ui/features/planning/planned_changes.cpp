@@ -26,13 +26,14 @@ PlannedChanges::PlannedChanges(SessionBridge& bridge)
                               &SessionBridge::reachChanged, &SessionBridge::reset})
         connect(&bridge, signal, this, dropCache);
 
-    const auto announceLock = [this] {
-        const QString reason = busyReason();
-        if (std::exchange(announcedBusyReason_, reason) != reason) emit changed();
-    };
-    connect(&bridge, &SessionBridge::clusterChanged, this, announceLock);
-    connect(&Replay::of(bridge), &Replay::liveChanged, this, announceLock);
+    connect(&bridge, &SessionBridge::clusterChanged, this, &PlannedChanges::announceLock);
+    connect(&Replay::of(bridge), &Replay::liveChanged, this, &PlannedChanges::announceLock);
     announceLock();
+}
+
+void PlannedChanges::announceLock() {
+    const QString reason = busyReason();
+    if (std::exchange(announcedBusyReason_, reason) != reason) emit changed();
 }
 
 const api::Placement& PlannedChanges::placement() const {
@@ -52,6 +53,7 @@ QString PlannedChanges::replayReason() const {
 
 QString PlannedChanges::busyReason() const {
     if (const QString reason = replayReason(); !reason.isEmpty()) return reason;
+    if (isApplying_) return tr("The plan is starting.");
 
     const std::optional<api::PlanProgress>& plan = bridge_.cluster().plan;
     if (!plan || api::has_ended(plan->state)) return {};
@@ -139,6 +141,11 @@ void PlannedChanges::undo() {
 
 void PlannedChanges::redo() {
     restore(redoDrafts_, undoDrafts_);
+}
+
+void PlannedChanges::setApplying(bool isApplying) {
+    isApplying_ = isApplying;
+    announceLock();
 }
 
 void PlannedChanges::clear() {

@@ -29,7 +29,7 @@ public:
 
     /// Set while the canvas replays the past. No edit has an effect then.
     QString replayReason() const;
-    /// Why no plan can start: the replayReason(), or another plan has not ended.
+    /// Why no plan can start: the replayReason(), or another plan is starting or has not ended.
     QString busyReason() const;
     /// Why no change can be added: the busyReason(), or the draft is a fixed plan.
     QString lockedReason() const;
@@ -50,6 +50,9 @@ public:
     bool canRedo() const { return !redoDrafts_.empty(); }
     void undo();
     void redo();
+    /// Set while the cluster checks a plan that was sent. A change that was added then would be lost in
+    /// clear().
+    void setApplying(bool isApplying);
     /// Forgets the changes and their history, once they have been applied.
     void clear();
 
@@ -59,6 +62,7 @@ signals:
 
 private:
     explicit PlannedChanges(SessionBridge& bridge);
+    void announceLock();
     void edit(PlanDraft draft);
     void restore(std::vector<PlanDraft>& from, std::vector<PlanDraft>& to);
     bool isDrained(std::int32_t broker) const;
@@ -68,6 +72,7 @@ private:
     std::vector<PlanDraft> undoDrafts_;
     std::vector<PlanDraft> redoDrafts_;
     api::PlanLimits limits_;
+    bool isApplying_ = false;
     QString announcedBusyReason_;
     mutable std::optional<api::Placement> currentPlacement_; ///< A cache, for when there is no preview.
 };
