@@ -8,6 +8,7 @@
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/planning/plan_activity.h"
 #include "ui/features/planning/plan_apply.h"
+#include "ui/features/planning/plan_text.h"
 #include "ui/features/planning/planned_changes.h"
 #include "ui/features/planning/planning_actions.h"
 #include "ui/shell/background.h"
@@ -440,6 +441,16 @@ private slots:
         f.click("cancelAllMoves");
         f.submit();
         QCOMPARE(f.sent<api::CancelReassignments>().at(0).partitions.size(), 1U);
+    }
+
+    void an_old_risk_does_not_hide_a_larger_one() {
+        const api::Survival now{
+            .verdict = api::Survival::Verdict::no, .az = "a", .failed_partitions = 1, .loses_quorum = true};
+        VERIFY_EMPTY(ui::newRiskText(now, now));
+
+        api::Survival after = now;
+        after.failed_partitions = 60;
+        VERIFY_CONTAINS(ui::newRiskText(now, after), u"fail in 60 partition"_s);
     }
 
     void the_past_cannot_be_edited() {

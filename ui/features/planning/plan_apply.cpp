@@ -108,10 +108,8 @@ DialogFrame* openApplyQuestion(ClusterContext& cluster, const PlanPreviewer& pre
     }
 
     for (const auto loss : {&api::PlacementFigures::broker_loss, &api::PlacementFigures::az_loss}) {
-        const api::Survival& now = preview->figuresBefore.*loss;
-        const api::Survival& after = preview->figuresAfter.*loss;
-        if (after.verdict == api::Survival::Verdict::no && now.verdict != after.verdict)
-            dialog->addText(PlanApply::tr("New risk: %1").arg(survivalText(after)), style::Tone::warning);
+        const QString risk = newRiskText(preview->figuresBefore.*loss, preview->figuresAfter.*loss);
+        if (!risk.isEmpty()) dialog->addText(PlanApply::tr("New risk: %1").arg(risk), style::Tone::warning);
     }
 
     dialog->addRule([&previewer, preview] { return outdatedPlanReason(previewer, *preview); });

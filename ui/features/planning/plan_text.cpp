@@ -298,6 +298,15 @@ QString survivalText(const api::Survival& survival) {
         .arg(lost);
 }
 
+QString newRiskText(const api::Survival& now, api::Survival after) {
+    if (after.verdict != api::Survival::Verdict::no) return {};
+    if (now.verdict != api::Survival::Verdict::no) return survivalText(after);
+
+    if (now.loses_quorum) after.loses_quorum = false;
+    const bool isWorse = after.loses_quorum || after.failed_partitions > now.failed_partitions;
+    return isWorse ? survivalText(after) : QString();
+}
+
 QString planStateText(const api::PlanProgress& progress) {
     switch (progress.state) {
     case api::PlanState::running:

@@ -24,6 +24,8 @@ QString planCostText(const api::PlanCost& cost);
 QString planWarningsText(const PlanPreview& preview, const api::PlanCost& cost);
 /// What the worst loss would cause. Empty if the cluster survives it.
 QString survivalText(const api::Survival& survival);
+/// The same, but empty unless the loss is worse after the plan than it is now.
+QString newRiskText(const api::Survival& now, api::Survival after);
 
 /// "Moving replicas", "Plan paused".
 QString planStateText(const api::PlanProgress& progress);
