@@ -1,5 +1,6 @@
 // Planned changes, their panel and their dialogs, over scripted sessions.
 
+#include "api/commands/topic_commands.h"
 #include "api/planner/plan_file.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
@@ -451,6 +452,18 @@ private slots:
         api::Survival after = now;
         after.failed_partitions = 60;
         VERIFY_CONTAINS(ui::newRiskText(now, after), u"fail in 60 partition"_s);
+    }
+
+    void unknown_topics_do_not_make_a_broker_look_drained() {
+        PlanningFixture f;
+        f.cluster.bridge().submit(api::DeleteTopic{"orders"});
+        for (const int id : {101, 102, 103})
+            f.cluster.bridge().submit(api::KillNode{{api::NodeKind::controller, id}});
+        f.settle();
+
+        f.run(u"broker.remove.4"_s);
+        QVERIFY(!f.changes().preview());
+        VERIFY_CONTAINS(ui::applyDisabledReason(f.cluster), u"has not reported its topics"_s);
     }
 
     void the_past_cannot_be_edited() {

@@ -127,6 +127,7 @@ DialogFrame* openApplyQuestion(ClusterContext& cluster, const PlanPreviewer& pre
 
 QString noPlanReason(const PlanPreviewer& previewer) {
     if (previewer.draft().size() == 0) return PlanApply::tr("No changes are planned.");
+    if (!previewer.canPlan()) return PlanApply::tr("The cluster has not reported its topics.");
     if (!previewer.isCurrent()) return PlanApply::tr("Planning…");
     if (previewer.preview()->refusal) return PlanApply::tr("A change is refused.");
     return previewer.preview()->plan.empty() ? PlanApply::tr("Nothing would change.") : QString();

@@ -110,7 +110,7 @@ void PlanDraftView::refresh() {
 void PlanDraftView::refreshChangeRows() {
     const PlanDraft& draft = changes_.draft();
     const auto preview = changes_.previewer().isCurrent() ? changes_.preview() : nullptr;
-    const QString pending = cluster_.isRunning() ? tr("Planning…") : QString(format::none);
+    const QString pending = changes_.previewer().canPlan() ? tr("Planning…") : QString(format::none);
     while (rows_.size() < draft.size()) addChangeRow();
 
     for (std::size_t index = 0; index < rows_.size(); ++index) {

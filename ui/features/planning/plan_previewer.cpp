@@ -1,5 +1,6 @@
 #include "ui/features/planning/plan_previewer.h"
 
+#include "api/analysis/summary.h"
 #include "ui/core/bridge/run_in_pool.h"
 
 namespace ui {
@@ -25,7 +26,8 @@ void PlanPreviewer::setDraft(PlanDraft draft) {
 }
 
 bool PlanPreviewer::canPlan() const {
-    return draft_.size() > 0 && bridge_.cluster().state == api::ClusterState::running;
+    const bool isRunning = bridge_.cluster().state == api::ClusterState::running;
+    return draft_.size() > 0 && isRunning && api::are_topics_known(bridge_.rows());
 }
 
 void PlanPreviewer::refreshSoon() {

@@ -15,8 +15,10 @@ public:
     const PlanDraft& draft() const { return draft_; }
     void setDraft(PlanDraft draft);
 
-    /// The newest result, which can be that of an earlier draft. Null while the draft is empty or the cluster
-    /// is not running.
+    /// False while the draft is empty, the cluster is not running, or its topics are unknown. Every broker
+    /// would look empty then.
+    bool canPlan() const;
+    /// The newest result, which can be that of an earlier draft. It becomes null unless canPlan().
     const std::shared_ptr<const PlanPreview>& preview() const { return preview_; }
     /// Whether preview() is that of draft().
     bool isCurrent() const { return preview_ && previewVersion_ == draftVersion_; }
@@ -25,7 +27,6 @@ signals:
     void changed();
 
 private:
-    bool canPlan() const;
     void refreshSoon();
     void compute();
     void accept(std::uint64_t version, std::shared_ptr<const PlanPreview> preview);
