@@ -7,6 +7,7 @@
 #include "ui/core/bridge/replay.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/widgets/data_table.h"
+#include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/planning/plan_activity.h"
 #include "ui/features/planning/plan_apply.h"
 #include "ui/features/planning/plan_text.h"
@@ -88,6 +89,17 @@ struct PlanningFixture : support::WindowFixture {
                         .moves_done = 1,
                         .remaining_ms = 170'000};
         });
+    }
+
+    /// Reports that the replica of orders-0 on broker 1 is moving to `target`.
+    void reportMove(std::int32_t target, bool isStalled = false) {
+        api::PartitionRow row = cluster.bridge().partitions().at({"orders", 0});
+        row.replicas = {target, 2, 3, 1};
+        row.adding = {target};
+        row.removing = {1};
+        row.move_stalled = isStalled;
+        script.feed().put(row);
+        settle();
     }
 
     void openFile(const std::string& content) {
@@ -424,11 +436,7 @@ private slots:
 
     void the_move_of_another_tool_is_shown_and_can_be_cancelled() {
         PlanningFixture f;
-        api::PartitionRow row = f.cluster.bridge().partitions().at(first_);
-        row.replicas = {4, 2, 3, 1};
-        row.adding = {4};
-        row.removing = {1};
-        f.script.feed().put(row);
+        f.reportMove(4);
         QTRY_COMPARE(f.find<QToolButton>("planStatus")->text(), u"1 partition moving"_s);
 
         for (const QString& page : {u"brokers"_s, u"partitions"_s, u"topic"_s, u"home"_s}) {
@@ -464,6 +472,29 @@ private slots:
         f.run(u"broker.remove.4"_s);
         QVERIFY(!f.changes().preview());
         VERIFY_CONTAINS(ui::applyDisabledReason(f.cluster), u"has not reported its topics"_s);
+    }
+
+    void an_open_question_does_not_act_on_the_next_plan() {
+        PlanningFixture f;
+        for (const char* button : {"plan.cancel", "plan.throttle"}) {
+            f.reportPlan(api::PlanState::running);
+            f.click(button);
+            QVERIFY(f.dialog()->submitButton()->isEnabled());
+
+            f.editCluster([](api::ClusterRow& row) { ++row.plan->started_ms; });
+            QVERIFY(!f.dialog()->submitButton()->isEnabled());
+            f.dialog()->reject();
+        }
+    }
+
+    void an_open_question_does_not_cancel_the_next_move() {
+        PlanningFixture f;
+        f.reportMove(4);
+        ui::promptCancelMoves(f.cluster, {first_}, &f.window());
+
+        f.reportMove(5);
+        f.submit();
+        QCOMPARE(f.script.count<api::CancelReassignments>(), 0);
     }
 
     void the_past_cannot_be_edited() {

@@ -106,6 +106,23 @@ private:
     QPushButton* cancelAll_ = nullptr;
 };
 
+using MoveTargets = std::map<api::PartitionKey, std::vector<std::int32_t>>;
+
+MoveTargets ongoingMoveTargets(const SessionBridge& bridge) {
+    MoveTargets targets;
+    for (const api::OngoingMove& move : api::ongoing_moves(bridge.rows())) targets[move.key] = move.to;
+    return targets;
+}
+
+/// Leaves out the partitions whose move has ended, or was replaced by another, since `shown`.
+std::vector<api::PartitionKey> stillMovingAsShown(std::vector<api::PartitionKey> partitions,
+                                                  const MoveTargets& shown, const MoveTargets& now) {
+    std::erase_if(partitions, [&](const api::PartitionKey& key) {
+        return !shown.contains(key) || !now.contains(key) || shown.at(key) != now.at(key);
+    });
+    return partitions;
+}
+
 } // namespace
 
 QString ongoingMovesText(const std::vector<api::OngoingMove>& moves, const std::string& topic) {
@@ -136,9 +153,18 @@ void promptCancelMoves(ClusterContext& cluster, std::vector<api::PartitionKey> p
                                "a tool that is still running can start further moves."),
         window);
 
-    const auto command = [partitions = std::move(partitions)] {
-        return api::CancelReassignments{partitions};
+    SessionBridge& bridge = cluster.bridge();
+    const auto command = [&bridge, partitions = std::move(partitions), shown = ongoingMoveTargets(bridge)] {
+        return api::CancelReassignments{stillMovingAsShown(partitions, shown, ongoingMoveTargets(bridge))};
     };
+
+    dialog->addRule([&cluster] { return reassignDisabledReason(cluster); });
+    dialog->addRule([command] {
+        return command().partitions.empty() ? OngoingMovesDialog::tr("The reassignment has ended.")
+                                            : QString();
+    });
+    QObject::connect(&PlanActivity::of(bridge), &PlanActivity::changed, dialog, &DialogFrame::validate);
+
     withName(dialog, "cancelMoves")
         ->openWithCommand(cluster, OngoingMovesDialog::tr("Cancel the reassignment"), command,
                           DialogFrame::danger);

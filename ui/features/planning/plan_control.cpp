@@ -22,6 +22,16 @@ struct PlanControl {
     Q_DECLARE_TR_FUNCTIONS(ui::PlanControl)
 };
 
+/// The commands name no plan, so a dialog that stays open must not act on the next one.
+void requireCurrentPlan(DialogFrame& dialog, const SessionBridge& bridge) {
+    dialog.addRule([&bridge, shown = bridge.cluster().plan] {
+        const std::optional<api::PlanProgress>& plan = bridge.cluster().plan;
+        const bool isSame = plan && shown && plan->started_ms == shown->started_ms;
+        return isSame && !api::has_ended(plan->state) ? QString() : PlanControl::tr("The plan has ended.");
+    });
+    QObject::connect(&bridge, &SessionBridge::clusterChanged, &dialog, &DialogFrame::validate);
+}
+
 void promptPlanLimits(ClusterContext* cluster, QWidget* window) {
     const std::optional<api::PlanProgress>& plan = cluster->bridge().cluster().plan;
     if (!plan) return;
@@ -31,10 +41,16 @@ void promptPlanLimits(ClusterContext* cluster, QWidget* window) {
     auto* edit = new PlanLimitsEdit(plan->limits, dialog);
     dialog->body().addWidget(edit);
 
-    const bool isRunning = plan->state == api::PlanState::running;
-    dialog->openWithCommand(*cluster,
-                            isRunning ? PlanControl::tr("Apply") : PlanControl::tr("Apply and resume"),
-                            [edit] { return api::ResumePlan{edit->limits()}; });
+    const auto submitText = [cluster] {
+        const std::optional<api::PlanProgress>& current = cluster->bridge().cluster().plan;
+        const bool isRunning = current && current->state == api::PlanState::running;
+        return isRunning ? PlanControl::tr("Apply") : PlanControl::tr("Apply and resume");
+    };
+
+    requireCurrentPlan(*dialog, cluster->bridge());
+    dialog->openWithCommand(*cluster, submitText(), [edit] { return api::ResumePlan{edit->limits()}; });
+    QObject::connect(&cluster->bridge(), &SessionBridge::clusterChanged, dialog,
+                     [dialog, submitText] { dialog->submitButton()->setText(submitText()); });
 }
 
 void promptCancelPlan(ClusterContext* cluster, QWidget* window) {
@@ -44,6 +60,7 @@ void promptCancelPlan(ClusterContext* cluster, QWidget* window) {
                                         "moves stay, and you can revert them afterwards."),
                         window);
 
+    requireCurrentPlan(*dialog, cluster->bridge());
     withName(dialog, "cancelPlan")
         ->openWithCommand(
             *cluster, PlanControl::tr("Cancel the plan"), [] { return api::CancelPlan{}; },
