@@ -148,6 +148,23 @@ private slots:
         QCOMPARE(generator("reader").missing, 0);
         QCOMPARE(generator("reader").written_twice, 0);
     }
+
+    void a_layout_that_is_saved_while_stopped_applies_at_the_next_start() {
+        ui::ClusterContext& cluster = *window_->currentCluster();
+        bridge().submit(api::StopCluster{});
+        QTRY_COMPARE_WITH_TIMEOUT(cluster.state(), api::ClusterState::stopped, 60'000);
+
+        cluster.run(u"cluster.editLayout"_s);
+        QVERIFY(click(u"azs4"_s));
+        QVERIFY(click(u"submit"_s));
+        QTRY_VERIFY(!usable(u"editLayoutDialog"_s));
+
+        cluster.start();
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.isRunning(), 60'000);
+        QTRY_COMPARE(replicasPerBroker(), (std::vector<std::int64_t>{15, 15, 15, 0}));
+        QCOMPARE(cluster.layout().azs.size(), 4U);
+        QTRY_VERIFY(usable(u"acceptBalance"_s));
+    }
 };
 
 RIPARIUM_TEST(GrowAndShrinkTest)

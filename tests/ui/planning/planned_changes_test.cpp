@@ -14,7 +14,9 @@
 #include "ui/features/planning/planned_changes.h"
 #include "ui/features/planning/planning_actions.h"
 #include "ui/shell/background.h"
+#include "ui/shell/bottom_panel.h"
 
+#include <QFileDialog>
 #include <QListWidget>
 #include <QMenu>
 #include <QToolButton>
@@ -100,6 +102,24 @@ struct PlanningFixture : support::WindowFixture {
         row.move_stalled = isStalled;
         script.feed().put(row);
         settle();
+    }
+
+    /// Returns false if no problem offers the link.
+    bool followProblemLink(const QString& title) {
+        window().panel().reveal(u"problems"_s);
+        settle();
+
+        QPushButton* found = nullptr;
+        const auto isOffered = [&] {
+            for (QPushButton* link : window().panel().findChildren<QPushButton*>())
+                if (link->isVisible() && link->text().startsWith(title)) found = link;
+            return found != nullptr;
+        };
+        if (!QTest::qWaitFor(isOffered, RIPARIUM_WAIT_MS)) return false;
+
+        found->click();
+        settle();
+        return true;
     }
 
     void openFile(const std::string& content) {
@@ -495,6 +515,54 @@ private slots:
         f.reportMove(5);
         f.submit();
         QCOMPARE(f.script.count<api::CancelReassignments>(), 0);
+    }
+
+    void a_stuck_move_offers_a_higher_throttle_and_a_rollback() {
+        PlanningFixture f;
+        f.reportPlan(api::PlanState::running);
+        f.reportMove(4, true);
+
+        QVERIFY(f.followProblemLink(u"Raise the throttle"_s));
+        f.dialog()->findChild<QDoubleSpinBox*>()->setValue(80);
+        f.submit();
+        QCOMPARE(f.sent<api::ResumePlan>().at(0).limits->throttle, 80'000'000);
+
+        QVERIFY(f.followProblemLink(u"Roll back"_s));
+        f.submit();
+        QCOMPARE(f.sent<api::CancelReassignments>().at(0).partitions, std::vector{first_});
+    }
+
+    void an_interrupted_plan_offers_to_resume_and_to_cancel() {
+        PlanningFixture f;
+        f.reportPlan(api::PlanState::interrupted);
+
+        QVERIFY(f.followProblemLink(u"Resume"_s));
+        QCOMPARE(f.script.count<api::ResumePlan>(), 1);
+
+        QVERIFY(f.followProblemLink(u"Cancel the plan"_s));
+        f.submit();
+        QCOMPARE(f.script.count<api::CancelPlan>(), 1);
+    }
+
+    void a_saved_plan_opens_with_the_same_steps() {
+        PlanningFixture f;
+        f.plan(api::change::ReplaceBroker{4, "d"});
+        const api::ClusterPlan shown = f.changes().preview()->plan;
+        const QString path = f.dir().filePath(u"saved.json"_s);
+
+        f.click("savePlan");
+        auto* files = f.window().findChild<QFileDialog*>();
+        QVERIFY(files);
+        emit files->fileSelected(path);
+        delete files;
+
+        ui::openPlanFile(f.cluster, path, &f.window());
+        f.settle();
+        QCOMPARE(f.text("changeTitle"), u"saved.json"_s);
+
+        f.click("applyChanges");
+        f.submit();
+        QVERIFY(ui::hasSameSteps(f.sent<api::ExecutePlan>().at(0).plan, shown));
     }
 
     void the_past_cannot_be_edited() {
