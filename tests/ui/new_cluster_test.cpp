@@ -247,6 +247,15 @@ private slots:
         QCOMPARE(sent.before, cluster.layout().azs);
         QCOMPARE(sent.after.back(), (api::AzLayout{"d", {{.id = 4}}}));
     }
+    void a_stored_broker_comes_back_with_its_own_storage() {
+        api::ClusterLayout layout = api::preset("ha").value();
+        layout.azs[0].brokers[0].storage_bytes *= 2;
+        ui::LayoutDraft draft(layout, {layout.azs, {{2, 62}}, 3});
+
+        draft.removeBroker(2);
+        draft.addBroker(1);
+        QCOMPARE(draft.layout().azs, layout.azs);
+    }
     void the_summary_describes_the_new_cluster() {
         NewClusterWizardFixture w;
         w.dialog->findChild<QSpinBox*>(u"storage"_s)->setValue(20);

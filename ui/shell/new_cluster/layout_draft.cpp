@@ -237,6 +237,12 @@ api::BrokerLayout LayoutDraft::newBroker(const api::ClusterLayout& layout) const
 
     int id = 1;
     while (used.contains(id)) ++id;
+
+    // A volume with replicas cannot shrink, so a broker that comes back must not grow by accident.
+    for (const api::AzLayout& az : stored_.azs) {
+        const auto original = std::ranges::find(az.brokers, id, &api::BrokerLayout::id);
+        if (original != az.brokers.end()) return *original;
+    }
     return {id, storageGib() * gib};
 }
 
