@@ -62,6 +62,7 @@ QMenu* Menus::menu(const QString& id, const QString& title) {
     made->setObjectName(u"menu."_s + id);
 
     int group = 0;
+    std::map<QString, QMenu*> submenus{{QString(), made}};
     for (const ActionInfo* listed : registry_.actionsByGroup()) {
         const ActionInfo& info = *listed;
         if (info.menu != id) continue;
@@ -69,7 +70,11 @@ QMenu* Menus::menu(const QString& id, const QString& title) {
         if (info.group != group && !made->isEmpty()) made->addSeparator();
         group = info.group;
 
-        QAction* action = made->addAction(info.title);
+        QMenu*& owner = submenus[info.submenu];
+        if (!owner) owner = made->addMenu(info.submenu);
+        owner->setToolTipsVisible(true);
+
+        QAction* action = owner->addAction(info.title);
         action->setShortcut(info.shortcut);
         action->setCheckable(info.isChecked != nullptr);
 

@@ -414,7 +414,7 @@ void addProgramLog(PaneRegistry& registry, MainWindow& window) {
         .create = [](ClusterContext*, QWidget* parent) -> Page* { return new LogsPage(nullptr, parent); }});
     registry.add(ActionInfo{.id = u"log.show"_s,
                             .title = WindowActions::tr("Show the program's log"),
-                            .menu = u"view"_s,
+                            .menu = u"help"_s,
                             .group = 1,
                             .icon = u"log"_s,
                             .shortcut = QKeySequence(u"Ctrl+Shift+L"_s),

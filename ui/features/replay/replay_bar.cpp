@@ -193,6 +193,7 @@ void addReplayActions(PaneRegistry& registry) {
                                 .title = title,
                                 .menu = u"view"_s,
                                 .group = 2,
+                                .submenu = ReplayBar::tr("Replay"),
                                 .shortcut = QKeySequence(QString(keys)),
                                 .run = run,
                                 .keywords = u"replay, rewind, slow motion"_s});
