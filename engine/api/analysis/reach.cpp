@@ -15,11 +15,21 @@ bool is_down(NodeCondition condition) {
 } // namespace
 
 Reach::Reach(const RowStore& rows) {
+    std::map<std::string, AzNumber> numbers;
+    const auto number_of = [&](const std::string& az) {
+        return numbers.try_emplace(az, numbers.size()).first->second;
+    };
+    const Broker client{.az = number_of(outside)};
+
+    std::set<std::string> isolated_azs;
     for (const auto& [name, az] : rows.azs)
-        if (az.cut || find_az_isolation_fault(rows, name)) isolated_azs_.insert(name);
+        if (az.cut || find_az_isolation_fault(rows, name)) isolated_azs.insert(name);
+
+    // TCP needs both directions, because the sender stalls without acknowledgements.
     for (const auto& [key, fault] : rows.faults) {
-        if (fault.kind == FaultKind::link && (fault.link.cut || fault.link.loss >= 1))
-            dead_links_.insert({fault.az, fault.to_az});
+        if (fault.kind != FaultKind::link || (!fault.link.cut && fault.link.loss < 1)) continue;
+        dead_links_.insert({number_of(fault.az), number_of(fault.to_az)});
+        dead_links_.insert({number_of(fault.to_az), number_of(fault.az)});
     }
 
     // Without an active controller, no broker can register.
@@ -32,8 +42,10 @@ Reach::Reach(const RowStore& rows) {
         const bool up = row.state != NodeState::offline && (row.state != NodeState::starting || elects);
 
         Broker& entry = brokers_[key.id];
-        entry.az = row.az;
+        entry.az = number_of(row.az);
+        entry.is_az_isolated = isolated_azs.contains(row.az);
         entry.runs = up && !is_down(diagnose_node(rows, {NodeKind::broker, key.id}).condition);
+        entry.is_reachable = entry.runs && connected(entry, client);
         entry.online = row.state == NodeState::online || row.state == NodeState::stopping;
         entry.writes = row.disk != DiskState::full;
         entry.volume_full = row.volume_full;
@@ -45,21 +57,20 @@ const Reach::Broker* Reach::find(std::int32_t id) const {
     return found == brokers_.end() ? nullptr : &found->second;
 }
 
-bool Reach::connected(const std::string& az, const std::string& other) const {
-    if (az == other) return true;
-    if (isolated_azs_.contains(az) || isolated_azs_.contains(other)) return false;
-    // TCP needs both directions, because the sender stalls without acknowledgements.
-    return !dead_links_.contains({az, other}) && !dead_links_.contains({other, az});
+bool Reach::connected(const Broker& broker, const Broker& other) const {
+    if (broker.az == other.az) return true;
+    if (broker.is_az_isolated || other.is_az_isolated) return false;
+    return !dead_links_.contains({broker.az, other.az});
 }
 
 bool Reach::is_reachable(std::int32_t broker) const {
     const Broker* entry = find(broker);
-    return !entry || (entry->runs && connected(entry->az, outside));
+    return !entry || entry->is_reachable;
 }
 
 bool Reach::online(std::int32_t broker) const {
     const Broker* entry = find(broker);
-    return is_reachable(broker) && (!entry || entry->online);
+    return !entry || (entry->is_reachable && entry->online);
 }
 
 bool Reach::writes(std::int32_t broker) const {
@@ -76,7 +87,7 @@ bool Reach::follows(std::int32_t follower, std::int32_t leader) const {
     const Broker* from = find(leader);
     const Broker* to = find(follower);
     if (!from || !to) return true;
-    return from->runs && to->runs && to->writes && connected(from->az, to->az);
+    return from->runs && to->runs && to->writes && connected(*from, *to);
 }
 
 } // namespace api

@@ -6,6 +6,7 @@
 #include "api/rows/row_store.h"
 
 #include <set>
+#include <unordered_map>
 
 namespace api {
 
@@ -28,20 +29,23 @@ public:
     bool operator==(const Reach&) const = default;
 
 private:
+    /// Queries run for every replica, so they compare numbers instead of names.
+    using AzNumber = std::size_t;
     struct Broker {
-        std::string az;
+        AzNumber az = 0;
+        bool is_az_isolated = false;
         bool runs = true; ///< neither dead nor frozen
+        bool is_reachable = true;
         bool online = true;
         bool writes = true;
         bool volume_full = false;
         bool operator==(const Broker&) const = default;
     };
     const Broker* find(std::int32_t id) const;
-    bool connected(const std::string& az, const std::string& other) const;
+    bool connected(const Broker& broker, const Broker& other) const;
 
-    std::map<std::int32_t, Broker> brokers_;
-    std::set<LinkKey> dead_links_; ///< Links that drop all traffic.
-    std::set<std::string> isolated_azs_;
+    std::unordered_map<std::int32_t, Broker> brokers_;
+    std::set<std::pair<AzNumber, AzNumber>> dead_links_; ///< Each is listed in both directions.
 };
 
 } // namespace api
