@@ -1,5 +1,6 @@
 // The recorded past of a cluster, its steps and their sentences.
 
+#include "api/analysis/replica_counts.h"
 #include "support/test_program.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/features/replay/replay_text.h"
@@ -87,7 +88,7 @@ private slots:
         QCOMPARE(it.lastPartition().leader, 2);
 
         VERIFY_CONTAINS(it.stepForward(), u"Broker 2 was killed, so 493 partition"_s);
-        QCOMPARE(it.replay.rows().brokers.at({1}).leaders, 493);
+        QCOMPARE(api::replica_counts_by_broker(it.replay.rows()).at(1).leaders.user, 493);
         QCOMPARE(it.lastPartition().isr.size(), 2U);
 
         QCOMPARE(it.stepForward(), u"Broker 2 came online"_s);
@@ -218,7 +219,7 @@ private slots:
         QCOMPARE(it.lastPartition().leader, 2);
 
         it.replay.seek(0);
-        QCOMPARE(it.replay.rows().brokers.at({1}).leaders, 5000);
+        QCOMPARE(api::replica_counts_by_broker(it.replay.rows()).at(1).leaders.user, 5000);
     }
 
     void any_order_of_seeks_gives_the_rows_of_that_moment() {

@@ -49,9 +49,13 @@ void forEachPiece(const QFont& font, const QString& text, Visit visit) {
     for (auto from = text.begin(); from != text.end();) {
         const auto to = isAsciiDigit(*from) ? from + 1 : std::find_if(from, text.end(), isAsciiDigit);
         const std::pair key(font, QString(from, to - from));
-        if (!cache.contains(key)) cache.insert(key, shapePiece(font, key.second));
+        Piece* piece = cache.object(key);
+        if (!piece) {
+            piece = shapePiece(font, key.second);
+            cache.insert(key, piece);
+        }
 
-        visit(*cache.object(key));
+        visit(*piece);
         from = to;
     }
 }

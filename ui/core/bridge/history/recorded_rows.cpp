@@ -102,24 +102,6 @@ bool isSameRecordedCluster(const api::ClusterRow& known, const api::ClusterRow& 
            std::ranges::equal(known.recoveries, row.recoveries, {}, stepOf, stepOf);
 }
 
-void recountReplicas(api::RowStore& rows) {
-    std::map<std::int32_t, api::BrokerRow*> byId;
-    for (auto& [key, broker] : rows.brokers) {
-        broker.leaders = broker.replicas = 0;
-        byId[key.id] = &broker;
-    }
-
-    for (const auto& [key, partition] : rows.partitions) {
-        for (const std::int32_t id : partition.replicas) {
-            const auto broker = byId.find(id);
-            if (broker == byId.end()) continue;
-
-            ++broker->second->replicas;
-            if (id == partition.leader) ++broker->second->leaders;
-        }
-    }
-}
-
 void setRecordedNodeState(api::BrokerRow& row, api::NodeState state) {
     row.state = state;
     if (state != api::NodeState::offline && state != api::NodeState::starting) return;
@@ -459,6 +441,7 @@ void RecordedRows::seek(PastRows& past, Moment to) const {
     rows.cluster = std::move(cluster[0]);
 
     azs_.seek(rows.azs, from, to, copy);
+    brokers_.seek(rows.brokers, from, to, copy);
     controllers_.seek(rows.controllers, from, to, copy);
     links_.seek(rows.links, from, to, copy);
     faults_.seek(rows.faults, from, to, copy);
@@ -468,9 +451,7 @@ void RecordedRows::seek(PastRows& past, Moment to) const {
         row.key = key;
         placement.assignTo(row);
     };
-    const bool brokersChanged = brokers_.seek(rows.brokers, from, to, copy);
-    const bool partitionsChanged = partitions_.seek(rows.partitions, from, to, place);
-    if (brokersChanged || partitionsChanged) recountReplicas(rows);
+    partitions_.seek(rows.partitions, from, to, place);
 }
 
 void RecordedRows::forgetBefore(Moment moment) {

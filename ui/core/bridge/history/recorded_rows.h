@@ -9,7 +9,8 @@
 
 namespace ui {
 
-/// The rows at one moment, which RecordedRows::seek() updates in place.
+/// The rows at one moment, which RecordedRows::seek() updates in place. For a broker's numbers of
+/// leaders and replicas, use api::replica_counts_by_broker() instead of its row.
 struct PastRows {
     Moment moment = 0;
     api::RowStore rows;

@@ -60,16 +60,14 @@ public:
         while (track != tracks_.end()) skipRemoved();
     }
 
-    /// Turns the rows of `from` into those of `to`, by `assign(row, key, value)`. Returns whether any
-    /// changed. REQUIRES: `from` is 0 or not forgotten, and no version at or before it was added since.
+    /// Turns the rows of `from` into those of `to`, by `assign(row, key, value)`.
+    /// REQUIRES: `from` is 0 or not forgotten, and no version at or before it was added since.
     template <class Row, class Assign>
-    bool seek(std::map<Key, Row>& rows, Moment from, Moment to, Assign assign) const {
-        bool changed = false;
+    void seek(std::map<Key, Row>& rows, Moment from, Moment to, Assign assign) const {
         auto row = rows.begin(); // It advances with the tracks that have a value at `from`.
         for (const auto& [key, track] : tracks_) {
             const Value* shown = valueAt(track, from);
             const Value* wanted = valueAt(track, to);
-            changed |= shown != wanted;
 
             if (!wanted) {
                 if (shown) row = rows.erase(row);
@@ -79,7 +77,6 @@ public:
             if (shown != wanted) assign(row->second, key, *wanted);
             ++row;
         }
-        return changed;
     }
 
     /// Drops the versions that no seek to `moment` or later needs.
