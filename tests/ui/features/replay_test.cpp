@@ -1,8 +1,10 @@
 // The recorded past of a cluster, its steps and their sentences.
 
 #include "api/analysis/replica_counts.h"
+#include "api/analysis/summary.h"
 #include "support/test_program.h"
 #include "ui/core/bridge/replay.h"
+#include "ui/features/canvas/canvas_state.h"
 #include "ui/features/replay/replay_text.h"
 #include "ui/rig.h"
 
@@ -178,6 +180,40 @@ private slots:
         QVERIFY(it.lastPartition().size_unknown);
         QVERIFY(it.replay.rows().topics.at({"orders"}).records_unknown);
         VERIFY_EMPTY(it.replay.rows().brokers.at({1}).clients);
+    }
+
+    void the_step_that_loses_records_is_not_healthy() {
+        ReplayRig it(1);
+        const auto verdict = [&] {
+            return api::summary_of(it.replay.rows(), api::problems_of(it.replay.rows())).verdict;
+        };
+
+        it.report(api::RecordsLost{"orders", 0, 2, 10, 5});
+        it.putTopic(2, {2, 1, 3});
+        it.session->next.partitions.back().lost.committed = 5;
+        it.bridge->drainNow();
+
+        it.replay.seek(0);
+        QCOMPARE_NE(verdict(), api::Verdict::records_lost);
+        it.stepForward();
+        QCOMPARE(verdict(), api::Verdict::records_lost);
+        it.replay.seek(it.replay.history().present());
+        QCOMPARE(verdict(), api::Verdict::records_lost);
+    }
+
+    void a_time_of_failed_polls_is_not_shown_as_in_sync() {
+        ReplayRig it(1);
+        for (const auto availability : {api::Availability::available, api::Availability::failing}) {
+            it.session->next.cluster = rig::runningCluster();
+            it.session->next.cluster->external.emplace().data[api::DataKind::metadata].availability =
+                availability;
+            it.bridge->drainNow();
+
+            it.replay.seek(it.replay.history().present());
+            const ui::CanvasState state =
+                ui::canvasStateOf(it.replay.rows(), {.timeMs = it.replay.timeMs(), .isPast = true});
+            QCOMPARE(state.summary.contains(u"all in sync"), availability == api::Availability::available);
+        }
     }
 
     void dropped_events_are_not_counted_as_if_they_were_all() {

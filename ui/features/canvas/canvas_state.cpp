@@ -339,7 +339,7 @@ private:
     void summarizeCluster() {
         if (!areTopicsKnown_) return;
         if (!options_.topic.empty() && partitions_ == 0) {
-            state_.summary = options_.isPast ? CanvasText::tr("The topic did not exist yet.")
+            state_.summary = options_.isPast ? CanvasText::tr("The topic did not exist at that time.")
                                              : CanvasText::tr("The topic does not exist.");
             return;
         }
@@ -359,7 +359,7 @@ private:
         if (!options_.topic.empty())
             parts = {CanvasText::tr("%1 on %n broker(s)", nullptr, brokers).arg(partitions)};
 
-        const bool isStale = !options_.isPast && isMetadataStale(rows_.cluster, options_.timeMs);
+        const bool isStale = isMetadataStale(rows_.cluster, options_.timeMs);
         if (rows_.cluster.state == api::ClusterState::running && !isStale) {
             if (outOfSync_.total() > 0)
                 parts << CanvasText::tr("%1 not in sync").arg(splitCountText(outOfSync_));

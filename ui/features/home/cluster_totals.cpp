@@ -160,7 +160,7 @@ void showHealthTotals(StatStrip& strip, const Replay& moment, const std::vector<
     const QString scope = moment.isLive() ? QString() : ClusterTotals::tr("nodes only");
     QStringList why;
     for (const api::Problem& it : problems) why << textOf(it, rows, moment.timeMs()).title;
-    if (moment.isLive() && isMetadataStale(rows.cluster, moment.timeMs()))
+    if (isMetadataStale(rows.cluster, moment.timeMs()))
         strip.set(health, ClusterTotals::tr("Stale"), {}, style::Tone::warning);
     else if (isRunning)
         strip.set(health, displayName(summary.verdict), scope, toneOf(summary.verdict), why.join(u'\n'));

@@ -1,6 +1,7 @@
 #include "ui/core/bridge/history/recorded_rows.h"
 
 #include "api/rows/layout.h"
+#include "ui/core/bridge/data_status.h"
 
 #include <functional>
 #include <tuple>
@@ -24,6 +25,8 @@ api::ClusterRow recordedPart(const api::ClusterRow& row) {
     part.layout = row.layout;
     part.external = row.external;
     part.recoveries = row.recoveries;
+    part.maintenance = row.maintenance;
+    part.hanging = row.hanging;
     return part;
 }
 
@@ -97,8 +100,11 @@ void matchLiveRows(RowVersions<Key, Row>& versions, const std::map<Key, Row>& li
 
 bool isSameRecordedCluster(const api::ClusterRow& known, const api::ClusterRow& row) {
     const auto stepOf = [](const api::BrokerRecovery& it) { return std::pair(it.broker, it.step); };
-    return known.state == row.state && known.layout->azs == row.layout->azs &&
-           known.external.has_value() == row.external.has_value() &&
+    const auto restarted = [](const api::ClusterRow& it) {
+        return it.maintenance ? it.maintenance->broker : -1;
+    };
+    return known.state == row.state && restarted(known) == restarted(row) && known.hanging == row.hanging &&
+           known.layout->azs == row.layout->azs && known.external.has_value() == row.external.has_value() &&
            std::ranges::equal(known.recoveries, row.recoveries, {}, stepOf, stepOf);
 }
 
@@ -119,13 +125,17 @@ void setRecordedNodeState(api::ControllerRow& row, api::NodeState state) {
 } // namespace
 
 RecordedRows::Placement RecordedRows::Placement::of(const api::PartitionRow& row) {
-    return {row.leader, row.leader_epoch, row.min_insync_replicas, row.replicas, row.isr,
-            row.adding, row.removing};
+    return {row.leader,     row.leader_epoch, row.min_insync_replicas,
+            row.replicas,   row.isr,          row.adding,
+            row.removing,   row.lost,         row.damaged,
+            row.unreadable, row.move_stalled};
 }
 
 bool RecordedRows::Placement::describes(const api::PartitionRow& row) const {
     return leader == row.leader && leaderEpoch == row.leader_epoch && minIsr == row.min_insync_replicas &&
-           replicas == row.replicas && isr == row.isr && adding == row.adding && removing == row.removing;
+           replicas == row.replicas && isr == row.isr && adding == row.adding && removing == row.removing &&
+           lost == row.lost && isDamaged == row.damaged && isUnreadable == row.unreadable &&
+           isMoveStalled == row.move_stalled;
 }
 
 void RecordedRows::Placement::assignTo(api::PartitionRow& row) const {
@@ -136,6 +146,11 @@ void RecordedRows::Placement::assignTo(api::PartitionRow& row) const {
     row.isr = isr;
     row.adding = adding;
     row.removing = removing;
+
+    row.lost = lost;
+    row.damaged = isDamaged;
+    row.unreadable = isUnreadable;
+    row.move_stalled = isMoveStalled;
     row.offsets_unknown = row.size_unknown = true;
 }
 
@@ -268,6 +283,14 @@ public:
         });
     }
 
+    bool operator()(const api::RecordsLost& event) {
+        edit(rows_.partitions_, api::PartitionKey{event.topic, event.partition}, [&](Placement& placement) {
+            placement.lost.committed = std::max(placement.lost.committed, event.records);
+            placement.lost.at_ms = moment_ / moments_per_ms;
+        });
+        return true;
+    }
+
     bool operator()(const api::TopicCreated& event) { return addTopic(event.topic, event.partitions); }
     bool operator()(const api::PartitionsAdded& event) { return addTopic(event.topic, event.partitions); }
 
@@ -370,8 +393,10 @@ void RecordedRows::recordNodes(const api::RowStore& live, Moment moment, Measure
 
     // An external cluster's row says which of the measurements are known.
     const api::ClusterRow* known = cluster_.latest(0);
-    if (!known || !isSameRecordedCluster(*known, live.cluster) || (samples && live.cluster.external))
-        cluster_.set(0, moment, recordedPart(live.cluster));
+    const qint64 timeMs = moment / moments_per_ms;
+    const bool isSame = known && isSameRecordedCluster(*known, live.cluster) &&
+                        isMetadataStale(*known, timeMs) == isMetadataStale(live.cluster, timeMs);
+    if (!isSame || (samples && live.cluster.external)) cluster_.set(0, moment, recordedPart(live.cluster));
 
     matchLiveRows(azs_, live.azs, moment, samples);
     matchLiveRows(brokers_, live.brokers, moment, samples);

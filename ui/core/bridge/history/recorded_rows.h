@@ -51,6 +51,8 @@ private:
         std::int32_t leaderEpoch = -1;
         std::optional<std::int32_t> minIsr;
         std::vector<std::int32_t> replicas, isr, adding, removing;
+        api::RecordLoss lost;
+        bool isDamaged = false, isUnreadable = false, isMoveStalled = false;
 
         static Placement of(const api::PartitionRow& row);
         bool describes(const api::PartitionRow& row) const;
