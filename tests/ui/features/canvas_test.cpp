@@ -301,6 +301,21 @@ private slots:
         offered.first()->trigger();
         QTRY_VERIFY(!f.card(9)->broker().isOnline);
     }
+
+    void topics_that_no_controller_has_reported_are_not_counted_as_none() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = f.open();
+        cluster.bridge().drainNow();
+
+        api::ClusterRow row = cluster.bridge().cluster();
+        row.state = api::ClusterState::running;
+        f.session().feed().put(row);
+        cluster.bridge().drainNow();
+
+        const QString totals = f.window().findChild<ui::StatStrip*>()->accessibleName();
+        VERIFY_NOT_CONTAINS(totals, u"Topics 0");
+        VERIFY_NOT_CONTAINS(totals, u"Under-replicated 0");
+    }
 };
 
 RIPARIUM_TEST(CanvasTest)

@@ -26,7 +26,7 @@ struct Totals {
     std::int64_t records = 0; ///< Without hidden topics.
     bool areRecordsPartial = false;
     bool isSizeKnown = true; ///< Kafka reports the size of a disk since 3.3 (KIP-827).
-    bool known = false;      ///< False if the cluster is stopped and has not reported its topics.
+    bool known = false;      ///< False until the cluster has reported its topics.
 };
 
 Totals totalsOf(const api::RowStore& rows) {
@@ -50,7 +50,8 @@ Totals totalsOf(const api::RowStore& rows) {
         t.areRecordsPartial |= row.records_unknown;
     }
 
-    t.known = rows.cluster.state == api::ClusterState::running || !rows.topics.empty();
+    const bool isRunning = rows.cluster.state == api::ClusterState::running;
+    t.known = !rows.topics.empty() || (isRunning && api::are_topics_known(rows));
     t.known &= isKnown(rows.cluster, api::DataKind::metadata);
     return t;
 }
@@ -61,6 +62,7 @@ void showContentTotals(StatStrip& strip, const Totals& t) {
         return t.known ? format::number(count) : QString(format::none);
     };
 
+    if (!t.known) strip.set(underReplicated, format::none, {}, style::Tone::muted);
     strip.set(topics, figure(shownCount(t.topics)), {}, style::Tone::normal, splitCountText(t.topics));
     strip.set(partitions, figure(shownCount(t.partitions)), {}, style::Tone::normal,
               splitCountText(t.partitions) + u'\n' + replicaCountText(t.replicas));
@@ -129,8 +131,7 @@ void showUnknownTotals(StatStrip& strip, const api::ClusterRow& cluster, const T
         strip.set(index, none, {}, style::Tone::muted, why);
     };
 
-    if (!t.known)
-        for (const StatIndex index : {brokers, underReplicated}) unknown(index, {});
+    if (!t.known) unknown(brokers, {});
 
     if (!isKnown(cluster, api::DataKind::offsets))
         unknown(records, dataUnavailableReason(cluster, api::DataKind::offsets));

@@ -1,5 +1,6 @@
 #include "ui/features/home/overview_charts.h"
 
+#include "api/analysis/summary.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/state_labels.h"
@@ -42,6 +43,7 @@ OverviewCharts::OverviewCharts(ClusterContext& cluster, Page& page) : QWidget(&p
     connect(charts, &ChartSet::spanChosen, this, [this] { cluster_.go(u"dashboards"_s, {u"cluster"_s}); });
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &OverviewCharts::refreshNextStep);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &OverviewCharts::refreshNextStep);
+    connect(&cluster_.bridge(), &SessionBridge::controllersChanged, this, &OverviewCharts::refreshNextStep);
     refreshNextStep();
 }
 
@@ -100,7 +102,9 @@ void OverviewCharts::refreshNextStep() {
     const bool running = row.state == api::ClusterState::running;
     if (running) {
         const auto isHidden = [](const auto& topic) { return isTopicHidden(topic.first.name); };
-        nextStepStack_->setCurrentIndex(std::ranges::all_of(cluster_.bridge().topics(), isHidden) ? 1 : 2);
+        const api::RowStore& rows = cluster_.bridge().rows();
+        const bool hasNoTopics = std::ranges::all_of(rows.topics, isHidden) && api::are_topics_known(rows);
+        nextStepStack_->setCurrentIndex(hasNoTopics ? 1 : 2);
         return;
     }
 
