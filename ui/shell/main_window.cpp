@@ -1,6 +1,7 @@
 #include "ui/shell/main_window.h"
 
 #include "platform/shutdown.h"
+#include "ui/core/bridge/replay.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
@@ -235,6 +236,8 @@ void MainWindow::newCluster() {
 }
 
 void MainWindow::stopCluster(ClusterContext& cluster) {
+    Replay::leave(cluster.bridge());
+
     const QString prompt =
         cluster.isServed() ? tr("Stop %1 and the process that runs it?") : tr("%1 is running. Stop it?");
     closing_->confirmStop({&cluster}, prompt.arg(cluster.name()), tr("Stop cluster"),

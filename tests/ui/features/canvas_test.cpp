@@ -316,6 +316,22 @@ private slots:
         VERIFY_NOT_CONTAINS(totals, u"Topics 0");
         VERIFY_NOT_CONTAINS(totals, u"Under-replicated 0");
     }
+
+    void an_action_in_the_past_is_disabled_or_returns_to_the_present() {
+        CanvasFixture f;
+        ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
+
+        replay.seek(0);
+        for (const char* id : {"topic.create", "application.produce", "produce.file", "cluster.reassign",
+                               "fault.power_all", "maintenance.start"})
+            FOR_CASE(id, VERIFY_CONTAINS(f.find<QAction>(id)->toolTip(), u"shows the past"));
+
+        for (const char* id : {"cluster.default_port", "cluster.what_if", "cluster.stop"}) {
+            replay.seek(0);
+            f.find<QAction>(id)->trigger();
+            FOR_CASE(id, QVERIFY(replay.isLive()));
+        }
+    }
 };
 
 RIPARIUM_TEST(CanvasTest)

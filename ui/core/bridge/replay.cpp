@@ -20,6 +20,10 @@ QString Replay::disabledReasonOf(const SessionBridge& bridge) {
     return found ? found->disabledReason() : QString();
 }
 
+void Replay::leave(const SessionBridge& bridge) {
+    if (auto* found = bridge.findChild<Replay*>(QString(), Qt::FindDirectChildrenOnly)) found->goLive();
+}
+
 Replay::Replay(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), history_(History::of(bridge)) {
     frameTimer_.setInterval(40);
     connect(&frameTimer_, &QTimer::timeout, this, [this] { advance(frameClock_.restart()); });

@@ -15,6 +15,8 @@ public:
     static Replay& of(SessionBridge& bridge);
     /// The disabledReason() of the bridge's instance, if it has one.
     static QString disabledReasonOf(const SessionBridge& bridge);
+    /// Calls goLive() on the bridge's instance, if it has one. Call it before the user changes the cluster.
+    static void leave(const SessionBridge& bridge);
 
     const History& history() const { return history_; }
     bool isLive() const { return !position_; }

@@ -9,6 +9,7 @@
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/lag_history.h"
 #include "ui/core/bridge/rate_history.h"
+#include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 
@@ -92,6 +93,7 @@ void ClusterContext::unlock(std::function<void(const QString&)> then) {
 }
 
 void ClusterContext::start(const api::StartCluster& command) {
+    Replay::leave(*bridge_);
     bridge_->drainNow(); // A newly opened cluster has not yet reported whether it is locked.
     unlock([this, command](const QString& failure) {
         if (failure.isEmpty())

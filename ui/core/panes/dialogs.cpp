@@ -1,5 +1,6 @@
 #include "ui/core/panes/dialogs.h"
 
+#include "ui/core/bridge/replay.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/dialog_frame.h"
 
@@ -13,6 +14,8 @@ namespace ui {
 namespace {
 
 void bindToCluster(const ClusterContext& cluster, QDialog* dialog) {
+    Replay::leave(cluster.bridge()); // A dialog describes and changes the present.
+
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     commitBeforeButtons(*dialog);
     // Delete immediately, because the dialog refers to the cluster.

@@ -1,6 +1,7 @@
 #include "ui/core/panes/page_actions.h"
 
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
@@ -152,6 +153,7 @@ void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo
 }
 
 void submitOrReport(ClusterContext& cluster, api::Command command, QWidget* window) {
+    Replay::leave(cluster.bridge());
     cluster.bridge().submit(std::move(command), window, [window](const api::ResponseBody& response) {
         const auto* failed = response.get_if<api::Failed>();
         if (failed) showMessageBox(window, PageActions::tr("Operation failed"), failureMessage(*failed));

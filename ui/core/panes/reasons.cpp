@@ -34,14 +34,13 @@ QString disabledReason(const ClusterContext& cluster, bool capable, const QStrin
     return capable ? QString() : incapable;
 }
 
-QString changeDisabledReason(const ClusterContext& cluster, bool capable, const QString& incapable) {
-    if (cluster.isRunning() && cluster.isReadOnly()) return readOnlyReason(cluster);
-    return disabledReason(cluster, capable, incapable);
-}
-
-/// For the changes that the canvas shows.
 QString orReplayReason(const ClusterContext& cluster, const QString& reason) {
     return reason.isEmpty() ? Replay::disabledReasonOf(cluster.bridge()) : reason;
+}
+
+QString changeDisabledReason(const ClusterContext& cluster, bool capable, const QString& incapable) {
+    if (cluster.isRunning() && cluster.isReadOnly()) return readOnlyReason(cluster);
+    return orReplayReason(cluster, disabledReason(cluster, capable, incapable));
 }
 
 } // namespace
@@ -62,10 +61,8 @@ QString readOnlyReason(const ClusterContext& cluster) {
 }
 
 QString topicAdminDisabledReason(const ClusterContext& cluster) {
-    const QString reason =
-        changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.manage_topics,
-                             Reasons::tr("Topics of this cluster cannot be changed from here."));
-    return orReplayReason(cluster, reason);
+    return changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.manage_topics,
+                                Reasons::tr("Topics of this cluster cannot be changed from here."));
 }
 
 QString produceDisabledReason(const ClusterContext& cluster) {
@@ -79,10 +76,8 @@ QString consumeDisabledReason(const ClusterContext& cluster) {
 }
 
 QString reassignDisabledReason(const ClusterContext& cluster) {
-    const QString reason =
-        changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.move_replicas,
-                             Reasons::tr("Partitions of this cluster cannot be reassigned from here."));
-    return orReplayReason(cluster, reason);
+    return changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.move_replicas,
+                                Reasons::tr("Partitions of this cluster cannot be reassigned from here."));
 }
 
 QString securityDisabledReason(const ClusterContext& cluster, bool api::SecurityCapabilities::* part) {
