@@ -9,9 +9,11 @@
 #include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/planning/plan_panel.h"
 #include "ui/features/planning/planned_changes.h"
+#include "ui/features/replay/replay_axis.h"
 
 #include <QLineEdit>
 #include <QMenu>
+#include <QWheelEvent>
 
 using namespace Qt::StringLiterals;
 
@@ -86,6 +88,28 @@ struct CanvasFixture : support::WindowFixture {
     ui::ClusterContext& cluster;
     ui::AzCanvas& canvas = *window().findChild<ui::AzCanvas*>();
     ui::PlannedChanges& changes = ui::PlannedChanges::of(cluster.bridge());
+};
+
+/// Shows the start of a recording that is long enough to zoom into.
+struct ReplayAxisFixture : CanvasFixture {
+    ReplayAxisFixture() {
+        QTRY_COMPARE_GT(replay.moment() - replay.history().start(), 300 * ui::moments_per_ms);
+        axis.refresh();
+        replay.seek(0);
+    }
+
+    void dragTo(int x) const { support::dragPointer(axis, axis, {x, 10}); }
+    int cursorX() const { return qRound(axis.xOf(replay.moment())); }
+
+    void turnWheel(int x, int notches, Qt::KeyboardModifiers modifiers = {}) const {
+        const QPointF at(x, 10);
+        QWheelEvent event(at, axis.mapToGlobal(at), {}, {0, 120 * notches}, {}, modifiers, Qt::NoScrollPhase,
+                          false);
+        QCoreApplication::sendEvent(&axis, &event);
+    }
+
+    ui::Replay& replay = ui::Replay::of(cluster.bridge());
+    ui::ReplayAxis& axis = *window().findChild<ui::ReplayAxis*>();
 };
 
 } // namespace
@@ -331,6 +355,40 @@ private slots:
             f.find<QAction>(id)->trigger();
             FOR_CASE(id, QVERIFY(replay.isLive()));
         }
+    }
+
+    void dragging_the_time_axis_seeks_and_its_end_is_the_present() {
+        ReplayAxisFixture f;
+        QTest::mousePress(&f.axis, Qt::LeftButton, {}, {100, 10});
+        f.dragTo(400);
+        QCOMPARE(f.cursorX(), 400);
+        QVERIFY(f.canvas.state().isPast);
+
+        f.dragTo(-50);
+        QCOMPARE(f.replay.moment(), f.replay.history().start());
+
+        QTest::mouseRelease(&f.axis, Qt::LeftButton, {}, {f.axis.width() - 1, 10});
+        QVERIFY(f.replay.isLive());
+    }
+
+    void the_wheel_zooms_the_time_axis_around_the_pointer_and_pans_it() {
+        ReplayAxisFixture f;
+        f.dragTo(400);
+        f.turnWheel(400, 0);
+        QVERIFY(!f.axis.isZoomed());
+
+        f.turnWheel(400, 2);
+        QVERIFY(f.axis.isZoomed());
+        QCOMPARE(f.cursorX(), 400);
+
+        f.turnWheel(400, 1, Qt::ShiftModifier);
+        QCOMPARE_GT(f.cursorX(), 400);
+
+        QTest::mouseClick(&f.axis, Qt::LeftButton, {}, {f.axis.width() - 1, 10});
+        QVERIFY(!f.replay.isLive());
+
+        for (int turn = 0; turn < 3; ++turn) f.turnWheel(400, -5);
+        QVERIFY(!f.axis.isZoomed());
     }
 };
 

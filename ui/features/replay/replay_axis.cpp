@@ -317,6 +317,8 @@ void ReplayAxis::mouseReleaseEvent(QMouseEvent* event) {
 }
 
 void ReplayAxis::wheelEvent(QWheelEvent* event) {
+    if (event->angleDelta().isNull()) return; // A touchpad reports the start and the end of a gesture.
+
     const QPointF notches = QPointF(event->angleDelta()) / 120;
     const bool pans =
         std::abs(notches.x()) > std::abs(notches.y()) || event->modifiers().testFlag(Qt::ShiftModifier);
