@@ -390,6 +390,18 @@ private slots:
         for (int turn = 0; turn < 3; ++turn) f.turnWheel(400, -5);
         QVERIFY(!f.axis.isZoomed());
     }
+
+    void brokers_that_stop_responding_move_nothing() {
+        CanvasFixture f(9, 3, true);
+        const std::vector<QRect> before = f.places();
+
+        f.contexts.session().external.data[api::DataKind::metadata].availability = api::Availability::failing;
+        f.contexts.session().publish();
+        support::settle(f);
+
+        QVERIFY(f.find<ui::Banner>("staleWarning")->isVisible());
+        QCOMPARE(f.places(), before);
+    }
 };
 
 RIPARIUM_TEST(CanvasTest)

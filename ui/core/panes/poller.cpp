@@ -62,7 +62,7 @@ void Poller::showStaleWarning() {
     auto* column = qobject_cast<QVBoxLayout*>(page_.layout());
     if (!hasResponse_ || !column || pollWhileStopped_)
         return; // Queries with pollWhileStopped_ set do not go to brokers.
-    if (!staleDataBanner_) column->insertWidget(0, staleDataBanner_ = new Banner(&page_));
+    if (!staleDataBanner_) column->addWidget(staleDataBanner_ = new Banner(&page_));
     staleDataBanner_->showMessage(
         Banner::Kind::warning,
         tr("The brokers are not responding. This data is from %1; ages and lags are extrapolated from it.")

@@ -64,7 +64,7 @@ protected:
 private:
     void onResponse(const api::ResponseBody& response);
     void onClusterChanged();
-    /// Shows a banner above the page to warn that its data is stale.
+    /// Warns that the page's data is stale. The banner is below the page, so that its rows stay in place.
     void showStaleWarning();
 
     ClusterContext& cluster_;

@@ -41,7 +41,6 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
     : QWidget(parent), cluster_(cluster), switch_(featureSwitch),
       row_(cluster.bridge().cluster().features.get<api::ConnectRow>()) {
     QVBoxLayout* column = beginTab(this);
-    column->addWidget(problem_ = new Banner(this));
 
     auto* card = new Card(this);
     card->body()->addWidget(empty_ = new EmptyState(card));
@@ -65,6 +64,7 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
     QVBoxLayout* rows = beginColumn(content_);
     rows->addLayout(filterBar(filter_));
     rows->addWidget(makeSplitter(Qt::Vertical, table_, 1, detail_, 2), 1);
+    column->addWidget(problem_ = new Banner(this));
 
     poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
         if (!hasConnect(cluster_)) return std::nullopt;

@@ -5,11 +5,12 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/layouts.h"
+#include "ui/features/canvas/canvas_painting.h"
 #include "ui/features/msk/account_page.h"
 
 #include <QCoreApplication>
+#include <QHBoxLayout>
 #include <QLabel>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -28,9 +29,12 @@ public:
         caption_->setFont(style::font(style::Text::caption));
         style::setTone(caption_, style::Tone::muted);
 
-        QVBoxLayout* column = beginColumn(this, 6);
-        column->addWidget(banner_);
-        column->addWidget(caption_);
+        // The banner shares the caption's row, so that the canvas stays in place during an operation.
+        auto* row = new QHBoxLayout(this);
+        row->setContentsMargins(0, 0, 0, 0);
+        row->addWidget(caption_);
+        row->addWidget(banner_, 1);
+        setFixedHeight(qRound(30 * canvasScale()));
         hide();
 
         auto* clock = new QTimer(this);
@@ -116,7 +120,7 @@ private:
 
     ClusterContext& cluster_;
     QWidget* page_;
-    Banner* banner_ = new Banner(this);
+    Banner* banner_ = new Banner(this, Banner::Shape::line);
     QLabel* caption_ = new QLabel(this);
     QString arn_, state_;
     bool adoptionSent_ = false;

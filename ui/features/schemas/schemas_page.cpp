@@ -84,13 +84,13 @@ QVBoxLayout* SchemasPage::buildHeader() {
     QVBoxLayout* column = beginPage(this, tr("Schemas"), {switch_}, {register_});
     column->addLayout(filterBar(filter_, {showDeleted_}, {settings_, infer_}));
     column->addWidget(banner_ = new Banner(this));
-    column->addWidget(problemBanner_ = new Banner(this));
-    problemBanner_->setObjectName(u"schemaRegistryProblem"_s);
     return column;
 }
 
 void SchemasPage::buildBody(QVBoxLayout* column) {
     column->addWidget(stack_ = new QStackedWidget(this), 1);
+    column->addWidget(problemBanner_ = new Banner(this));
+    problemBanner_->setObjectName(u"schemaRegistryProblem"_s);
 
     auto* card = new Card(this);
     card->body()->addWidget(empty_ = new EmptyState(card));
