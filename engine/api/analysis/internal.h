@@ -19,7 +19,7 @@ bool is_internal_client(std::string_view id);
 /// Whether a library or tool gives this ID to every client, so that it does not name an application.
 bool is_default_client_id(std::string_view id);
 
-/// Whether this is the client with which the window browses, searches and analyses records.
+/// Whether this is the client ID with which the window browses, searches and analyses records.
 bool is_browsing_client(std::string_view id);
 
 } // namespace api

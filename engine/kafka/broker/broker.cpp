@@ -1,6 +1,5 @@
 #include "kafka/broker/broker.h"
 
-#include "api/analysis/internal.h"
 #include "base/log.h"
 #include "io/net/liveness_clock.h"
 #include "kafka/broker/api_handlers.h"
@@ -454,8 +453,7 @@ void Broker::record_produced(const node::Request& request, std::int64_t bytes, s
 void Broker::record_fetched(const node::Request& request, std::int64_t bytes) {
     if (request.connection().az() != net::outside) return;
     const base::Instant now = services_.loop.turn_time();
-    const auto& client_id = request.header().client_id;
-    if (!client_id || !api::is_browsing_client(*client_id)) bytes_out_.add(bytes, now);
+    if (!Clients::is_browsing(request.connection(), request.header())) bytes_out_.add(bytes, now);
 
     if (Clients::Client* client = clients_.client_for(request.connection(), request.header()))
         client->add_fetched(bytes, now);

@@ -89,6 +89,11 @@ Clients::Client* Clients::find_client(const net::Connection& connection) {
     return static_cast<Client*>(connection.user.get());
 }
 
+bool Clients::is_browsing(const net::Connection& connection, const wire::RequestHeader& header) {
+    // Any client can choose the ID, but only the cluster's own are trusted like a node.
+    return connection.caller.node && header.client_id && api::is_browsing_client(*header.client_id);
+}
+
 void Clients::record_request(net::Connection& connection, const base::Buffer& frame) {
     const auto key = base::load_be<std::int16_t>(frame.data()),
                version = base::load_be<std::int16_t>(frame.data() + sizeof key);

@@ -320,6 +320,26 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         VERIFY_EMPTY(leader().clients);
     }
+    void the_reads_of_the_session_do_not_count_as_bytes_out() {
+        local::EmbeddedCluster session(*api::preset("ha"), {});
+        Watcher watch(session);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 1; }));
+
+        api::ScanRecords scan;
+        scan.topic = "orders";
+        scan.start = api::FromOldest{};
+        VERIFY_HOLDS(watch.ask(scan), api::RecordsResponse);
+
+        const auto leader = [&]() -> const api::BrokerRow& {
+            return watch.brokers[watch.partitions[{"orders", 0}].leader];
+        };
+        QVERIFY(watch.wait_for(
+            [&] { return !leader().clients.empty() && leader().clients[0].bytes_out_rate > 0; }));
+        QCOMPARE_EQ(leader().bytes_out_rate, 0.0);
+    }
     void a_replication_factor_above_the_broker_count_is_rejected_with_a_message() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);

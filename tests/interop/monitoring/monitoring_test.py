@@ -71,15 +71,15 @@ class Monitoring(unittest.TestCase):
         for _ in range(300):
             self.assertEqual(produce(self.connection, batch, b'counted'), [0])
 
-        # The window browses with this client ID, which BytesOutPerSec omits.
-        browse = ['kcat', '-b', self.bootstrap, '-X', 'client.id=riparium', '-C', '-t', 'counted', '-e', '-f', '.']
-        self.assertEqual(len(subprocess.run(browse, capture_output=True, timeout=60).stdout), 15000)
+        # BytesOutPerSec omits the window's reads, but not those of a client that takes its ID.
+        impostor = ['kcat', '-b', self.bootstrap, '-X', 'client.id=riparium', '-C', '-t', 'counted', '-e', '-f', '.']
+        self.assertEqual(len(subprocess.run(impostor, capture_output=True, timeout=60).stdout), 15000)
         self.assertEqual(len(self.ctl('consume', 'counted').splitlines()), 15000)
 
         self.ctl('group', 'reset', 'late', '--topic', 'counted', '--to-offset', 4000)
         self.assertEqual(until(lambda: [p['value'] for p in json_lines(self.data_dir, 'metrics', 'SumOffsetLag') if p['value'] >= 11000], 'lag'), [11000])
 
-        for metric, expected in ('BytesInPerSec', 300 * len(batch)), ('MessagesInPerSec', 15000), ('BytesOutPerSec', 300 * len(batch)):
+        for metric, expected in ('BytesInPerSec', 300 * len(batch)), ('MessagesInPerSec', 15000), ('BytesOutPerSec', 600 * len(batch)):
             until(lambda: total(self.data_dir, metric, '--topic', 'counted') >= expected, metric)
             self.assertEqual(total(self.data_dir, metric, '--topic', 'counted'), expected)
 

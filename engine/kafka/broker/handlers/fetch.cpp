@@ -1,6 +1,5 @@
 #include "kafka/broker/handlers/fetch.h"
 
-#include "api/analysis/internal.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
 #include "kafka/broker/meter.h"
@@ -209,8 +208,7 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
     }
 
     broker_.remote_reads().buffer().on_response(fetch.connection);
-    const auto& client_id = fetch.request.header().client_id;
-    const bool is_browsing = client_id && api::is_browsing_client(*client_id); // Decision 0161.
+    const bool is_browsing = Clients::is_browsing(fetch.request.connection(), fetch.request.header());
 
     base::Duration partition_throttle{}; // The throttle time from the per-partition throughput limit.
     for (const replica::FetchRead& part : read.parts) {
