@@ -548,6 +548,30 @@ private slots:
         group.api = "DescribeGroups";
         QVERIFY(!ui::accessToAllow(group, {topic}, {}));
     }
+    void a_denied_client_cannot_put_a_wildcard_into_the_proposal() {
+        const api::AccessRefused write = refusal(api::RefusalCause::acl_missing);
+        for (const char* name : {"*", " * "}) {
+            api::AccessRefused planted = write;
+            planted.resource = {api::ResourceKind::transactional_id, name, api::PatternKind::literal};
+
+            const ui::Access access = ui::accessToAllow(write, {planted}, name).value();
+            VERIFY_EMPTY(access.transactionalId);
+            VERIFY_EMPTY(access.group);
+
+            const api::Acl single = ui::aclsToAllow(planted).at(0);
+            VERIFY_EMPTY(single.resource.name);
+        }
+    }
+    void the_output_topic_of_an_application_is_not_proposed_for_reading() {
+        const api::AccessRefused write = refusal(api::RefusalCause::acl_missing);
+        api::AccessRefused join = write;
+        join.operation = api::Operation::read;
+        join.resource = {api::ResourceKind::group, "billing", api::PatternKind::literal};
+
+        const ui::Access access = ui::accessToAllow(join, {write, join}, {}).value();
+        QCOMPARE(access.intent, ui::ClientRole::consume);
+        VERIFY_EMPTY(access.topic);
+    }
     void the_first_acl_of_a_topic_warns_that_it_restricts_access() {
         SecurityPageFixture rig;
         ui::AllowDialog dialog(*rig.cluster, {}, {u"User:alice"_s});

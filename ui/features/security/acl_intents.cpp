@@ -3,6 +3,8 @@
 #include "api/acl_text.h"
 #include "api/events/security_events.h"
 
+#include <QString>
+
 #include <algorithm>
 #include <initializer_list>
 
@@ -24,28 +26,41 @@ struct AclListBuilder {
     }
 };
 
-/// Adds what a denial tells about its client. Returns false if neither a producer nor a consumer needs the
-/// request.
-bool learnAccess(Access& access, const api::AccessRefused& denial) {
+/// The denied client has chosen the name, so it must not become the wildcard of an ACL.
+std::string withoutAclWildcard(const std::string& name, const char* wildcard = "*") {
+    const bool isWildcard = QString::fromStdString(name).trimmed() == QLatin1StringView(wildcard);
+    return isWildcard ? std::string() : name;
+}
+
+/// Whether a producer or a consumer needs the denied request.
+bool isNeededByRole(const api::AccessRefused& denial) {
     constexpr std::string_view lookups[] = {"Metadata", "FindCoordinator", "OffsetFetch", "ListOffsets"};
     if (denial.cause != api::RefusalCause::acl_missing || !denial.resource) return false;
+    if (denial.operation == Operation::describe) return std::ranges::count(lookups, denial.api) > 0;
 
-    const bool reads = denial.operation == Operation::read;
-    const bool writes =
-        denial.operation == Operation::write || denial.operation == Operation::idempotent_write;
-    const bool looksUp =
-        denial.operation == Operation::describe && std::ranges::count(lookups, denial.api) > 0;
-    if (!reads && !writes && !looksUp) return false;
+    return denial.operation == Operation::read || denial.operation == Operation::write ||
+           denial.operation == Operation::idempotent_write;
+}
 
+/// Nullopt if both roles send the request. REQUIRES: isNeededByRole().
+std::optional<ClientRole> roleOfDenial(const api::AccessRefused& denial) {
     const ResourceKind kind = denial.resource->kind;
-    if (kind == ResourceKind::topic) access.topic = denial.resource->name;
-    if (kind == ResourceKind::group) access.group = denial.resource->name;
-    if (kind == ResourceKind::transactional_id) access.transactionalId = denial.resource->name;
+    if (denial.operation == Operation::read || kind == ResourceKind::group || denial.api == "ListOffsets")
+        return ClientRole::consume;
+    if (denial.operation != Operation::describe || kind == ResourceKind::transactional_id)
+        return ClientRole::produce;
+    return std::nullopt;
+}
 
-    if (reads || kind == ResourceKind::group || denial.api == "ListOffsets")
-        access.intent = ClientRole::consume;
-    if (writes || kind == ResourceKind::transactional_id) access.intent = ClientRole::produce;
-    return true;
+/// Adds what a denial tells about its client. REQUIRES: isNeededByRole().
+void learnAccess(Access& access, const api::AccessRefused& denial) {
+    const ResourceKind kind = denial.resource->kind;
+    const std::string name = withoutAclWildcard(denial.resource->name);
+    if (kind == ResourceKind::topic) access.topic = name;
+    if (kind == ResourceKind::group) access.group = name;
+    if (kind == ResourceKind::transactional_id) access.transactionalId = name;
+
+    access.intent = roleOfDenial(denial).value_or(access.intent);
 }
 
 } // namespace
@@ -53,17 +68,24 @@ bool learnAccess(Access& access, const api::AccessRefused& denial) {
 std::optional<Access> accessToAllow(const api::AccessRefused& refused,
                                     const std::vector<api::AccessRefused>& denials,
                                     const std::string& group) {
+    if (!isNeededByRole(refused)) return std::nullopt;
+
+    const std::optional<ClientRole> role = roleOfDenial(refused);
     Access access{.intent = group.empty() ? ClientRole::produce : ClientRole::consume,
-                  .principal = refused.principal,
-                  .group = group};
+                  .principal = withoutAclWildcard(refused.principal, "User:*"),
+                  .group = withoutAclWildcard(group)};
+
     for (const api::AccessRefused& other : denials) {
         const bool isSameClient = other.principal == refused.principal &&
                                   other.client_id == refused.client_id && other.process == refused.process;
-        if (isSameClient) learnAccess(access, other);
+        if (!isSameClient || !isNeededByRole(other)) continue;
+
+        // An application can read one topic and write another.
+        if (!role || roleOfDenial(other).value_or(*role) == *role) learnAccess(access, other);
     }
 
     // The chosen denial comes last, so that it decides.
-    if (!learnAccess(access, refused)) return std::nullopt;
+    learnAccess(access, refused);
     return access;
 }
 
@@ -107,7 +129,10 @@ std::vector<api::Acl> aclsFor(const Access& access) {
 
 std::vector<api::Acl> aclsToAllow(const api::AccessRefused& refused) {
     if (refused.cause != api::RefusalCause::acl_missing || !refused.operation || !refused.resource) return {};
-    return {{*refused.resource, refused.principal, "*", *refused.operation, true}};
+
+    ResourcePattern resource = *refused.resource;
+    resource.name = withoutAclWildcard(resource.name);
+    return {{resource, withoutAclWildcard(refused.principal, "User:*"), "*", *refused.operation, true}};
 }
 
 } // namespace ui

@@ -34,7 +34,7 @@ struct Access {
 std::vector<api::Acl> aclsFor(const Access& access);
 /// The role that a denied producer or consumer needs, or nothing for another request. A client stops at its
 /// first denial, so the role and the other names come from all its `denials`, and from its `group` if it has
-/// one.
+/// one. Here and below, a name that would be a wildcard is left empty.
 std::optional<Access> accessToAllow(const api::AccessRefused& refused,
                                     const std::vector<api::AccessRefused>& denials, const std::string& group);
 /// The ACL that would have allowed the denied request. Empty if no ACL can.
