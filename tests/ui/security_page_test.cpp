@@ -242,6 +242,16 @@ private slots:
         VERIFY_CONTAINS(table(), u"denied on topic orders: write from 10.0.0.7 · topic orders: read\r");
         VERIFY_CONTAINS(table(), u"super user");
     }
+    void without_an_authorizer_every_user_has_all_rights() {
+        SecurityPageFixture rig;
+        ui::UsersTab tab(*rig.cluster);
+        tab.show();
+
+        rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::UsersResponse{{{"alice", {}}}});
+        rig.answer(rig.sent<api::DescribeAcls>().at(0).first,
+                   api::Failed{kafka::ErrorCode::security_disabled, "No Authorizer is configured."});
+        VERIFY_CONTAINS(tab.findChild<ui::DataTable*>()->csv(), "all operations");
+    }
     void a_user_whose_acls_are_refused_is_reported_as_added() {
         SecurityPageFixture rig;
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);

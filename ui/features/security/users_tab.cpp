@@ -9,6 +9,7 @@
 #include "ui/features/security/security_list.h"
 #include "ui/features/security/user_dialog.h"
 
+#include <algorithm>
 #include <set>
 
 namespace ui {
@@ -20,15 +21,19 @@ namespace {
 enum class UserColumn { user, mechanisms, rights };
 
 /// "topic orders: read, write" for each resource and host of the ACLs that apply to the principal.
-QStringList aclPhrasesOf(const std::string& principal, const std::vector<api::Acl>& acls) {
+QStringList aclPhrasesOf(const std::string& principal, const std::vector<api::Acl>& aclsByPrincipal) {
+    constexpr qsizetype maxPhrases = 30; // More would not fit in a tooltip.
+
     std::map<std::tuple<bool, api::ResourcePattern, std::string>, std::set<api::Operation>> grouped;
-    for (const api::Acl& acl : acls) {
-        if (acl.principal == principal || acl.principal == "User:*")
+    for (const std::string& name : {principal, std::string("User:*")}) {
+        for (const api::Acl& acl : std::ranges::equal_range(aclsByPrincipal, name, {}, &api::Acl::principal))
             grouped[{acl.allow, acl.resource, acl.host}].insert(acl.operation);
     }
 
     QStringList phrases;
     for (const auto& [key, operations] : grouped) {
+        if (phrases.size() == maxPhrases) return phrases << UsersTab::tr("more on the ACLs tab");
+
         const auto& [allows, resource, host] = key;
         QStringList names;
         for (const api::Operation operation : operations) names << operationText(operation);
@@ -38,6 +43,12 @@ QStringList aclPhrasesOf(const std::string& principal, const std::vector<api::Ac
         phrases << (host == "*" ? phrase : UsersTab::tr("%1 from %2").arg(phrase, qt(host)));
     }
     return phrases;
+}
+
+QString rightsWithoutAclList(const api::Failed& failed) {
+    if (failed.code == kafka::ErrorCode::security_disabled)
+        return UsersTab::tr("all operations: the cluster has no authorizer");
+    return UsersTab::tr("The ACLs cannot be read: %1").arg(failureMessage(failed));
 }
 
 } // namespace
@@ -87,8 +98,12 @@ void UsersTab::readAcls() {
     cluster_.bridge().submit(api::DescribeAcls{}, this, [this](const api::ResponseBody& response) {
         isReadingAcls_ = false;
         const auto* failed = response.get_if<api::Failed>();
-        aclFailure_ = failed ? failureMessage(*failed) : QString();
-        if (const auto* result = response.get_if<api::AclsResponse>()) acls_ = result->acls;
+        aclFailure_ = failed ? rightsWithoutAclList(*failed) : QString();
+
+        if (const auto* result = response.get_if<api::AclsResponse>()) {
+            acls_ = result->acls;
+            std::ranges::sort(*acls_, {}, &api::Acl::principal);
+        }
 
         if (list_->poller().hasResponse()) showUsers();
     });
@@ -98,7 +113,7 @@ QStringList UsersTab::rightsOf(const std::string& user) const {
     const api::SecurityRow& security = cluster_.bridge().cluster().security;
     const std::string principal = "User:" + user;
     if (std::ranges::count(security.admins, principal) > 0) return {tr("super user: all operations")};
-    if (!aclFailure_.isEmpty()) return {tr("The ACLs cannot be read: %1").arg(aclFailure_)};
+    if (!aclFailure_.isEmpty()) return {aclFailure_};
     if (!acls_) return {QString(format::none)};
 
     QStringList phrases = aclPhrasesOf(principal, *acls_);
@@ -107,7 +122,8 @@ QStringList UsersTab::rightsOf(const std::string& user) const {
         return phrases << tr("the brokers' settings may allow more");
     }
 
-    if (security.open_without_acl) phrases << tr("resources without ACLs: all operations");
+    // The widest right comes first, because the column cuts off the end.
+    if (security.open_without_acl) phrases.prepend(tr("resources without ACLs: all operations"));
     return phrases.isEmpty() ? QStringList{tr("none: no ACL allows anything")} : phrases;
 }
 

@@ -32,7 +32,7 @@ private:
     ClusterContext& cluster_;
     SecurityList* list_;
     std::vector<api::User> users_;
-    std::optional<std::vector<api::Acl>> acls_;
+    std::optional<std::vector<api::Acl>> acls_; ///< Sorted by principal.
     QString aclFailure_;
     bool isReadingAcls_ = false;
     QPushButton* connect_ = nullptr;
