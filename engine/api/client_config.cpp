@@ -1,24 +1,16 @@
 #include "api/client_config.h"
 
+#include "base/json/members.h"
 #include "base/properties.h"
 
 #include <algorithm>
-#include <boost/json/serialize.hpp>
-#include <boost/json/string.hpp>
 #include <fmt/format.h>
 
 namespace api {
 
 namespace {
 
-using Settings = std::vector<std::pair<std::string_view, std::string>>;
-
 // ---- quoting
-
-/// Returns a string literal that is valid in Python, JavaScript and Go.
-std::string in_quotes(std::string_view text) {
-    return boost::json::serialize(boost::json::string(text));
-}
 
 /// Formats a bootstrap list as quoted, comma-separated strings: "a:1", "b:2".
 std::string quoted_list(std::string_view bootstrap) {
@@ -26,7 +18,7 @@ std::string quoted_list(std::string_view bootstrap) {
     while (!bootstrap.empty()) {
         const std::string_view server = bootstrap.substr(0, bootstrap.find(','));
         bootstrap.remove_prefix(std::min(server.size() + 1, bootstrap.size()));
-        if (!server.empty()) text += (text.empty() ? "" : ", ") + in_quotes(server);
+        if (!server.empty()) text += (text.empty() ? "" : ", ") + code_literal(server);
     }
     return text;
 }
@@ -39,7 +31,8 @@ std::string protocol_of(const ClientAccess& access) {
 }
 
 std::string java_client_config(const ClientAccess& access) {
-    Settings settings{{"bootstrap.servers", access.bootstrap}, {"security.protocol", protocol_of(access)}};
+    ClientConfigLines settings{{"bootstrap.servers", access.bootstrap},
+                               {"security.protocol", protocol_of(access)}};
     if (access.encrypted && !access.authority.empty()) {
         settings.emplace_back("ssl.truststore.type", "PEM");
         settings.emplace_back("ssl.truststore.location", access.authority);
@@ -66,8 +59,9 @@ std::string java_client_config(const ClientAccess& access) {
     return text;
 }
 
-Settings librdkafka_settings(const ClientAccess& access) {
-    Settings settings{{"bootstrap.servers", access.bootstrap}, {"security.protocol", protocol_of(access)}};
+ClientConfigLines librdkafka_settings(const ClientAccess& access) {
+    ClientConfigLines settings{{"bootstrap.servers", access.bootstrap},
+                               {"security.protocol", protocol_of(access)}};
     if (access.encrypted && !access.authority.empty())
         settings.emplace_back("ssl.ca.location", access.authority);
     if (access.encrypted && !access.certificate.empty()) {
@@ -85,14 +79,20 @@ Settings librdkafka_settings(const ClientAccess& access) {
 
 std::string librdkafka_client_config(const ClientAccess& access, std::string_view head) {
     std::string text(head);
-    for (const auto& [key, value] : librdkafka_settings(access)) text += fmt::format("{}={}\n", key, value);
+    for (const auto& [key, value] : librdkafka_settings(access)) {
+        // The format has no escapes, so a line break would start another setting.
+        if (value.find_first_of("\r\n") == value.npos)
+            text += fmt::format("{}={}\n", key, value);
+        else
+            text += fmt::format("# Set {} in your code or with -X. Its value has a line break.\n", key);
+    }
     return text;
 }
 
 std::string confluent_client_config(const ClientAccess& access) {
     std::string text = "# from confluent_kafka import Producer; Producer(config)\nconfig = {\n";
     for (const auto& [key, value] : librdkafka_settings(access))
-        text += fmt::format("    \"{}\": {},\n", key, in_quotes(value));
+        text += fmt::format("    \"{}\": {},\n", key, code_literal(value));
     return text + "}\n";
 }
 
@@ -101,7 +101,7 @@ std::string python_client_config(const ClientAccess& access) {
                                    "    \"bootstrap_servers\": [{}],\n    \"security_protocol\": \"{}\",\n",
                                    quoted_list(access.bootstrap), protocol_of(access));
     const auto add = [&text](std::string_view key, std::string_view value) {
-        text += fmt::format("    \"{}\": {},\n", key, in_quotes(value));
+        text += fmt::format("    \"{}\": {},\n", key, code_literal(value));
     };
 
     if (access.encrypted && !access.authority.empty()) add("ssl_cafile", access.authority);
@@ -128,10 +128,10 @@ std::string kafkajs_client_config(const ClientAccess& access) {
     if (access.encrypted) {
         std::string files;
         if (!access.authority.empty())
-            files += fmt::format("    ca: readFileSync({}),\n", in_quotes(access.authority));
+            files += fmt::format("    ca: readFileSync({}),\n", code_literal(access.authority));
         if (!access.certificate.empty()) {
             files += fmt::format("    cert: readFileSync({0}),\n    key: readFileSync({0}),\n",
-                                 in_quotes(access.certificate));
+                                 code_literal(access.certificate));
         }
         text += files.empty() ? "  ssl: true,\n" : "  ssl: {\n" + files + "  },\n";
     }
@@ -140,8 +140,9 @@ std::string kafkajs_client_config(const ClientAccess& access) {
         std::string mechanism = access.mechanism;
         std::ranges::transform(mechanism, mechanism.begin(),
                                [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-        text += fmt::format("  sasl: {{ mechanism: {}, username: {}, password: {} }},\n",
-                            in_quotes(mechanism), in_quotes(access.user), in_quotes(access.password));
+        text +=
+            fmt::format("  sasl: {{ mechanism: {}, username: {}, password: {} }},\n", code_literal(mechanism),
+                        code_literal(access.user), code_literal(access.password));
     }
 
     return text + "}\n";
@@ -151,11 +152,11 @@ std::string go_sasl_option(const ClientAccess& access) {
     if (access.mechanism == "PLAIN") {
         return fmt::format(
             "\toptions = append(options, kgo.SASL(plain.Auth{{User: {}, Pass: {}}}.AsMechanism()))\n",
-            in_quotes(access.user), in_quotes(access.password));
+            code_literal(access.user), code_literal(access.password));
     }
     return fmt::format("\tlogin := scram.Auth{{User: {}, Pass: {}}}\n"
                        "\toptions = append(options, kgo.SASL(login.AsSha{}Mechanism()))\n",
-                       in_quotes(access.user), in_quotes(access.password),
+                       code_literal(access.user), code_literal(access.password),
                        access.mechanism == "SCRAM-SHA-256" ? "256" : "512");
 }
 
@@ -179,13 +180,13 @@ std::string go_client_config(const ClientAccess& access) {
             fmt::format("\tauthority, err := os.ReadFile({})\n\tif err != nil {{\n\t\treturn nil, err\n\t}}\n"
                         "\tencryption.RootCAs = x509.NewCertPool()\n"
                         "\tencryption.RootCAs.AppendCertsFromPEM(authority)\n",
-                        in_quotes(access.authority));
+                        code_literal(access.authority));
     }
     if (certificate) {
         body += fmt::format(
             "\tcertificate, err := tls.LoadX509KeyPair({0}, {0})\n\tif err != nil {{\n"
             "\t\treturn nil, err\n\t}}\n\tencryption.Certificates = []tls.Certificate{{certificate}}\n",
-            in_quotes(access.certificate));
+            code_literal(access.certificate));
     }
     if (access.encrypted) body += "\toptions = append(options, kgo.DialTLSConfig(encryption))\n";
     if (!access.user.empty()) body += go_sasl_option(access);
@@ -221,12 +222,25 @@ ClientConfig broker_client_config(ClientLanguage language, const ClientAccess& a
         return {"application.properties", "# src/main/resources/application.properties\n" +
                                               spring_client_text(java_client_config(access))};
     case ClientLanguage::dotnet:
-        return {"Kafka.cs", dotnet_client_text(librdkafka_client_config(access, {}), false)};
+        return {"Kafka.cs", dotnet_client_text(librdkafka_settings(access), false)};
     }
     return {};
 }
 
 } // namespace
+
+std::string code_literal(std::string_view text) {
+    // JSON allows these in a string, but they end a line of C#.
+    constexpr std::pair<std::string_view, std::string_view> line_breaks[] = {
+        {"\xC2\x85", "\\u0085"}, {"\xE2\x80\xA8", "\\u2028"}, {"\xE2\x80\xA9", "\\u2029"}};
+
+    std::string literal = base::json_text(base::Json(std::string(text)));
+    for (const auto& [bytes, escape] : line_breaks) {
+        for (auto at = literal.find(bytes); at != literal.npos; at = literal.find(bytes, at))
+            literal.replace(at, bytes.size(), escape);
+    }
+    return literal;
+}
 
 const std::vector<std::string_view>& client_languages() {
     static const std::vector<std::string_view> words{"java", "librdkafka", "kcat",   "python", "confluent",

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace api {
@@ -56,10 +57,17 @@ struct ClientConfig {
     std::string text;
 };
 ClientConfig client_config(ClientLanguage language, const ClientAccess& access);
+
+using ClientConfigLines = std::vector<std::pair<std::string, std::string>>;
+/// Splits generated "key=value" lines. It skips comments, and leaves escapes as they are.
+ClientConfigLines split_client_properties(std::string_view text);
+/// Returns a string literal that is valid in Python, JavaScript, Go and C#.
+std::string code_literal(std::string_view text);
+
 /// Converts the Java client's properties to those of Spring Boot.
 std::string spring_client_text(std::string_view java_properties);
 /// Converts librdkafka's properties to a C# class. With `iam`, the class also has the token handler.
-std::string dotnet_client_text(std::string_view librdkafka_properties, bool iam);
+std::string dotnet_client_text(const ClientConfigLines& librdkafka_properties, bool iam);
 /// The configuration text that client_config() returns when `access.iam` is set.
 std::string iam_client_text(ClientLanguage language, const ClientAccess& access);
 

@@ -4,8 +4,6 @@
 
 #include "api/client_config.h"
 
-#include "base/json/members.h"
-
 #include <algorithm>
 #include <fmt/format.h>
 
@@ -31,33 +29,29 @@ constexpr std::string_view dotnet_token_handler = R"(
     }
 )";
 
-struct PropertyLine {
-    std::string key, value;
-};
+} // namespace
 
-/// Skips comments, and leaves escapes as they are.
-std::vector<PropertyLine> property_lines_of(std::string_view text) {
-    std::vector<PropertyLine> lines;
+ClientConfigLines split_client_properties(std::string_view text) {
+    ClientConfigLines lines;
     while (!text.empty()) {
         const std::string line(text.substr(0, text.find('\n')));
         text.remove_prefix(std::min(line.size() + 1, text.size()));
 
         const std::size_t equals = line.find('=');
         if (!line.starts_with('#') && equals != line.npos)
-            lines.push_back({line.substr(0, equals), line.substr(equals + 1)});
+            lines.emplace_back(line.substr(0, equals), line.substr(equals + 1));
     }
     return lines;
 }
 
-} // namespace
-
 std::string spring_client_text(std::string_view java_properties) {
     std::string text;
-    for (auto& [key, value] : property_lines_of(java_properties)) {
-        // Spring would take "${" in a password for a placeholder.
-        if (value.find("${") != value.npos) text += "# The escaped $ needs Spring Boot 3.4 or later.\n";
-        for (auto at = value.find("${"); at != value.npos; at = value.find("${", at + 4))
-            value.insert(at, "\\\\");
+    for (auto& [key, value] : split_client_properties(java_properties)) {
+        // Spring would take "${" in a password for a placeholder, so an empty one divides it. A backslash
+        // works only from Spring Boot 3.4, and only if a "}" follows.
+        constexpr std::string_view divider = "${riparium.empty:}";
+        for (auto at = value.find("${"); at != value.npos; at = value.find("${", at + divider.size()))
+            value.insert(at + 1, divider);
 
         const std::string name = key == "bootstrap.servers"   ? "bootstrap-servers"
                                  : key == "security.protocol" ? key
@@ -67,10 +61,10 @@ std::string spring_client_text(std::string_view java_properties) {
     return text;
 }
 
-std::string dotnet_client_text(std::string_view librdkafka_properties, bool iam) {
+std::string dotnet_client_text(const ClientConfigLines& librdkafka_properties, bool iam) {
     std::string entries;
-    for (const auto& [key, value] : property_lines_of(librdkafka_properties))
-        entries += fmt::format("        [\"{}\"] = {},\n", key, base::json_text(base::Json(value)));
+    for (const auto& [key, value] : librdkafka_properties)
+        entries += fmt::format("        [\"{}\"] = {},\n", key, code_literal(value));
 
     return fmt::format(R"(// new ProducerBuilder<string, string>(Kafka.Config()).Build()
 using System.Collections.Generic;

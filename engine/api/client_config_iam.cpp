@@ -2,7 +2,6 @@
 #include "api/client_config.h"
 #include "api/commands/wire_commands.h"
 
-#include "base/json/members.h"
 #include "base/properties.h"
 
 #include <fmt/format.h>
@@ -117,8 +116,10 @@ constexpr std::string_view go_iam_ca_template = R"(	authority, err := os.ReadFil
 } // namespace
 
 std::string iam_client_text(ClientLanguage language, const ClientAccess& access) {
-    if (language == ClientLanguage::dotnet)
-        return dotnet_client_text(iam_client_text(ClientLanguage::librdkafka, access), true);
+    if (language == ClientLanguage::dotnet) {
+        const std::string librdkafka = iam_client_text(ClientLanguage::librdkafka, access);
+        return dotnet_client_text(split_client_properties(librdkafka), true);
+    }
     if (language == ClientLanguage::spring) {
         const std::string java = iam_client_text(ClientLanguage::java, access);
         const std::string requirements = java.substr(0, java.find('\n') + 1);
@@ -126,7 +127,7 @@ std::string iam_client_text(ClientLanguage language, const ClientAccess& access)
     }
 
     // Without a CA file, as on Amazon MSK, the client trusts the system's authorities.
-    const std::string quoted = base::json_text(base::Json(access.authority));
+    const std::string quoted = code_literal(access.authority);
     const auto if_ca = [&](std::string_view pattern, const std::string& path) {
         return access.authority.empty() ? std::string() : fmt::format(fmt::runtime(pattern), path);
     };

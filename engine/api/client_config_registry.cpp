@@ -5,18 +5,16 @@
 #include "api/rows/schema_registry_row.h"
 #include "base/properties.h"
 
-#include <boost/json/serialize.hpp>
-#include <boost/json/string.hpp>
 #include <fmt/format.h>
 
 namespace api {
 
 namespace {
 
-/// Formats `value` as a string literal of Python, JavaScript and Go. An empty value omits the line.
+/// Formats `value` with code_literal(). An empty value omits the line.
 std::string registry_line(std::string_view pattern, std::string_view value) {
     if (value.empty()) return {};
-    return fmt::format(fmt::runtime(pattern), boost::json::serialize(boost::json::string(value)));
+    return fmt::format(fmt::runtime(pattern), code_literal(value));
 }
 
 std::string user_info_of(const RegistryAccess& registry) {

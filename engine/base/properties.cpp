@@ -182,8 +182,9 @@ std::string property_value(std::string_view text) {
 std::string jaas_quoted(std::string_view text) {
     std::string value = "\"";
     for (const char c : text) {
-        if (c == '"' || c == '\\') value += '\\';
-        value += c;
+        // A line break would end the string in Java's StreamTokenizer.
+        if (c == '"' || c == '\\' || c == '\n' || c == '\r') value += '\\';
+        value += c == '\n' ? 'n' : c == '\r' ? 'r' : c;
     }
     return value + '"';
 }

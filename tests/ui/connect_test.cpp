@@ -72,6 +72,23 @@ private slots:
                         u"-t orders"_s);
     }
 
+    void a_user_name_or_password_cannot_add_a_setting() {
+        const api::ClientAccess access{.bootstrap = "b-1:9096",
+                                       .user = "eve\nplugin.library.paths=x",
+                                       .password = "${HOME}\xE2\x80\xA8"};
+        const auto textOf = [&](std::string_view word) {
+            return api::client_config(*api::client_language(word), access).text;
+        };
+
+        for (const std::string_view word : api::client_languages())
+            VERIFY_NOT_CONTAINS(textOf(word), "\nplugin");
+
+        VERIFY_CONTAINS(textOf("java"), "eve\\\\nplugin");
+        VERIFY_CONTAINS(textOf("dotnet"), "eve\\nplugin");
+        VERIFY_CONTAINS(textOf("dotnet"), "${HOME}\\u2028");
+        VERIFY_CONTAINS(textOf("spring"), "$${riparium.empty:}{HOME}");
+    }
+
     void iam_without_a_ca_file_uses_the_systems_authorities() {
         for (const std::string_view word : api::client_languages()) {
             const std::string text =

@@ -38,8 +38,9 @@ ClientTexts oauthClientTexts(const api::ClusterRow& cluster) {
         qt(api::registry_client_text(api::ClientLanguage::java, registry));
     const QString native = common + u"sasl.oauthbearer.method=oidc\nsasl.oauthbearer.client.id=CLIENT_ID\n"
                                     "sasl.oauthbearer.client.secret=CLIENT_SECRET\n"_s;
-    const std::string dotnet = api::dotnet_client_text(native.toStdString(), false) +
-                               api::registry_client_text(api::ClientLanguage::dotnet, registry);
+    const std::string dotnet =
+        api::dotnet_client_text(api::split_client_properties(native.toStdString()), false) +
+        api::registry_client_text(api::ClientLanguage::dotnet, registry);
 
     return {{u"Java"_s, java},
             {u"librdkafka"_s, native},
