@@ -77,7 +77,10 @@ private slots:
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.name, std::string("orders-2"));
         QCOMPARE(sent[0].second.partitions, 12);
-        VERIFY_EMPTY(sent[0].second.configs);
+
+        // The cluster has not told its default, which could be compact.
+        const decltype(api::CreateTopic::configs) shownPolicy{{"cleanup.policy", "delete"}};
+        QCOMPARE(sent[0].second.configs, shownPolicy);
 
         context.answer(sent[0].first, api::Done{});
         QVERIFY(!dialog.isVisible());

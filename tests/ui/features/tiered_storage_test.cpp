@@ -115,7 +115,8 @@ private slots:
 
         press(dialog, u"Tiered storage"_s);
         press(dialog, u"Tier within seconds"_s);
-        const decltype(api::CreateTopic::configs) expected{{"remote.storage.enable", "true"},
+        const decltype(api::CreateTopic::configs) expected{{"cleanup.policy", "delete"},
+                                                           {"remote.storage.enable", "true"},
                                                            {"local.retention.ms", "10000"},
                                                            {"segment.ms", "5000"},
                                                            {"segment.bytes", "1048576"}};

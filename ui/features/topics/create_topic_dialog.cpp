@@ -83,8 +83,7 @@ void CreateTopicDialog::showDefaults(const api::ConfigResponse& broker) {
         }
     }
 
-    if (const QString policy = valueOf("log.cleanup.policy"); !policy.isEmpty())
-        defaultCleanup_ = policy.toStdString();
+    defaultCleanup_ = valueOf("log.cleanup.policy").toStdString();
 }
 
 void CreateTopicDialog::addName() {

@@ -36,7 +36,7 @@ private:
     QSpinBox *partitions_, *replication_;
     QuantityEdit *retentionTime_, *retentionSize_, *messageSize_;
     Choice* cleanup_;
-    std::string defaultCleanup_ = "delete";
+    std::string defaultCleanup_; ///< Empty while it is unknown, so that the chosen policy is sent.
     QCheckBox* tiered_;
     TieringFields* tiering_;
     PairTable* overrides_;
