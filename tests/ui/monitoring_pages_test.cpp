@@ -224,7 +224,11 @@ private slots:
         const api::SeriesResponse ofAz{.timeseries = {{{}, {1}, "a"}}};
         QCOMPARE(ui::chartContent(byAz, ofAz, rows).caption, u"Sum of each AZ · Includes internal topics"_s);
 
-        rows.brokers[{7}].az.clear();
+        rows.cluster.external.emplace();
+        rows.brokers[{7}] = {.id = 7, .az = api::unknown_az, .state = api::NodeState::offline};
+        QVERIFY(ui::canChartAzs(rows));
+
+        rows.brokers[{7}] = {.id = 7, .az = api::default_az, .state = api::NodeState::online};
         api::ReadSeries withoutRacks{{"CpuIdle"}};
         ui::applyBrokerView(withoutRacks, ui::BrokerView::azs, rows);
         QCOMPARE(withoutRacks.limit, 5);

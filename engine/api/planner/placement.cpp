@@ -15,11 +15,6 @@ namespace {
 /// An external broker can report any size. With this cap of 64 TiB, no realistic sum overflows.
 constexpr std::int64_t max_replica_bytes = 1LL << 46;
 
-std::string known_az(const RowStore& rows, const std::string& az) {
-    const bool is_placeholder = rows.cluster.external && (az == default_az || az == unknown_az);
-    return is_placeholder ? std::string() : az;
-}
-
 Placement::Broker placed_broker(const RowStore& rows, const BrokerRow& row, const Reach& reach) {
     Placement::Broker broker;
     broker.id = row.id;
@@ -90,6 +85,11 @@ void complete_move(Placement& placement, Placement::Partition& partition,
 }
 
 } // namespace
+
+std::string known_az(const RowStore& rows, const std::string& az) {
+    const bool is_placeholder = rows.cluster.external && (az == default_az || az == unknown_az);
+    return is_placeholder ? std::string() : az;
+}
 
 std::optional<double> Placement::Broker::disk_usage(double more_bytes) const {
     if (!disk_used || disk_size.value_or(0) <= 0) return std::nullopt;

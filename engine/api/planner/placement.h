@@ -72,6 +72,9 @@ Placement placement_after(Placement placement, const ClusterPlan& plan);
 /// Applies placement_after() to the AZs, brokers and assignments of the rows, as the input of what_if().
 RowStore rows_after(RowStore rows, const ClusterPlan& plan);
 
+/// Returns the AZ of a node's row, or an empty string for default_az and unknown_az of an external cluster.
+std::string known_az(const RowStore& rows, const std::string& az);
+
 /// Returns the ID for a new broker: the one above all others or, if that is too high, the lowest free one.
 std::int32_t next_broker_id(const ClusterLayout& layout);
 

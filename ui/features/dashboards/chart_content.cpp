@@ -1,5 +1,6 @@
 #include "ui/features/dashboards/chart_content.h"
 
+#include "api/planner/placement.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/catalogue.h"
 #include "ui/core/models/metric_text.h"
@@ -25,7 +26,7 @@ struct ChartContent {
 };
 
 QString chartLineName(const api::TimeSeries& line) {
-    if (line.az && line.az->empty()) return ChartContent::tr("Removed brokers");
+    if (line.az && line.az->empty()) return ChartContent::tr("Other brokers");
     if (line.az) return ChartContent::tr("AZ %1").arg(qt(*line.az));
 
     const QString name = seriesName(line.series);
@@ -88,7 +89,11 @@ bool hasManyBrokers(const api::RowStore& rows) {
 
 bool canChartAzs(const api::RowStore& rows) {
     std::set<std::string> azs;
-    for (const auto& [key, broker] : rows.brokers) azs.insert(broker.az);
+    for (const auto& [key, broker] : rows.brokers) {
+        // Kafka's metadata has no rack for a broker that is down.
+        const std::string az = api::known_az(rows, broker.az);
+        if (!az.empty() || broker.state == api::NodeState::online) azs.insert(az);
+    }
     return !azs.contains({}) && azs.size() > 1 && std::ssize(azs) <= style::seriesColorCount;
 }
 
@@ -98,7 +103,7 @@ void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowSt
 
     if (view == BrokerView::azs && canChartAzs(rows)) {
         for (const auto& [key, broker] : rows.brokers)
-            request.az_of_broker[metrics::broker_dimension(key.id)] = broker.az;
+            request.az_of_broker[metrics::broker_dimension(key.id)] = api::known_az(rows, broker.az);
     } else {
         request.limit = view == BrokerView::all ? api::ReadSeries::max_limit : topBrokerCount;
     }

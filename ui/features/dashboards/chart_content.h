@@ -14,7 +14,7 @@ inline constexpr int topBrokerCount = 5;
 
 /// Whether a line for each broker would be hard to read.
 bool hasManyBrokers(const api::RowStore& rows);
-/// Whether every broker has an AZ, and there are few enough AZs for a chart. Otherwise `azs` acts as `top`.
+/// Whether each live broker has an AZ, and the AZs are few enough for a chart. If not, `azs` acts as `top`.
 bool canChartAzs(const api::RowStore& rows);
 /// Sets the limit and the AZs of the request.
 void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowStore& rows);

@@ -1,6 +1,7 @@
 #include "ui/features/partitions/partition_matrix.h"
 
 #include "api/analysis/internal.h"
+#include "api/planner/placement.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/models/partition_text.h"
@@ -78,7 +79,7 @@ void PartitionMatrix::buildTiles(const api::RowStore& rows, const Filter& matche
     const api::Reach reach(rows);
     std::map<std::int32_t, Tile> byBroker;
     for (const auto& [id, counts] : api::replica_counts_by_broker(rows))
-        byBroker[id] = {id, rows.brokers.at({id}).az, reach.online(id), counts};
+        byBroker[id] = {id, api::known_az(rows, rows.brokers.at({id}).az), reach.online(id), counts};
 
     keys_.clear();
     for (const auto& [key, row] : rows.partitions) {
@@ -321,7 +322,7 @@ void PartitionMatrix::paintEvent(QPaintEvent* event) {
     for (std::size_t i = 0; i < azs_.size(); ++i) {
         const style::AzColors& colors = style::azColors(style::azIndex(azs_[i]));
         const QRect box = layout_.azLabels[i].translated(-scrollOffset());
-        const QString name = azs_[i].empty() ? tr("No rack") : tr("AZ %1").arg(qt(azs_[i]));
+        const QString name = azs_[i].empty() ? tr("No known rack") : tr("AZ %1").arg(qt(azs_[i]));
 
         painter.fillRect(box, colors.tint);
         painter.setPen(colors.text);
