@@ -205,6 +205,39 @@ private slots:
         QCOMPARE(chart->pos(), QPoint());
     }
 
+    void a_drag_ends_if_the_release_was_lost() {
+        MonitoringFixture f(u"dashboards"_s);
+        ui::TimeChart* chart = f.charts()[0];
+        beginChartDrag(chart, {40, 12}, {chart->width(), 30});
+
+        const QPoint at(40, 12);
+        QMouseEvent hover(QEvent::MouseMove, at, chart->mapToGlobal(at), Qt::NoButton, Qt::NoButton, {});
+        QApplication::sendEvent(chart, &hover);
+        QTest::mouseRelease(chart, Qt::LeftButton);
+        QCOMPARE(chart->pos(), QPoint());
+    }
+
+    void the_latest_values_return_when_the_cursor_has_scrolled_out() {
+        ui::TimeChart chart(u"Lag"_s, {[](double value) { return QString::number(value); }});
+        chart.setCrosshair(100);
+        chart.setContent({.from = 101, .timeseries = {{u"orders"_s, 0, {5, 6, 7}}}});
+        QCOMPARE(chart.accessibleDescription(), u"orders 7"_s);
+    }
+
+    void a_damaged_layout_leaves_the_default_one() {
+        metrics::Dashboard expected = ui::standardDashboard(u"cluster"_s, {});
+        ui::resetChartSizes(expected);
+
+        const MonitoringFixture f(u"dashboards"_s);
+        for (const metrics::Chart& damaged :
+             {metrics::Chart{{}, {"NoSuchMetric"}}, metrics::Chart{{}, {"CpuIdle"}, {}, {0, -1}}}) {
+            ui::saveBuiltInLayout(u"damaged"_s, {damaged});
+            metrics::Dashboard board = expected;
+            ui::restoreBuiltInLayout(u"damaged"_s, board);
+            QCOMPARE(metrics::print_dashboard(board), metrics::print_dashboard(expected));
+        }
+    }
+
     void a_dashboard_file_has_the_sizes_and_an_impossible_one_is_refused() {
         metrics::Dashboard board{"mine", {{"In", {"BytesInPerSec"}, {}, {12, 14}}}};
         QCOMPARE(metrics::parse_dashboard(metrics::print_dashboard(board))->charts.at(0).size.height, 14);

@@ -106,6 +106,9 @@ void TimeChart::setContent(Content content) {
     if (std::ranges::count(content_.timeseries, isolatedSeries_, &TimeSeries::name) == 0)
         isolatedSeries_.clear();
 
+    // A crosshair that was set by keyboard scrolls out of the plot, where it has no values.
+    if (crosshair_ && *crosshair_ < content_.from) crosshair_.reset();
+
     QStringList descriptions;
     legendEntryWidth_ = 1;
     for (const TimeSeries& series : content_.timeseries) {

@@ -198,8 +198,13 @@ void restoreBuiltInLayout(const QString& key, metrics::Dashboard& board) {
 }
 
 QByteArray dashboardToPng(const std::vector<TimeChart*>& charts) {
-    QImage image(chartsBoundingRect(charts).size() * 2, QImage::Format_RGB32);
-    image.setDevicePixelRatio(2);
+    // QPainter draws nothing beyond 32,767 pixels, which a column of tall charts would exceed.
+    constexpr double maxHeight = 32'000;
+    const QSize size = chartsBoundingRect(charts).size();
+    const double scale = std::min(2.0, maxHeight / size.height());
+
+    QImage image(size * scale, QImage::Format_RGB32);
+    image.setDevicePixelRatio(scale);
     drawDashboard(image, charts);
     QBuffer file;
     image.save(&file, "PNG");

@@ -376,7 +376,11 @@ bool ChartGrid::eventFilter(QObject* watched, QEvent* event) {
     case QEvent::MouseButtonDblClick:
         return handlePress(chart, watched, *static_cast<QMouseEvent*>(event));
     case QEvent::MouseMove: {
-        const QPoint pointer = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
+        // The release is lost if a shortcut has opened another page or a popup.
+        const auto* mouse = static_cast<QMouseEvent*>(event);
+        if (!mouse->buttons().testFlag(Qt::LeftButton)) endDrag(false);
+
+        const QPoint pointer = mouse->globalPosition().toPoint();
         if (drag_) dragTo(*drag_, widget()->mapFromGlobal(pointer));
 
         const bool canMove = !maximised_ && chart->titleBar().contains(chart->mapFromGlobal(pointer));
