@@ -11,6 +11,7 @@
 
 #include <QElapsedTimer>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -263,6 +264,22 @@ private slots:
         QTest::keyClick(matrix, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(f.table()->currentIndex().siblingAtColumn(0).data().toString(), u"clicks-1"_s);
+    }
+    void brokers_are_listed_by_number_and_a_drained_one_stops_filtering() {
+        PartitionsPageFixture f;
+        f.session().feed().put(row("clicks", 0, {10}, {10}, 10));
+        f.cluster.bridge().drainNow();
+        f.cluster.go(u"partitions"_s, {u"broker"_s, u"10"_s});
+
+        const auto* brokers = f.window().findChild<QListWidget*>(u"partitionGroups"_s);
+        const QAbstractItemModel* shown = f.table()->model();
+        QCOMPARE(brokers->currentRow(), brokers->count() - 1);
+        QCOMPARE(shown->rowCount(), 1);
+
+        f.session().feed().put(row("clicks", 0, {11}, {11}, 11));
+        f.cluster.bridge().drainNow();
+        QTRY_COMPARE(brokers->currentRow(), -1);
+        QCOMPARE(shown->rowCount(), 9);
     }
     void no_column_is_cut_and_the_export_has_all_of_them() {
         PartitionsPageFixture f;

@@ -343,18 +343,19 @@ void PartitionsPage::refresh() {
 
 void PartitionsPage::refreshGroups() {
     struct Group {
-        QString name;
+        QString id, name;
         qint64 all = 0, bad = 0;
     };
 
-    std::map<QString, Group> groups;
+    std::map<std::pair<std::int32_t, QString>, Group> groups; // By broker ID, so that 2 is before 10.
     const api::RowStore& rows = cluster_.bridge().rows();
     for (const auto& [key, row] : rows.partitions) {
         if (model_.isHidden(row)) continue;
         const bool bad = model_.stateOf(row) != PartitionState::healthy;
 
         const auto add = [&](const QString& id, const QString& name) {
-            Group& group = groups[id];
+            Group& group = groups[{groupBy_ == Grouping::broker ? id.toInt() : 0, id}];
+            group.id = id;
             group.name = name;
             ++group.all;
             group.bad += bad ? 1 : 0;
@@ -374,20 +375,24 @@ void PartitionsPage::refreshGroups() {
         for (std::size_t i = 0; i < groups.size(); ++i) groups_->addItem(QString());
     }
 
-    int line = 0;
-    for (const auto& [id, group] : groups) {
+    int line = 0, keptLine = -1;
+    for (const auto& [order, group] : groups) {
         QListWidgetItem* item = groups_->item(line++);
         const QString text = group.bad > 0 ? u"%1   ⚠ %2 / %3"_s.arg(group.name, format::number(group.bad),
                                                                      format::number(group.all))
                                            : u"%1   %2"_s.arg(group.name, format::number(group.all));
         if (item->text() != text) item->setText(text);
 
-        item->setData(Qt::UserRole, id);
+        item->setData(Qt::UserRole, group.id);
         item->setToolTip(tr("%1 of %2 partition(s) are not healthy", nullptr, format::plural(group.all))
                              .arg(group.bad)
                              .arg(group.all));
-        if (id == kept) groups_->setCurrentItem(item);
+        if (group.id == kept) keptLine = line - 1;
     }
+
+    // The filter must not outlast a deleted topic or a drained broker.
+    groups_->setCurrentRow(keptLine);
+    if (keptLine < 0 && !kept.isEmpty()) filterByGroup();
 }
 
 void PartitionsPage::setGrouping(Grouping grouping) {
