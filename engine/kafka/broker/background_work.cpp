@@ -17,6 +17,11 @@ boost::asio::thread_pool& worker_thread() {
     return pool;
 }
 
+boost::asio::thread_pool& lookup_thread() {
+    static boost::asio::thread_pool pool(1);
+    return pool;
+}
+
 } // namespace
 
 /// Shared with the worker thread.
@@ -58,13 +63,15 @@ BackgroundWork::Task BackgroundWork::store(Task done) {
     };
 }
 
-void BackgroundWork::run(Task work, Task done) {
-    boost::asio::post(worker_thread(),
-                      [mailbox = mailbox_, work = std::move(work), schedule = store(std::move(done))] {
-                          platform::set_thread_name("worker");
-                          if (mailbox->open()) work();
-                          schedule();
-                      });
+void BackgroundWork::run(Task work, Task done, Thread thread) {
+    const bool is_lookup = thread == Thread::lookup;
+    boost::asio::post(
+        is_lookup ? lookup_thread() : worker_thread(),
+        [is_lookup, mailbox = mailbox_, work = std::move(work), schedule = store(std::move(done))] {
+            platform::set_thread_name(is_lookup ? "lookup" : "worker");
+            if (mailbox->open()) work();
+            schedule();
+        });
 }
 
 void BackgroundWork::yield(Task done) {

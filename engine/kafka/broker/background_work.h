@@ -23,14 +23,17 @@ class BackgroundWork {
 public:
     using Task = std::function<void()>;
 
+    /// Process lookups have their own thread, so that they and large batches do not wait for each other.
+    enum class Thread { worker, lookup };
+
     explicit BackgroundWork(net::Loop& loop);
     ~BackgroundWork();
     BackgroundWork(const BackgroundWork&) = delete;
     BackgroundWork& operator=(const BackgroundWork&) = delete;
 
-    /// Runs `work` on the worker thread, then `done` on the loop. `work` may outlive the broker, so it must
+    /// Runs `work` on `thread`, then `done` on the loop. `work` may outlive the broker, so it must
     /// own everything that it uses.
-    void run(Task work, Task done);
+    void run(Task work, Task done, Thread thread = Thread::worker);
     /// Runs `done` in a later turn, after the responses of this turn were sent.
     void yield(Task done);
 

@@ -104,6 +104,8 @@ base::Result<> Broker::start() {
     interceptor_.emplace(*this, services_.observer.request_capture(), resume);
 
     background_ = std::make_unique<BackgroundWork>(services_.loop);
+    process_lookups_ =
+        std::make_unique<ProcessLookups>(services_.loop, std::bind_front(&Broker::on_frame, this));
     if (config_.remote_store) {
         remote_pools_ = std::make_unique<RemoteThreadPools>(services_);
         remote_log_manager_ = std::make_unique<RemoteLogManager>(*this, *remote_pools_);
@@ -224,6 +226,7 @@ void Broker::close(std::function<void()> stopped) {
 void Broker::destroy_components() {
     stop_timer_.cancel();
     early_requests_.clear();
+    process_lookups_.reset();
     background_.reset();
     remote_log_manager_.reset();
     if (fetchers_) fetchers_->stop();
@@ -284,6 +287,8 @@ void Broker::on_frame(net::Exchange exchange, base::Buffer frame) {
 }
 
 void Broker::serve(net::Exchange exchange, base::Buffer frame) {
+    if (process_lookups_->hold(exchange, frame)) return;
+
     const base::Caller& caller = exchange.connection().caller;
     if (caller.protocol == base::SecurityProtocol::ssl && caller.principal != base::Principal())
         grants_.logged_in(caller, "SSL");

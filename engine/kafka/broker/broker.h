@@ -22,6 +22,7 @@
 #include "kafka/broker/log/log_manager.h"
 #include "kafka/broker/logins.h"
 #include "kafka/broker/meter.h"
+#include "kafka/broker/process_lookups.h"
 #include "kafka/broker/quotas/capacity.h"
 #include "kafka/broker/quotas/client_accounting.h"
 #include "kafka/broker/quotas/client_quotas.h"
@@ -233,6 +234,7 @@ private:
     std::vector<EarlyRequest> early_requests_; ///< Held until caught_up_ is set.
     std::shared_ptr<ControllerChannel> channel_;
     std::unique_ptr<BackgroundWork> background_;
+    std::unique_ptr<ProcessLookups> process_lookups_;
     std::unique_ptr<ProduceHandler> produce_;
     std::unique_ptr<FetchHandler> fetch_;
     std::unique_ptr<RemoteReads> remote_reads_;

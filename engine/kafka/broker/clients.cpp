@@ -3,7 +3,6 @@
 #include "api/analysis/internal.h"
 #include "io/net/connection.h"
 #include "io/net/faults/links.h"
-#include "io/net/peer_user.h"
 #include "kafka/metadata/image.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/messages/api_versions.h"
@@ -44,29 +43,12 @@ void Clients::record_software(net::Connection& connection, const wire::RequestHe
     connect(connection, {header.client_id.value_or(""), software, version});
 }
 
-std::int32_t Clients::find_process(const net::Connection& connection) {
-    // A search takes milliseconds on the broker's loop. After a burst, searches get one part in
-    // `repayment_factor` of its time, so that a flood of connections cannot stall it.
-    constexpr int repayment_factor = 50;
-    constexpr base::Duration max_burst = std::chrono::milliseconds(200);
-
-    const base::Instant start = std::chrono::steady_clock::now();
-    if (searches_repaid_at_ > start + max_burst * repayment_factor) return 0;
-
-    const net::Peer peer = net::identify_peer_process(connection.local(), connection.remote());
-    const base::Duration spent = std::chrono::steady_clock::now() - start;
-    searches_repaid_at_ = std::max(searches_repaid_at_, start) + spent * repayment_factor;
-
-    return peer.kind == net::PeerKind::stranger || peer.kind == net::PeerKind::proxy ? 0 : peer.pid;
-}
-
 void Clients::connect(net::Connection& connection, api::ClientName name) {
     name.listener = connection.listener();
     name.principal = connection.caller.principal.text();
     if (api::is_default_client_id(name.id)) {
-        if (!connection.peer_process) connection.peer_process = find_process(connection);
         name.host = connection.remote().host;
-        name.process = *connection.peer_process;
+        name.process = connection.peer_process.value_or(0);
     }
 
     std::shared_ptr<Client>& client = clients_[name];

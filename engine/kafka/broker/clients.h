@@ -79,14 +79,11 @@ public:
 
 private:
     void connect(net::Connection& connection, api::ClientName name);
-    /// Returns 0 if the process is unknown.
-    std::int32_t find_process(const net::Connection& connection);
 
     /// Connections share ownership (net::Connection::user). A client that none refers to is removed by the
     /// next read().
     std::map<api::ClientName, std::shared_ptr<Client>> clients_;
-    base::Instant searches_repaid_at_{}; ///< See find_process().
-    std::size_t flows_ = 0;              ///< The entries that record_flow() has added in the current second.
+    std::size_t flows_ = 0; ///< The entries that record_flow() has added in the current second.
 };
 
 } // namespace broker

@@ -1,6 +1,8 @@
 """Checks `status --check` on a local and an external cluster: stalled groups, clients without a name, and best practices."""
 import json
 import os
+import socket
+import struct
 import subprocess
 import sys
 import time
@@ -8,6 +10,7 @@ import unittest
 
 import confluent_kafka
 
+from harness.raw import first_address
 from harness.server import CTL, Folder, Server, run_cli
 from harness.waiting import until, until_equal
 
@@ -99,6 +102,19 @@ class StatusCheck(unittest.TestCase):
         until_equal(states, expected)
         until(lambda: 'at 127.0.0.1 cannot connect (tls_on_plaintext' in self.server.ctl('status'), 'the TLS client')
         self.assertEqual(self.check(self.local)['check_failures'], ['client_unhealthy'])
+
+    def test_requests_that_wait_for_the_process_lookup_are_answered_in_order(self):
+        api_versions, no_client_id = 18, -1
+        connections = [self.enterContext(socket.create_connection(first_address(self.server.bootstrap), 30)) for _ in range(100)]
+        for connection in connections:
+            connection.sendall(b''.join(struct.pack('>ihhih', 10, api_versions, 0, number, no_client_id) for number in range(3)))
+
+        for connection in connections:
+            with connection.makefile('rb') as responses:
+                for number in range(3):
+                    size, correlation_id = struct.unpack('>ii', responses.read(8))
+                    responses.read(size - 4)
+                    self.assertEqual(correlation_id, number)
 
     def test_a_cluster_that_cannot_be_read_fails_the_check(self):
         self.server.ctl('stop')
