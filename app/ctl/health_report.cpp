@@ -18,54 +18,48 @@ namespace {
 
 // ---- reading
 
-/// Removes the groups that commit, or are deleted, within api::commit_wait_ms.
-base::Result<> remove_committing_groups(BlockingSession& session, const api::RowStore& rows,
-                                        std::vector<api::StalledGroup>& stalled) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(api::commit_wait_ms));
-    const auto later = session.request<api::GroupsResponse>(api::DescribeGroups{});
-    if (!later) return later.error();
+base::Result<> watch_commits(BlockingSession& session, api::CommitCheck& check) {
+    using Milliseconds = std::chrono::milliseconds;
+    const base::Instant start = std::chrono::steady_clock::now();
 
-    std::erase_if(stalled, [&](const api::StalledGroup& group) {
-        const auto now = std::ranges::find(later->groups, group.id, &api::Group::id);
-        if (now == later->groups.end()) return !later->is_partial;
+    for (base::Duration watched{}; watched < Milliseconds(check.wait_ms());) {
+        std::this_thread::sleep_for(Milliseconds(api::CommitCheck::poll_interval_ms));
+        watched = std::chrono::steady_clock::now() - start;
 
-        constexpr auto offset = &api::GroupOffset::offset;
-        return !now->details_unknown &&
-               !std::ranges::equal(rows.groups.at({group.id}).offsets, now->offsets, {}, offset, offset);
-    });
+        const auto groups = session.request<api::GroupsResponse>(api::DescribeGroups{});
+        if (!groups) return groups.error();
+        const auto ends = session.request<api::OffsetsResponse>(check.end_offsets_request());
+        if (!ends) return ends.error();
+        check.observe(*groups, *ends);
+    }
     return {};
 }
 
-base::Result<std::vector<api::StalledGroup>>
-read_stalled_groups(const Invocation& call, const api::RowStore& rows, std::span<const api::Client> clients) {
-    std::vector<api::StalledGroup> stalled;
-    api::BacklogQuery query(rows, api::lagging_groups(rows, clients), base::SystemClock().wall_ms());
-    if (query.groups().empty()) return stalled;
+base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocation& call,
+                                                                 const api::RowStore& rows,
+                                                                 std::span<const api::Client> clients,
+                                                                 const HealthOptions& options) {
+    api::BacklogQuery query(api::lagging_groups(rows, clients), base::SystemClock().wall_ms());
+    if (query.groups().empty()) return std::vector<api::StalledGroup>();
+
+    const auto selection = select_cluster(call);
+    if (!selection) return selection.error();
 
     // This session has a timeout, and does not answer from the last poll.
-    BlockingSession session(*select_cluster(call), BlockingSession::Rows::without, std::chrono::seconds(10));
+    BlockingSession session(*selection, BlockingSession::Rows::without, std::chrono::seconds(10));
     while (const auto request = query.next_request()) {
         const auto response = session.request<api::OffsetsResponse>(*request);
         if (!response) return response.error();
         query.add_response(*response);
     }
 
-    for (const api::LaggingGroup& group : query.groups()) {
-        if (auto found = api::judge_group(group, query.backlog_of(group))) {
-            stalled.push_back(std::move(*found));
-        }
-    }
-
-    // In a local cluster, these groups have no client that could commit.
-    if (!rows.cluster.external || std::ranges::all_of(stalled, &api::StalledGroup::is_abandoned))
-        return stalled;
-    if (const auto removed = remove_committing_groups(session, rows, stalled); !removed)
-        return removed.error();
-    return stalled;
+    api::CommitCheck check(rows, query, options.commit_wait_ms);
+    if (const auto watched = watch_commits(session, check); !watched) return watched.error();
+    return check.stalled();
 }
 
 std::vector<api::Problem> read_all_problems(const Invocation& call, BlockingSession& cluster,
-                                            std::string& error) {
+                                            const HealthOptions& options, std::string& error) {
     std::vector<api::Client> clients;
     if (!cluster.is_external()) {
         auto response = cluster.request<api::ClientsResponse>(api::DescribeClients{});
@@ -76,7 +70,7 @@ std::vector<api::Problem> read_all_problems(const Invocation& call, BlockingSess
         clients = std::move(response->clients);
     }
 
-    const auto groups = read_stalled_groups(call, cluster.rows(), clients);
+    const auto groups = read_stalled_groups(call, cluster.rows(), clients, options);
     if (groups) return api::problems_of(cluster.rows(), clients, *groups);
 
     error = fmt::format("The age of the unread records is unknown. {}", groups.error().detail);
@@ -246,6 +240,16 @@ std::string application_problem_text(const api::Problem& problem) {
     }
     if (groups.size() > 1)
         return fmt::format("Groups have stalled: {}. Check their consumers.", fmt::join(groups, ", "));
+
+    std::vector<std::string> blocked;
+    for (const api::PartitionKey& key : problem.groups.front().blocked)
+        blocked.push_back(fmt::format("{}-{}", key.topic, key.partition));
+    if (!blocked.empty()) {
+        return fmt::format("Group {} has stalled in {}, but commits in its other partitions. Check whether "
+                           "its consumer fails on the next record.",
+                           groups.front(), first_names_text(blocked));
+    }
+
     return fmt::format(
         "Group {} has stalled: {}", groups.front(),
         problem.groups.front().members > 0
@@ -278,8 +282,7 @@ std::string first_names_text(const std::vector<std::string>& names) {
                        names.size() - max_names);
 }
 
-HealthReport read_health(const Invocation& call, BlockingSession& cluster,
-                         std::optional<std::int32_t> recommended_partitions) {
+HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options) {
     const api::RowStore& rows = cluster.rows();
     if (rows.cluster.state != api::ClusterState::running) return {.failures = {"not_running"}};
 
@@ -287,13 +290,13 @@ HealthReport read_health(const Invocation& call, BlockingSession& cluster,
     if (!cluster.is_external())
         for (const auto& [name, az] : rows.azs) report.local_azs.push_back(name);
 
-    for (api::Problem& problem : read_all_problems(call, cluster, report.applications_error)) {
+    for (api::Problem& problem : read_all_problems(call, cluster, options, report.applications_error)) {
         if (!api::is_notice(problem)) report.failures.insert(json_name(problem.kind));
         if (problem.client || !problem.groups.empty()) report.applications.push_back(std::move(problem));
     }
 
     api::PracticeInput input = api::practice_input_of(rows);
-    if (recommended_partitions) input.recommended_partitions = recommended_partitions;
+    if (options.recommended_partitions) input.recommended_partitions = options.recommended_partitions;
     report.practices = api::check_best_practices(input);
     for (const api::PracticeFinding& finding : report.practices.findings)
         if (finding.is_problem) report.failures.insert(json_name(finding.practice));

@@ -20,10 +20,13 @@ struct HealthReport {
     std::vector<std::string> local_azs; ///< Empty for an external cluster.
 };
 
-/// Blocks for api::commit_wait_ms if a group of an external cluster seems stalled. `recommended_partitions`
-/// overrides the cluster's. REQUIRES: `cluster` has its rows.
-HealthReport read_health(const Invocation& call, BlockingSession& cluster,
-                         std::optional<std::int32_t> recommended_partitions);
+struct HealthOptions {
+    std::optional<std::int32_t> recommended_partitions; ///< Per broker. It overrides the cluster's.
+    std::int64_t commit_wait_ms = api::commit_wait_ms;
+};
+
+/// Blocks for api::CommitCheck::wait_ms() if a group seems stalled. REQUIRES: `cluster` has its rows.
+HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options);
 
 /// Adds the report to the result of status_text().
 std::string with_health_report(std::string status, const HealthReport& report);

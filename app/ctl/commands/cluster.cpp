@@ -4,6 +4,7 @@
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/health_report.h"
 #include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "aws/msk/catalogue.h"
@@ -81,12 +82,19 @@ int cluster_delete(const Invocation& call) {
 }
 
 int cluster_status(const Invocation& call) {
-    std::optional<std::int32_t> recommended_partitions;
+    HealthOptions options;
     if (const auto name = call.value("--broker-type")) {
         const msk::BrokerType* type = msk::find_broker_type(*name);
         if (!type)
             return usage_error("--broker-type must be an instance type of MSK, such as kafka.m5.large.");
-        recommended_partitions = type->recommended_partitions;
+        options.recommended_partitions = type->recommended_partitions;
+    }
+
+    if (const auto text = call.value("--commit-wait")) {
+        const std::optional<double> wait_ms = milliseconds(*text);
+        if (!wait_ms || *wait_ms < 1000 || *wait_ms > 3'600'000)
+            return usage_error("--commit-wait must be a duration from 1s to 1h.");
+        options.commit_wait_ms = static_cast<std::int64_t>(*wait_ms);
     }
 
     // A monitor must see a failure, not a usage error, when the only cluster has stopped.
@@ -96,7 +104,7 @@ int cluster_status(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
 
-    const HealthReport report = read_health(call, cluster, recommended_partitions);
+    const HealthReport report = read_health(call, cluster, options);
     const std::int64_t now_ms = base::SystemClock().wall_ms();
     const bool lists_partitions = call.has("--partitions");
 
@@ -179,6 +187,7 @@ Commands cluster_commands() {
          {{"--partitions", "", "List every partition, least healthy first"},
           {"--check", "", "Exit with 1 if there is a problem, or if the health cannot be read"},
           {"--broker-type", "TYPE", "Check the partitions per broker against this MSK instance type"},
+          {"--commit-wait", "DURATION", "Wait this long for a lagging group to commit (default: 6s)"},
           output_option},
          "Also lists failing clients, stalled groups, and deviations from the best practices of Amazon MSK "
          "with their fixes. Notices and advice do not fail --check. "

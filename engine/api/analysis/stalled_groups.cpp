@@ -4,7 +4,7 @@
 #include "api/analysis/progress.h"
 
 #include <algorithm>
-#include <set>
+#include <tuple>
 #include <utility>
 
 namespace api {
@@ -12,6 +12,7 @@ namespace {
 
 /// A transaction marker leaves a lag of 1 that no consumer removes.
 constexpr std::int64_t marker_lag = 1;
+constexpr std::int64_t backlog_overdue_ms = 60'000;
 
 /// These tools invent a group for each run, and never return to it.
 bool is_one_off_group(std::string_view id) {
@@ -26,10 +27,10 @@ bool may_stall(const GroupRow& group) {
 }
 
 LaggingGroup unread_records_of(const GroupRow& row, const RowStore& rows, const Reach& reach) {
-    LaggingGroup group{.id = row.id, .members = row.members};
-    LagSum sum;
+    LaggingGroup group{.id = row.id, .members = row.members, .has_assignment = !row.assigned_topics.empty()};
 
     for (const GroupOffset& commit : row.offsets) {
+        if (group.has_assignment && !std::ranges::binary_search(row.assigned_topics, commit.topic)) continue;
         const auto found = rows.partitions.find({commit.topic, commit.partition});
         if (found == rows.partitions.end()) continue;
 
@@ -37,14 +38,60 @@ LaggingGroup unread_records_of(const GroupRow& row, const RowStore& rows, const 
         GroupOffset first = commit;
         first.offset = std::max(commit.offset, partition.log_start_offset);
         const std::int64_t lag = lag_of(rows, partition, first).value_or(0);
-        if (lag <= marker_lag || state_of(partition, reach) == PartitionState::offline) continue;
-
-        sum.add(lag);
-        group.unread.push_back(std::move(first));
+        if (lag > marker_lag && state_of(partition, reach) != PartitionState::offline)
+            group.unread.push_back({found->first, first.offset, lag});
     }
 
-    group.lag = sum.records().value_or(0);
+    std::ranges::sort(group.unread, {}, &UnreadRecords::key);
     return group;
+}
+
+std::int64_t unread_total(std::span<const UnreadRecords> unread) {
+    LagSum sum;
+    for (const UnreadRecords& records : unread) sum.add(records.lag);
+    return sum.records().value_or(0);
+}
+
+std::vector<GroupOffset> commits_between(const std::vector<GroupOffset>& before,
+                                         const std::vector<GroupOffset>& after) {
+    const auto position = [](const GroupOffset& it) { return std::tie(it.topic, it.partition, it.offset); };
+    std::vector<GroupOffset> commits;
+    std::ranges::set_difference(after, before, std::back_inserter(commits), {}, position, position);
+    return commits;
+}
+
+FindOffsets offsets_request_for(const std::set<PartitionKey>& partitions, std::int64_t timestamp_ms) {
+    FindOffsets request{.timestamp_ms = timestamp_ms};
+    for (const PartitionKey& key : partitions) request.places.push_back({key.topic, key.partition});
+    return request;
+}
+
+/// An application that has ended misses nothing while nobody writes to its topics.
+bool misses_records(const LaggingGroup& group, const Backlog& backlog) {
+    return backlog.is_overdue && (group.members > 0 || backlog.is_growing);
+}
+
+/// Judges a group that commits nothing.
+std::optional<StalledGroup> judge_silent_group(const LaggingGroup& group, const Backlog& backlog) {
+    if (group.has_client || !misses_records(group, backlog)) return std::nullopt;
+    return StalledGroup{group.id, group.members, unread_total(group.unread),
+                        group.members == 0 && backlog.is_abandoned};
+}
+
+/// Judges a partition without a commit, in a group that commits elsewhere.
+bool is_partition_blocked(const LaggingGroup& group, const UnreadRecords& records, const Backlog& backlog) {
+    // A quiet partition can end with the markers of several producers, or with an aborted transaction.
+    constexpr std::int64_t min_constant_lag = 10;
+    return misses_records(group, backlog) && (backlog.is_growing || records.lag >= min_constant_lag);
+}
+
+std::optional<StalledGroup> partly_stalled_group(const LaggingGroup& group,
+                                                 std::span<const UnreadRecords> blocked) {
+    if (blocked.empty()) return std::nullopt;
+
+    StalledGroup stalled{group.id, group.members, unread_total(blocked)};
+    for (const UnreadRecords& records : blocked) stalled.blocked.push_back(records.key);
+    return stalled;
 }
 
 const DataStatus* group_poll_status(const ClusterRow& cluster) {
@@ -70,39 +117,32 @@ std::vector<LaggingGroup> lagging_groups(const RowStore& rows, std::span<const C
     const Reach reach(rows);
     std::vector<LaggingGroup> lagging;
     for (const auto& [key, row] : rows.groups) {
-        if (attended.contains(row.id) || !may_stall(row)) continue;
+        if (!may_stall(row)) continue;
 
         LaggingGroup group = unread_records_of(row, rows, reach);
-        if (group.lag > 0) lagging.push_back(std::move(group));
+        group.has_client = attended.contains(row.id);
+        if (!group.unread.empty()) lagging.push_back(std::move(group));
     }
     return lagging;
 }
 
-BacklogQuery::BacklogQuery(const RowStore& rows, std::vector<LaggingGroup> groups, std::int64_t now_ms)
-    : groups_(std::move(groups)), now_ms_(now_ms) {
-    for (const LaggingGroup& group : groups_) {
-        for (const GroupOffset& place : group.unread) {
-            const PartitionKey key{place.topic, place.partition};
-            const auto row = rows.partitions.find(key);
-            ends_[key] = row == rows.partitions.end() ? 0 : row->second.high_watermark;
-        }
-    }
-}
+// ---- BacklogQuery
+
+BacklogQuery::BacklogQuery(std::vector<LaggingGroup> groups, std::int64_t now_ms)
+    : groups_(std::move(groups)), now_ms_(now_ms) {}
 
 std::optional<FindOffsets> BacklogQuery::next_request() const {
     if (first_newer_.size() == ages_s.size()) return std::nullopt;
 
-    // The first response tells which groups are overdue. The others need no more.
+    // Only the groups that are overdue need more than the first two responses.
     std::set<PartitionKey> partitions;
     for (const LaggingGroup& group : groups_) {
-        if (!first_newer_.empty() && !has_older_records(group, minute)) continue;
-        for (const GroupOffset& place : group.unread) partitions.insert({place.topic, place.partition});
+        if (first_newer_.size() > future && !has_older_records(group.unread, minute)) continue;
+        for (const UnreadRecords& records : group.unread) partitions.insert(records.key);
     }
-    if (partitions.empty()) return std::nullopt;
 
-    FindOffsets request{.timestamp_ms = now_ms_ - ages_s[first_newer_.size()] * 1000};
-    for (const PartitionKey& key : partitions) request.places.push_back({key.topic, key.partition});
-    return request;
+    if (partitions.empty()) return std::nullopt;
+    return offsets_request_for(partitions, now_ms_ - ages_s[first_newer_.size()] * 1000);
 }
 
 void BacklogQuery::add_response(const OffsetsResponse& response) {
@@ -110,40 +150,147 @@ void BacklogQuery::add_response(const OffsetsResponse& response) {
     for (const GroupOffset& found : response.offsets) offsets[{found.topic, found.partition}] = found.offset;
 }
 
-bool BacklogQuery::has_older_records(const LaggingGroup& group, Age age) const {
-    return std::ranges::any_of(group.unread, [&](const GroupOffset& first) {
-        const PartitionKey key{first.topic, first.partition};
-        const auto newer = first_newer_[age].find(key);
-        const std::int64_t end = newer == first_newer_[age].end() ? ends_.at(key) : newer->second;
-        return end - first.offset > marker_lag;
+bool BacklogQuery::has_older_records(std::span<const UnreadRecords> unread, Age age) const {
+    return std::ranges::any_of(unread, [&](const UnreadRecords& records) {
+        const auto newer = first_newer_[age].find(records.key);
+        return newer == first_newer_[age].end() || newer->second - records.offset > marker_lag;
     });
 }
 
-bool BacklogQuery::has_newer_records(const LaggingGroup& group, Age age) const {
-    return std::ranges::any_of(group.unread, [&](const GroupOffset& first) {
-        return first_newer_[age].contains({first.topic, first.partition});
-    });
+bool BacklogQuery::has_newer_records(std::span<const UnreadRecords> unread, Age age) const {
+    return std::ranges::any_of(
+        unread, [&](const UnreadRecords& records) { return first_newer_[age].contains(records.key); });
 }
 
-Backlog BacklogQuery::backlog_of(const LaggingGroup& group) const {
-    if (!has_older_records(group, minute)) return {};
+Backlog BacklogQuery::backlog_of(std::span<const UnreadRecords> unread) const {
+    // ListOffsets returns the first match, so one record from the future hides the age of all later ones.
+    if (!has_older_records(unread, minute)) return {.is_undated = has_newer_records(unread, future)};
 
     // The gap between the two ages keeps a single burst from counting as growth.
-    const bool grows_slowly = has_older_records(group, ten_minutes) && has_newer_records(group, five_minutes);
+    const bool grows_slowly =
+        has_older_records(unread, ten_minutes) && has_newer_records(unread, five_minutes);
     return {.is_overdue = true,
-            .is_growing = has_newer_records(group, half_minute) || grows_slowly,
-            .is_abandoned = has_older_records(group, day)};
+            .is_growing = has_newer_records(unread, half_minute) || grows_slowly,
+            .is_abandoned = has_older_records(unread, day)};
 }
 
-std::optional<StalledGroup> judge_group(const LaggingGroup& group, const Backlog& backlog) {
-    // An application that has ended misses nothing while nobody writes to its topics.
-    const bool is_empty = group.members == 0;
-    if (!backlog.is_overdue || (is_empty && !backlog.is_growing)) return std::nullopt;
+// ---- CommitCheck
 
-    return StalledGroup{group.id, group.members, group.lag, is_empty && backlog.is_abandoned};
+CommitCheck::CommitCheck(const RowStore& rows, const BacklogQuery& query, std::int64_t commit_interval_ms)
+    : query_(query), commit_interval_ms_(commit_interval_ms) {
+    // A local cluster knows its clients and its traffic, which often saves the wait.
+    const bool is_external = rows.cluster.external.has_value();
+
+    for (const LaggingGroup& group : query.groups()) {
+        Suspect suspect{.group = group,
+                        .offsets = rows.groups.at({group.id}).offsets,
+                        .may_commit = is_external || group.has_client};
+        for (const UnreadRecords& records : group.unread) {
+            if (backlog_of({&records, 1}).is_overdue)
+                suspect.overdue_ends[records.key] = records.offset + records.lag;
+            suspect.may_grow |= is_external || rows.partitions.at(records.key).bytes_in_rate > 0;
+        }
+
+        if (!suspect.overdue_ends.empty()) suspects_.emplace(group.id, std::move(suspect));
+    }
 }
+
+Backlog CommitCheck::backlog_of(std::span<const UnreadRecords> unread) const {
+    const bool has_grown = std::ranges::any_of(unread, [this](const UnreadRecords& records) {
+        const auto end = ends_.find(records.key);
+        return end != ends_.end() && end->second > records.offset + records.lag;
+    });
+
+    // Records that arrive although none is recent are probably backdated.
+    const Backlog dated = query_.backlog_of(unread);
+    if (dated.is_undated || (dated.is_overdue && has_grown && !dated.is_growing))
+        return {.is_overdue = true, .is_growing = has_grown, .is_undated = true};
+    return dated;
+}
+
+std::int64_t CommitCheck::wait_ms() const {
+    // Without timestamps, the wait is the only evidence. Kafka Streams commits every 30 s by default.
+    constexpr std::int64_t undated_wait_ms = 35'000;
+
+    std::int64_t longest = 0;
+    for (const auto& [id, suspect] : suspects_) {
+        const Backlog backlog = backlog_of(suspect.group.unread);
+        if (!backlog.is_overdue) continue;
+        if (suspect.may_grow) longest = std::max(longest, poll_interval_ms);
+
+        const bool is_notice = suspect.group.members == 0 && backlog.is_abandoned;
+        if (!suspect.may_commit || is_notice || !misses_records(suspect.group, backlog)) continue;
+
+        longest = std::max(longest, commit_interval_ms_);
+        if (backlog.is_undated && judge(suspect)) longest = std::max(longest, undated_wait_ms);
+    }
+    return longest;
+}
+
+FindOffsets CommitCheck::end_offsets_request() const {
+    constexpr std::int64_t latest_timestamp = -1;
+
+    std::set<PartitionKey> partitions;
+    for (const auto& [id, suspect] : suspects_)
+        for (const UnreadRecords& records : suspect.group.unread) partitions.insert(records.key);
+    return offsets_request_for(partitions, latest_timestamp);
+}
+
+void CommitCheck::observe(const GroupsResponse& groups, const OffsetsResponse& ends) {
+    for (const GroupOffset& end : ends.offsets) ends_[{end.topic, end.partition}] = end.offset;
+    std::erase_if(suspects_, [&](const auto& entry) {
+        return !groups.is_partial && !std::ranges::binary_search(groups.groups, entry.first, {}, &Group::id);
+    });
+
+    for (const Group& group : groups.groups) {
+        const auto found = suspects_.find(group.id);
+        if (found == suspects_.end()) continue;
+
+        Suspect& suspect = found->second;
+        std::set<PartitionKey> committed;
+        for (const GroupOffset& commit : commits_between(suspect.offsets, group.offsets)) {
+            const PartitionKey key{commit.topic, commit.partition};
+            committed.insert(key);
+
+            const auto end = suspect.overdue_ends.find(key);
+            if (end == suspect.overdue_ends.end() || commit.offset > end->second)
+                suspect.current_topics.insert(key.topic);
+        }
+
+        suspect.has_committed |= !committed.empty();
+        std::erase_if(suspect.group.unread,
+                      [&](const UnreadRecords& it) { return committed.contains(it.key); });
+    }
+}
+
+std::optional<StalledGroup> CommitCheck::judge(const Suspect& suspect) const {
+    const LaggingGroup& group = suspect.group;
+    if (!suspect.has_committed) return judge_silent_group(group, backlog_of(group.unread));
+
+    // A group that is catching up reads one partition after the other, so only recent records count.
+    std::vector<UnreadRecords> blocked;
+    for (const UnreadRecords& records : group.unread) {
+        const bool is_passed_over = group.has_assignment ? !suspect.current_topics.empty()
+                                                         : suspect.current_topics.contains(records.key.topic);
+        if (is_passed_over && is_partition_blocked(group, records, backlog_of({&records, 1})))
+            blocked.push_back(records);
+    }
+    return partly_stalled_group(group, blocked);
+}
+
+std::vector<StalledGroup> CommitCheck::stalled() const {
+    std::vector<StalledGroup> all;
+    for (const auto& [id, suspect] : suspects_)
+        if (auto group = judge(suspect)) all.push_back(std::move(*group));
+    return all;
+}
+
+// ---- GroupWatch
 
 void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, std::int64_t now_ms) {
+    // The time in which this machine slept, or by which its clock was set, was not watched.
+    if (now_ms < now_ms_ || now_ms - now_ms_ > 2 * backlog_overdue_ms) groups_.clear();
+
     const DataStatus* poll = group_poll_status(rows.cluster);
     poll_delay_ms_ = poll ? 2 * poll->interval_ms : 0;
     now_ms_ = now_ms;
@@ -154,32 +301,62 @@ void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, 
 
     for (const auto& [key, row] : rows.groups) {
         Watched& watched = groups_[row.id];
-        if (!std::ranges::equal(watched.offsets, row.offsets, {}, &GroupOffset::offset, &GroupOffset::offset))
-            watched = {.offsets = row.offsets, .has_committed = !watched.offsets.empty()};
-
-        const auto found = lagging.find(row.id);
-        if (found == lagging.end()) {
-            watched.wait.reset();
-        } else if (!watched.wait) {
-            watched.wait = Wait{.group = std::move(found->second), .since_ms = now_ms};
-        } else {
-            if (found->second.lag > watched.wait->group.lag) watched.wait->grew_ms = now_ms;
-            watched.wait->group = std::move(found->second);
-        }
+        record_commits(watched, row);
+        record_lag(watched, std::move(lagging[row.id]));
     }
+}
+
+void GroupWatch::record_commits(Watched& watched, const GroupRow& row) const {
+    if (watched.offsets == row.offsets) return;
+    const std::vector<GroupOffset> before = std::exchange(watched.offsets, row.offsets);
+    if (before.empty()) return; // These commits can be of any age.
+
+    for (const GroupOffset& commit : commits_between(before, row.offsets)) {
+        watched.committed_ms = watched.committed_ms_by_topic[commit.topic] = now_ms_;
+        watched.dated.reset();
+
+        const auto found = watched.partitions.find({commit.topic, commit.partition});
+        if (found == watched.partitions.end()) continue;
+
+        Partition& partition = found->second;
+        const std::int64_t waited_ms = now_ms_ - partition.since_ms.value_or(now_ms_);
+        partition = {.last_waits_ms = {waited_ms, partition.last_waits_ms[0]}};
+    }
+}
+
+void GroupWatch::record_lag(Watched& watched, LaggingGroup group) const {
+    for (const UnreadRecords& before : watched.group.unread) {
+        if (std::ranges::binary_search(group.unread, before.key, {}, &UnreadRecords::key)) continue;
+
+        Partition& partition = watched.partitions.at(before.key);
+        partition = {.last_waits_ms = partition.last_waits_ms};
+        watched.dated.reset();
+    }
+
+    for (const UnreadRecords& records : group.unread) {
+        Partition& partition = watched.partitions[records.key];
+        if (partition.since_ms && records.lag > partition.lag) partition.grew_ms = now_ms_;
+        if (!partition.since_ms) partition.since_ms = now_ms_;
+        partition.lag = records.lag;
+    }
+    watched.group = std::move(group);
 }
 
 std::vector<LaggingGroup> GroupWatch::take_undated() {
     std::vector<LaggingGroup> undated;
-    for (auto& [id, watched] : groups_) {
-        if (watched.has_committed || !watched.wait || watched.wait->dated) continue;
+    for (auto& entry : groups_) {
+        Watched& watched = entry.second;
+        if (watched.committed_ms || watched.dated || watched.group.has_client) continue;
 
-        Wait& wait = *watched.wait;
-        const bool is_idle = wait.group.members == 0 && !wait.grew_ms;
-        if (is_idle || now_ms_ - wait.since_ms < commit_wait_ms + poll_delay_ms_) continue;
+        const auto awaits_commit = [&](const UnreadRecords& records) {
+            const Partition& partition = watched.partitions.at(records.key);
+            const bool is_idle = watched.group.members == 0 && !partition.grew_ms;
+            return !is_idle && now_ms_ - *partition.since_ms >= commit_wait_ms + poll_delay_ms_;
+        };
+        if (std::ranges::none_of(watched.group.unread, awaits_commit)) continue;
 
-        wait.dated = Backlog();
-        undated.push_back(wait.group);
+        watched.dated = Backlog();
+        undated.push_back(watched.group);
     }
     return undated;
 }
@@ -187,30 +364,66 @@ std::vector<LaggingGroup> GroupWatch::take_undated() {
 void GroupWatch::add_backlogs(const BacklogQuery& query) {
     for (const LaggingGroup& group : query.groups()) {
         const auto found = groups_.find(group.id);
-        const bool still_waits = found != groups_.end() && found->second.wait && found->second.wait->dated;
-        if (still_waits) found->second.wait->dated = query.backlog_of(group);
+        if (found == groups_.end() || !found->second.dated) continue;
+
+        // Records that arrive although none is recent are probably backdated.
+        Watched& watched = found->second;
+        const Backlog dated = query.backlog_of(group.unread);
+        const auto has_grown = [](const auto& entry) { return entry.second.grew_ms.has_value(); };
+        if (dated.is_growing || std::ranges::none_of(watched.partitions, has_grown)) watched.dated = dated;
     }
 }
 
-std::vector<StalledGroup> GroupWatch::stalled() const {
-    constexpr std::int64_t minute_ms = 60'000, day_ms = 24 * 60 * minute_ms;
+Backlog GroupWatch::backlog_of(const Partition& partition, const Backlog& dated) const {
+    constexpr std::int64_t recent_ms = 300'000, max_usual_wait_ms = 900'000, abandoned_ms = 86'400'000;
 
-    std::vector<StalledGroup> all;
-    for (const auto& [id, watched] : groups_) {
-        if (!watched.wait) continue;
+    // A job such as Flink's commits only at its checkpoints. A single long wait was a stall, not a habit.
+    const std::int64_t usual_wait_ms = std::min(std::ranges::min(partition.last_waits_ms), max_usual_wait_ms);
+    const std::int64_t allowed_ms =
+        std::max({backlog_overdue_ms, commit_wait_ms + poll_delay_ms_, 2 * usual_wait_ms});
 
-        const Wait& wait = *watched.wait;
-        const Backlog dated = wait.dated.value_or(Backlog());
-        const std::int64_t waited_ms = now_ms_ - wait.since_ms;
-        const bool grew_recently = wait.grew_ms && now_ms_ - *wait.grew_ms < 5 * minute_ms;
-        const bool grew_later = dated.is_overdue || wait.grew_ms >= wait.since_ms + minute_ms / 2;
+    const std::int64_t waited_ms = now_ms_ - *partition.since_ms;
+    const bool grew_recently = partition.grew_ms && now_ms_ - *partition.grew_ms < recent_ms;
+    const bool grew_later =
+        dated.is_overdue || partition.grew_ms >= *partition.since_ms + backlog_overdue_ms / 2;
+    return {.is_overdue = dated.is_overdue || waited_ms >= allowed_ms,
+            .is_growing = grew_recently && grew_later,
+            .is_abandoned = dated.is_abandoned || waited_ms >= abandoned_ms};
+}
 
-        const Backlog backlog{.is_overdue = dated.is_overdue ||
-                                            waited_ms >= std::max(minute_ms, commit_wait_ms + poll_delay_ms_),
-                              .is_growing = grew_recently && grew_later,
-                              .is_abandoned = dated.is_abandoned || waited_ms >= day_ms};
-        if (auto group = judge_group(wait.group, backlog)) all.push_back(std::move(*group));
+std::optional<StalledGroup> GroupWatch::judge(const Watched& watched) const {
+    const LaggingGroup& group = watched.group;
+    Backlog since_last_commit;
+    std::vector<UnreadRecords> blocked;
+
+    for (const UnreadRecords& records : group.unread) {
+        const Partition& partition = watched.partitions.at(records.key);
+        const Backlog backlog = backlog_of(partition, watched.dated.value_or(Backlog()));
+
+        // The members of a group that stops make their last commits at slightly different times.
+        const std::int64_t later_ms = *partition.since_ms + backlog_overdue_ms / 2;
+        if (!watched.committed_ms || *watched.committed_ms < later_ms) {
+            since_last_commit.is_overdue |= backlog.is_overdue;
+            since_last_commit.is_growing |= backlog.is_growing;
+            since_last_commit.is_abandoned |= backlog.is_abandoned;
+            continue;
+        }
+
+        const auto topic = watched.committed_ms_by_topic.find(records.key.topic);
+        const bool commits_in_topic =
+            topic != watched.committed_ms_by_topic.end() && topic->second >= later_ms;
+        if ((group.has_assignment || commits_in_topic) && is_partition_blocked(group, records, backlog))
+            blocked.push_back(records);
     }
+
+    if (auto silent = judge_silent_group(group, since_last_commit)) return silent;
+    return partly_stalled_group(group, blocked);
+}
+
+std::vector<StalledGroup> GroupWatch::stalled() const {
+    std::vector<StalledGroup> all;
+    for (const auto& [id, watched] : groups_)
+        if (auto group = judge(watched)) all.push_back(std::move(*group));
     return all;
 }
 

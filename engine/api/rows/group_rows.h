@@ -18,6 +18,8 @@ struct GroupRow {
     std::string state; ///< Kafka's name of the group state.
     std::int32_t members = 0;
     std::vector<GroupOffset> offsets; ///< Committed offsets, sorted by topic and partition.
+    /// The topics that its members are assigned, sorted. Empty without members, and in some rebalances.
+    std::vector<std::string> assigned_topics{};
 };
 
 } // namespace api

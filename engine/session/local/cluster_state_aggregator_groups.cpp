@@ -38,6 +38,9 @@ void ClusterStateAggregator::apply_report(const node::GroupReport& report) {
     for (const auto& entry : report.partitions) {
         if (entry.committed >= 0)
             row.offsets.push_back({entry.topic, entry.partition, entry.committed, entry.leader_epoch});
+
+        const bool is_listed = !row.assigned_topics.empty() && row.assigned_topics.back() == entry.topic;
+        if (entry.member >= 0 && !is_listed) row.assigned_topics.push_back(entry.topic);
     }
     check_commits(row);
 

@@ -25,6 +25,19 @@ void answer_backlog_query(BacklogQuery& query, const std::vector<std::int64_t>& 
     }
 }
 
+/// Group "mailer" is 20 records behind in orders-0, and has read all of payments-0.
+RowStore rows_with_two_topics(std::vector<std::string> assigned) {
+    RowStore rows = rows_with_unread_records("mailer", 1, 20);
+    put(rows, "payments", 0, {1, 2, 3}, {1, 2, 3}, 1).high_watermark = 0;
+    rows.groups.at({"mailer"}).offsets.push_back({"payments", 0, 0});
+    rows.groups.at({"mailer"}).assigned_topics = std::move(assigned);
+    return rows;
+}
+
+GroupsResponse mailer_commits(std::int64_t orders, std::int64_t payments) {
+    return {{Group{.id = "mailer", .offsets = {{"orders", 0, orders}, {"payments", 0, payments}}}}};
+}
+
 } // namespace
 
 class StalledGroupsTest : public QObject {
@@ -46,19 +59,18 @@ private slots:
             {"transaction marker", 1, {5000, 2, 1}, "fine"},
             {"forgotten", 0, {200'000, 100'000, 1}, "abandoned"},
             {"blocked", 1, {200'000, 100'000}, "stalled"},
+            {"after a record from the future", 1, {-9000, 900, 900}, "stalled"},
             {"console-consumer-4711", 0, {70, 65, 1}, "fine"},
         };
 
         for (const Case& it : cases) {
             const RowStore rows = rows_with_unread_records(it.group, it.members, std::ssize(it.ages_s));
-            BacklogQuery query(rows, lagging_groups(rows, {}), noon);
+            BacklogQuery query(lagging_groups(rows, {}), noon);
             answer_backlog_query(query, it.ages_s);
 
             std::string result = "fine";
-            for (const LaggingGroup& group : query.groups()) {
-                if (const auto found = judge_group(group, query.backlog_of(group)))
-                    result = found->is_abandoned ? "abandoned" : "stalled";
-            }
+            for (const StalledGroup& group : CommitCheck(rows, query, commit_wait_ms).stalled())
+                result = group.is_abandoned ? "abandoned" : "stalled";
             FOR_CASE(it.group, QCOMPARE(result, it.expected));
         }
     }
@@ -88,12 +100,88 @@ private slots:
 
         ++rows.partitions.at({"orders", 0}).high_watermark;
         watch.observe(rows, {}, noon);
-        BacklogQuery query(rows, watch.take_undated(), noon);
+        BacklogQuery query(watch.take_undated(), noon);
         answer_backlog_query(query, {200'000, 100'000, 1});
         watch.add_backlogs(query);
 
         QVERIFY(watch.stalled().at(0).is_abandoned);
         VERIFY_EMPTY(watch.take_undated());
+    }
+
+    void watching_finds_one_blocked_partition_of_a_connected_client() {
+        RowStore rows = rows_with_two_topics({"orders", "payments"});
+        const Client clients[] = {{.connections = 1, .groups = {"mailer"}}};
+
+        GroupWatch watch;
+        for (int second = 0; second <= 60; second += 2) {
+            VERIFY_EMPTY(watch.stalled());
+            rows.groups.at({"mailer"}).offsets[1].offset =
+                ++rows.partitions.at({"payments", 0}).high_watermark;
+            watch.observe(rows, clients, noon + second * 1000);
+        }
+
+        const std::vector<StalledGroup> stalled = watch.stalled();
+        QCOMPARE(stalled.size(), 1U);
+        QCOMPARE(stalled[0].blocked.size(), 1U);
+        QCOMPARE(stalled[0].blocked[0].topic, "orders");
+    }
+
+    void a_topic_that_the_members_no_longer_read_is_ignored() {
+        VERIFY_EMPTY(lagging_groups(rows_with_two_topics({"payments"}), {}));
+    }
+
+    void a_short_check_tells_a_blocked_partition_from_catching_up() {
+        RowStore rows = rows_with_two_topics({"orders", "payments"});
+        rows.cluster.external = ExternalRow();
+        rows.partitions.at({"payments", 0}).high_watermark = 100;
+        BacklogQuery query(lagging_groups(rows, {}), noon);
+        answer_backlog_query(query, {900, 900, 1});
+        CommitCheck check(rows, query, commit_wait_ms);
+        QCOMPARE(check.wait_ms(), commit_wait_ms);
+
+        check.observe(mailer_commits(0, 50), {});
+        VERIFY_EMPTY(check.stalled());
+
+        check.observe(mailer_commits(0, 110), {});
+        QCOMPARE(check.stalled().at(0).blocked.size(), 1U);
+
+        check.observe(mailer_commits(1, 110), {});
+        VERIFY_EMPTY(check.stalled());
+        QCOMPARE(check.wait_ms(), 0);
+    }
+
+    void backdated_records_do_not_hide_a_crash_and_prolong_the_check() {
+        RowStore rows = rows_with_unread_records("mailer", 0, 2);
+        rows.cluster.external = ExternalRow();
+        BacklogQuery query(lagging_groups(rows, {}), noon);
+        answer_backlog_query(query, {200'000, 200'000});
+        CommitCheck check(rows, query, commit_wait_ms);
+        QCOMPARE(check.wait_ms(), CommitCheck::poll_interval_ms);
+
+        check.observe({{Group{.id = "mailer", .offsets = {{"orders", 0, 0}}}}},
+                      {{GroupOffset{"orders", 0, 3}}});
+        QCOMPARE_GT(check.wait_ms(), 30'000);
+        QVERIFY(!check.stalled().at(0).is_abandoned);
+    }
+
+    void watching_learns_a_long_commit_interval() {
+        RowStore rows = rows_with_unread_records("flink", 0, 10);
+        GroupWatch watch;
+        for (int second = 0; second <= 1500; second += 10) {
+            const std::int64_t end = rows.partitions.at({"orders", 0}).high_watermark += 10;
+            if (second % 300 == 0 && second <= 900) rows.groups.at({"flink"}).offsets[0].offset = end;
+            watch.observe(rows, {}, noon + second * 1000);
+            if (second >= 600 && second <= 1400) VERIFY_EMPTY(watch.stalled());
+        }
+        QCOMPARE(watch.stalled().size(), 1U);
+    }
+
+    void the_time_in_which_the_machine_slept_is_no_stall() {
+        const RowStore rows = rows_with_unread_records("mailer", 1, 10);
+        GroupWatch watch;
+        watch.observe(rows, {}, noon);
+        watch.observe(rows, {}, noon + 3'600'000);
+        VERIFY_EMPTY(watch.stalled());
     }
 
     void hundreds_of_groups_are_one_problem_and_one_notice() {

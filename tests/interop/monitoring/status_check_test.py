@@ -25,6 +25,17 @@ while not select.select([sys.stdin], [], [], 0.1)[0]:
     producer.poll(0)
 """
 
+# Keeps committing new records in `orders`, and never gets past the first record of `idle`.
+BLOCKED_CONSUMER = """
+import select, sys, confluent_kafka
+consumer = confluent_kafka.Consumer({'bootstrap.servers': sys.argv[1], 'group.id': 'mailer', 'enable.auto.commit': False, 'log_level': 0})
+consumer.subscribe(['idle', 'orders'])
+while not select.select([sys.stdin], [], [], 0)[0]:
+    record = consumer.poll(0.1)
+    if record and not record.error() and record.topic() == 'orders':
+        consumer.commit(record)
+"""
+
 
 class StatusCheck(unittest.TestCase):
     def setUp(self):
@@ -76,6 +87,16 @@ class StatusCheck(unittest.TestCase):
         self.commit('mailer', 'orders', 5)
         for where in self.local, self.external:
             until_equal(lambda: self.check(where)['check_failures'], [])
+
+    def test_one_blocked_partition_is_a_problem(self):
+        self.write('idle', *[900] * 20)
+        self.commit('mailer', 'idle', 0)
+        self.start_producer('orders')
+        command = [sys.executable, '-c', BLOCKED_CONSUMER, self.server.bootstrap]
+        self.addCleanup(self.enterContext(subprocess.Popen(command, stdin=subprocess.PIPE)).kill)
+
+        for where in self.local, self.external:
+            until(lambda: 'mailer (lag 20) has stalled in idle-0' in run_cli('status', '--commit-wait', '1s', *where).stdout, 'the problem')
 
     def test_the_printed_commands_fix_the_findings(self):
         environment = {**os.environ, 'PATH': f'{os.path.dirname(CTL)}:{os.environ["PATH"]}'}

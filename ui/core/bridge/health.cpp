@@ -121,7 +121,7 @@ void Health::watchGroups() {
     const bool hadStalls = !std::exchange(stalledGroups_, groupWatch_.stalled()).empty();
     if (hadStalls || !stalledGroups_.empty()) refresh();
 
-    dateBacklogs(std::make_shared<api::BacklogQuery>(bridge_.rows(), groupWatch_.take_undated(), now));
+    dateBacklogs(std::make_shared<api::BacklogQuery>(groupWatch_.take_undated(), now));
 }
 
 void Health::dateBacklogs(const std::shared_ptr<api::BacklogQuery>& query) {

@@ -153,6 +153,19 @@ ProblemText groupProblemText(const api::Problem& problem) {
     if (count > 1) return {ApplicationText::tr("%n group(s) stalled", nullptr, count), names, {link}};
 
     const api::StalledGroup& group = problem.groups.front();
+    if (!group.blocked.empty()) {
+        std::vector<std::string> partitions;
+        for (const api::PartitionKey& key : group.blocked)
+            partitions.push_back(key.topic + '-' + std::to_string(key.partition));
+
+        return {
+            ApplicationText::tr("Group %1 has stalled in %2, with a lag of %3")
+                .arg(names, firstNamesText(partitions), format::number(group.lag)),
+            ApplicationText::tr(
+                "It commits in its other partitions. Check whether the consumer fails on the next record."),
+            {link}};
+    }
+
     return {
         ApplicationText::tr("Group %1 has stalled, with a lag of %2").arg(names, format::number(group.lag)),
         group.members > 0
