@@ -173,6 +173,10 @@ std::string practice_finding_text(const api::PracticeFinding& finding) {
     case api::Practice::az_spread:
         return fmt::format("All replicas of a partition are in one AZ in {}. It goes offline with that AZ.",
                            topics);
+    case api::Practice::az_min_isr:
+        return fmt::format(
+            "Too many replicas of a partition share an AZ in {}. Writes with acks=all fail without that AZ.",
+            topics);
     case api::Practice::az_count:
         return fmt::format("The brokers are in only {}. Use three; on MSK, that needs a new cluster.",
                            pluralize(finding.found, "AZ"));

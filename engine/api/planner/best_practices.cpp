@@ -73,9 +73,11 @@ public:
             if (!broker.az.empty()) azs_.insert(broker.az);
         }
 
-        // MSK's default in two AZs is two replicas.
+        // MSK's default in two AZs is two replicas. A dead broker, whose rack is unknown, may be in a third.
+        const bool has_two_azs = azs_.size() == 2 && std::ranges::count(placement_.brokers, std::string(),
+                                                                        &Placement::Broker::az) == 0;
         const auto brokers = static_cast<std::int32_t>(placement_.brokers.size());
-        wanted_replicas_ = std::min(azs_.size() == 2 ? 2 : 3, brokers);
+        wanted_replicas_ = std::min(has_two_azs ? 2 : 3, brokers);
     }
 
     PracticeReport run() {
@@ -110,11 +112,21 @@ private:
         // Whoever runs a single broker does not expect it to be highly available.
         if (replicas.empty() || wanted_replicas_ < 2) return;
         check_replication(partition, static_cast<std::int32_t>(replicas.size()));
+        check_az_spread(partition, replicas);
+    }
 
-        const std::string& az = az_by_broker_[replicas.front()];
-        const auto is_in_az = [&](std::int32_t id) { return az_by_broker_[id] == az; };
-        if (azs_.size() > 1 && replicas.size() > 1 && !az.empty() && std::ranges::all_of(replicas, is_in_az))
+    void check_az_spread(const Placement::Partition& partition, const std::vector<std::int32_t>& replicas) {
+        std::map<std::string_view, std::int64_t> by_az;
+        std::int64_t most = 0;
+        for (const std::int32_t id : replicas) most = std::max(most, ++by_az[az_by_broker_[id]]);
+        if (by_az.contains("") || by_az.size() >= std::min(azs_.size(), replicas.size())) return;
+
+        const std::int64_t survivors = std::ssize(replicas) - most;
+        if (survivors == 0) {
             add_topic(partition.key.topic, {Practice::az_spread, true, PracticeFix::balance});
+        } else if (survivors < partition.min_insync_replicas.value_or(0)) {
+            add_topic(partition.key.topic, {Practice::az_min_isr, true, PracticeFix::balance});
+        }
     }
 
     void check_replication(const Placement::Partition& partition, std::int32_t factor) {

@@ -13,6 +13,7 @@ enum class Practice {
     replication_factor,    ///< `topics` have only `found` replicas.
     min_isr,               ///< `topics` need all their replicas in sync.
     az_spread,             ///< `topics` have a partition whose replicas are all in one AZ.
+    az_min_isr,            ///< `topics` have a partition that is needlessly under min ISR without one AZ.
     az_count,              ///< The brokers are in only `found` AZs.
     partitions_per_broker, ///< `broker` has `found` replicas, and `limit` are recommended.
     replica_balance,       ///< `broker` has `found` replicas of user topics, and another has `limit`.
@@ -22,8 +23,9 @@ enum class Practice {
     encryption,            ///< The connection to a production cluster does not use TLS.
 };
 // Scripts depend on these names, like on those of api/json_names.h.
-BOOST_DESCRIBE_ENUM(Practice, replication_factor, min_isr, az_spread, az_count, partitions_per_broker,
-                    replica_balance, leader_balance, disk_balance, disk_space, encryption)
+BOOST_DESCRIBE_ENUM(Practice, replication_factor, min_isr, az_spread, az_min_isr, az_count,
+                    partitions_per_broker, replica_balance, leader_balance, disk_balance, disk_space,
+                    encryption)
 
 enum class PracticeFix {
     set_replication_factor, ///< Of `topics`, to `target`.

@@ -72,6 +72,7 @@ private slots:
             {"2 of 2 brokers", practice_cluster("ab", {1, 2}, 2), Practice::min_isr, true},
             {"3 of 3", practice_cluster("abc", {1, 2, 3}, 3), Practice::min_isr, true},
             {"one AZ", practice_cluster("aaabc", {1, 2, 3}, 2), Practice::az_spread, true},
+            {"two in one AZ", practice_cluster("abcabc", {1, 4, 2}, 2), Practice::az_min_isr, true},
             {"new brokers", practice_cluster("abcabc", {1, 2, 3}, 2, 12), Practice::replica_balance, false},
             {"one leader", practice_cluster("abc", {1, 2, 3}, 2, 12), Practice::leader_balance, false},
             {"crowded", practice_cluster("abc", {1, 2, 3}, 2, 1001), Practice::partitions_per_broker, false},
@@ -86,6 +87,12 @@ private slots:
             apply_practice_fix(it.input.placement, findings[0]);
             FOR_CASE(it.name, VERIFY_EMPTY(check_best_practices(it.input).findings));
         }
+    }
+
+    void a_dead_broker_is_no_reason_to_lower_min_isr() {
+        PracticeInput input = practice_cluster("abc", {1, 2}, 2);
+        input.placement.brokers[2] = {.id = 3, .is_live = false};
+        QCOMPARE(check_best_practices(input).findings.at(0).fix, PracticeFix::set_replication_factor);
     }
 
     void a_skew_that_no_plan_can_reduce_is_not_reported() {

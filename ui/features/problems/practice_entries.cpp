@@ -32,6 +32,9 @@ ProblemText practiceText(const api::PracticeFinding& finding) {
     case api::Practice::az_spread:
         return {Practices::tr("All replicas of a partition are in one AZ in %n topic(s)", nullptr, topics),
                 Practices::tr("The partition goes offline with that AZ.")};
+    case api::Practice::az_min_isr:
+        return {Practices::tr("Too many replicas of a partition share an AZ in %n topic(s)", nullptr, topics),
+                Practices::tr("Writes with acks=all fail without that AZ.")};
     case api::Practice::az_count:
         return {Practices::tr("The brokers are in only %n AZ(s)", nullptr, static_cast<int>(finding.found)),
                 Practices::tr("Use three AZs. On Amazon MSK, that needs a new cluster.")};
