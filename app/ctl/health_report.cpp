@@ -79,19 +79,8 @@ std::vector<api::Problem> read_all_problems(const Invocation& call, BlockingSess
 
 /// Whether something that could be a problem has not been read.
 bool is_health_incomplete(const api::RowStore& rows, const HealthReport& report) {
-    if (!report.applications_error.empty() || !api::are_topics_known(rows) || api::is_quorum_unanswered(rows))
-        return true;
-    if (std::ranges::count(report.practices.unchecked, api::Practice::min_isr) > 0) return true;
-    if (!rows.cluster.external) return false;
-
-    return std::ranges::any_of(rows.cluster.external->data, [](const auto& entry) {
-        using enum api::DataKind;
-        const auto& [kind, status] = entry;
-        if (kind == metadata || kind == offsets || kind == groups)
-            return status.availability != api::Availability::available;
-        return (kind == log_sizes || kind == reassignments) &&
-               status.availability == api::Availability::failing;
-    });
+    return !report.applications_error.empty() || api::is_health_data_missing(rows) ||
+           std::ranges::count(report.practices.unchecked, api::Practice::min_isr) > 0;
 }
 
 // ---- commands to paste

@@ -64,6 +64,19 @@ bool is_quorum_unanswered(const RowStore& rows) {
            !rows.cluster.external->uses_zookeeper;
 }
 
+bool is_health_data_missing(const RowStore& rows) {
+    if (!are_topics_known(rows) || is_quorum_unanswered(rows)) return true;
+    if (!rows.cluster.external) return false;
+
+    return std::ranges::any_of(rows.cluster.external->data, [](const auto& entry) {
+        using enum DataKind;
+        const auto& [kind, status] = entry;
+        if (kind == metadata || kind == offsets || kind == groups)
+            return status.availability != Availability::available;
+        return (kind == log_sizes || kind == reassignments) && status.availability == Availability::failing;
+    });
+}
+
 Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems) {
     Summary summary;
     const Reach reach(rows);

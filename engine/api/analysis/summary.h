@@ -38,6 +38,8 @@ bool are_topics_known(const RowStore& rows);
 /// Whether an external KRaft cluster has neither described its quorum nor refused to. A quorum without a
 /// leader does not answer.
 bool is_quorum_unanswered(const RowStore& rows);
+/// Whether data that could show a problem has not been read.
+bool is_health_data_missing(const RowStore& rows);
 
 /// `problems` must come from the same rows.
 Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems);

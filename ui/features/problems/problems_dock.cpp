@@ -5,6 +5,7 @@
 #include "api/commands/security_commands.h"
 #include "api/rows/layout.h"
 #include "api/rows/schema_registry_row.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
@@ -59,6 +60,11 @@ std::size_t registryProblemCount(const ClusterContext& cluster) {
                    !cluster.bridge().cluster().features.get<api::SchemaRegistryRow>().problem.empty()
                ? 1
                : 0;
+}
+
+bool isHealthUnknown(const SessionBridge& bridge) {
+    return api::is_health_data_missing(bridge.rows()) ||
+           isMetadataStale(bridge.cluster(), QDateTime::currentMSecsSinceEpoch());
 }
 
 QStringList problemIdentity(const api::Problem& problem) {
@@ -393,7 +399,11 @@ void ProblemsDock::refreshPlaceholder() {
 
     const bool running = cluster_.isRunning();
     const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size();
-    if (running && (alarms > 0 || !cluster_.bridge().faults().empty())) {
+    if (running && cluster_.isExternal() && isHealthUnknown(cluster_.bridge())) {
+        healthyPlaceholder_->set(u"warning"_s, tr("The health is not fully known"),
+                                 tr("Some data cannot be read from the cluster, so problems may be missing."),
+                                 {});
+    } else if (running && (alarms > 0 || !cluster_.bridge().faults().empty())) {
         healthyPlaceholder_->set(
             u"warning"_s, alarms > 0 ? tr("%1 in ALARM").arg(alarms) : tr("A fault is active"),
             tr("All partitions have a leader and are in sync, but clients may still be affected."), {});
