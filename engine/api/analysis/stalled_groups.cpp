@@ -73,7 +73,11 @@ bool misses_records(const LaggingGroup& group, const Backlog& backlog) {
 
 /// Judges a group that commits nothing.
 std::optional<StalledGroup> judge_silent_group(const LaggingGroup& group, const Backlog& backlog) {
-    if (group.has_client || !misses_records(group, backlog)) return std::nullopt;
+    // health_of() judges a connected client, and excuses one that still fetches. But so does a member that
+    // retries the same record forever.
+    const bool is_excused = group.has_client && (group.members == 0 || !backlog.is_long_overdue);
+    if (is_excused || !misses_records(group, backlog)) return std::nullopt;
+
     return StalledGroup{group.id, group.members, unread_total(group.unread),
                         group.members == 0 && backlog.is_abandoned};
 }
@@ -170,6 +174,7 @@ Backlog BacklogQuery::backlog_of(std::span<const UnreadRecords> unread) const {
     const bool grows_slowly =
         has_older_records(unread, ten_minutes) && has_newer_records(unread, five_minutes);
     return {.is_overdue = true,
+            .is_long_overdue = has_older_records(unread, ten_minutes),
             .is_growing = has_newer_records(unread, half_minute) || grows_slowly,
             .is_abandoned = has_older_records(unread, day)};
 }
@@ -387,6 +392,7 @@ Backlog GroupWatch::backlog_of(const Partition& partition, const Backlog& dated)
     const bool grew_later =
         dated.is_overdue || partition.grew_ms >= *partition.since_ms + backlog_overdue_ms / 2;
     return {.is_overdue = dated.is_overdue || waited_ms >= allowed_ms,
+            .is_long_overdue = waited_ms >= 10 * backlog_overdue_ms,
             .is_growing = grew_recently && grew_later,
             .is_abandoned = dated.is_abandoned || waited_ms >= abandoned_ms};
 }
@@ -404,6 +410,7 @@ std::optional<StalledGroup> GroupWatch::judge(const Watched& watched) const {
         const std::int64_t later_ms = *partition.since_ms + backlog_overdue_ms / 2;
         if (!watched.committed_ms || *watched.committed_ms < later_ms) {
             since_last_commit.is_overdue |= backlog.is_overdue;
+            since_last_commit.is_long_overdue |= backlog.is_long_overdue;
             since_last_commit.is_growing |= backlog.is_growing;
             since_last_commit.is_abandoned |= backlog.is_abandoned;
             continue;

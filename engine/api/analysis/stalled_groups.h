@@ -21,10 +21,8 @@ struct UnreadRecords {
 struct LaggingGroup {
     std::string id;
     std::int32_t members = 0;
-    bool has_assignment = false; ///< If not, `unread` may include a topic that it no longer reads.
-    /// A client of a local cluster is connected. health_of() then judges whether the whole group has stopped,
-    /// because it also sees fetches.
-    bool has_client = false;
+    bool has_assignment = false;       ///< If not, `unread` may include a topic that it no longer reads.
+    bool has_client = false;           ///< A client of a local cluster is connected.
     std::vector<UnreadRecords> unread; ///< Sorted by partition.
 };
 
@@ -33,10 +31,11 @@ std::vector<LaggingGroup> lagging_groups(const RowStore& rows, std::span<const C
 
 /// The age of a group's unread records.
 struct Backlog {
-    bool is_overdue = false;   ///< A record has waited for a minute.
-    bool is_growing = false;   ///< More have arrived since, and recently.
-    bool is_abandoned = false; ///< A record has waited for a day.
-    bool is_undated = false;   ///< The timestamps do not tell when the records arrived.
+    bool is_overdue = false;      ///< A record has waited for a minute.
+    bool is_long_overdue = false; ///< A record has waited for ten minutes.
+    bool is_growing = false;      ///< More have arrived since, and recently.
+    bool is_abandoned = false;    ///< A record has waited for a day.
+    bool is_undated = false;      ///< The timestamps do not tell when the records arrived.
 };
 
 /// Dates backlogs with ListOffsets, which needs no permission to read records. The caller sends each

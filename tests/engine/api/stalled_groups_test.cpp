@@ -126,6 +126,18 @@ private slots:
         QCOMPARE(stalled[0].blocked[0].topic, "orders");
     }
 
+    void a_connected_member_that_never_commits_stalls_after_ten_minutes() {
+        const RowStore rows = rows_with_unread_records("mailer", 1, 20);
+        const Client clients[] = {{.connections = 1, .groups = {"mailer"}}};
+
+        GroupWatch watch;
+        for (int second = 0; second <= 600; second += 10) {
+            VERIFY_EMPTY(watch.stalled());
+            watch.observe(rows, clients, noon + second * 1000);
+        }
+        QCOMPARE(watch.stalled().size(), 1U);
+    }
+
     void a_topic_that_the_members_no_longer_read_is_ignored() {
         VERIFY_EMPTY(lagging_groups(rows_with_two_topics({"payments"}), {}));
     }

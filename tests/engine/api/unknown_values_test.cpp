@@ -35,6 +35,15 @@ private slots:
         QCOMPARE(verdict(rows), Verdict::unknown);
     }
 
+    void groups_that_cannot_be_read_may_hide_a_problem() {
+        RowStore rows = two_partitions();
+        DataStatus& groups = rows.cluster.external.emplace().data[DataKind::groups];
+        QVERIFY(!is_health_data_missing(rows));
+
+        groups.availability = Availability::failing;
+        QVERIFY(is_health_data_missing(rows));
+    }
+
     void an_external_cluster_is_healthy_only_after_it_has_answered() {
         RowStore rows = three_azs();
         rows.controllers.clear();

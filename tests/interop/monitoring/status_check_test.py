@@ -10,7 +10,7 @@ import unittest
 
 import confluent_kafka
 
-from harness.raw import first_address
+from harness.raw_client import first_address
 from harness.server import CTL, Folder, Server, run_cli
 from harness.waiting import until, until_equal
 
