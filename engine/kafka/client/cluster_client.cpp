@@ -182,7 +182,10 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
             topics[name] = found.topics.back();
         } else {
             topics.erase(name);
-            if (names) bad = base::Error(code, fmt::format("topic {}: {}", name, kafka::message(code)));
+
+            // Callers may skip an unknown topic, so it must not hide the denial of another.
+            if (names && (!bad || bad->code == kafka::ErrorCode::unknown_topic_or_partition))
+                bad = base::Error(code, fmt::format("topic {}: {}", name, kafka::message(code)));
         }
     }
 
