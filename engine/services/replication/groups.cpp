@@ -1,9 +1,9 @@
 // Copies consumer group offsets and ACLs.
 
+#include "kafka/client/admin/groups.h"
 #include "base/topics/service_topics.h"
 #include "kafka/client/admin/acls.h"
 #include "kafka/client/admin/group_batch.h"
-#include "kafka/client/admin/groups.h"
 #include "kafka/client/concurrently.h"
 #include "services/replication/selection.h"
 #include "services/replication/steps.h"
@@ -62,6 +62,16 @@ void rewind_truncated_commits(CopyState& state, CommitsByGroup& groups) {
             commit.offset = end;
         }
     }
+}
+
+using ReadCommits = base::Result<std::vector<client::GroupOffset>>;
+
+/// Asks the coordinator again if the batched read has failed, unless access was denied.
+client::Awaitable<ReadCommits> commits_of_snapshot(const client::ClusterClient& source,
+                                                   client::GroupSnapshot snapshot) {
+    if (snapshot.error == kafka::ErrorCode::none) co_return std::move(snapshot.offsets);
+    if (snapshot.error == kafka::ErrorCode::group_authorization_failed) co_return base::Error(snapshot.error);
+    co_return co_await client::group_offsets(source, snapshot.row.id);
 }
 
 struct ForwardCommit {
@@ -126,8 +136,14 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
 
     const auto groups =
         value_or_throw(state_.loop().wait(client::read_all_groups(source)), "list the groups of the source");
-    for (const client::GroupSnapshot& snapshot : groups) {
-        const client::GroupRow& group = snapshot.row;
+
+    std::vector<client::Awaitable<ReadCommits>> reads;
+    for (const client::GroupSnapshot& snapshot : groups)
+        reads.push_back(commits_of_snapshot(source, snapshot));
+    const auto results = state_.loop().wait(client::collect_concurrently(std::move(reads)));
+
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        const client::GroupRow& group = groups[i].row;
         // A service's offsets belong to its state, which is not copied.
         if (base::is_service_topic(group.id)) continue;
         if (group.type == "share" || group.protocol == "share") {
@@ -135,9 +151,7 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
             continue;
         }
 
-        base::Result<std::vector<client::GroupOffset>> offsets = snapshot.offsets;
-        if (snapshot.error != kafka::ErrorCode::none)
-            offsets = state_.loop().wait(client::group_offsets(source, group.id));
+        const ReadCommits& offsets = results[i];
         if (!offsets && offsets.error().code == kafka::ErrorCode::group_authorization_failed) {
             state_.warn(
                 fmt::format("Group {} is not copied, because the source denies access to it.", group.id));
