@@ -52,7 +52,7 @@ private slots:
         VERIFY_CONTAINS(ui::resourceCountsText(declared), u"1 user");
     }
 
-    void a_topic_with_unknown_end_offsets_does_not_look_copied() {
+    void an_empty_topic_is_complete_once_planning_has_ended() {
         const auto fractionIn = [](api::CopyPhase phase) {
             api::CopyProgress progress;
             progress.phase = phase;
@@ -61,8 +61,8 @@ private slots:
         };
 
         QCOMPARE(fractionIn(api::CopyPhase::planning), 0.0);
-        QCOMPARE(fractionIn(api::CopyPhase::stopped), 0.0);
-        QCOMPARE(fractionIn(api::CopyPhase::failed), 0.0);
+        QCOMPARE(fractionIn(api::CopyPhase::stopped), 1.0);
+        QCOMPARE(fractionIn(api::CopyPhase::failed), 1.0);
         QCOMPARE(fractionIn(api::CopyPhase::finished), 1.0);
     }
 

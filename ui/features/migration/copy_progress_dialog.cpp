@@ -171,8 +171,8 @@ void CopyProgressDialog::showProgress() {
     style::setTone(problem_, retrying ? style::Tone::warning : style::Tone::bad);
 
     if (progress_.topics.empty()) {
-        topics_->empty().set(u"topics"_s, running_ ? tr("Listing the topics…") : tr("No topics were copied"),
-                             {}, {});
+        topics_->empty().set(u"topics"_s,
+                             running_ ? tr("Listing the topics…") : tr("This run copied no records"), {}, {});
     }
     topics_->set(copyTopicLines(progress_));
     warnings_->setNotes(toStringList(progress_.warnings));

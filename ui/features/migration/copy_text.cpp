@@ -43,11 +43,9 @@ QString finishedCopyText(const api::CopyProgress& progress) {
 }
 
 LineCell copyProgressCell(const api::TopicCopyProgress& topic, api::CopyPhase phase) {
-    // A total of 0 means an empty topic only once the end offsets were read. A copy can end before that.
-    const bool endedEarly = phase == api::CopyPhase::stopped || phase == api::CopyPhase::failed;
-    const bool mayBeUnread = topic.offsets_total == 0 && topic.verification == api::Verification::pending;
-    if (phase == api::CopyPhase::planning || (endedEarly && mayBeUnread)) return {QString(format::none), 0.0};
+    if (phase == api::CopyPhase::planning) return {QString(format::none), 0.0};
 
+    // The copier lists a topic only once its end offsets are read, so a total of 0 is an empty topic.
     const double fraction =
         topic.offsets_total > 0 ? CopyTotals{topic.offsets_done, topic.offsets_total}.fraction() : 1.0;
     const QString offsets = CopyText::tr("%1 of %2 offset(s)", nullptr, format::plural(topic.offsets_total))
