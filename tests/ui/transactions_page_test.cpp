@@ -72,6 +72,17 @@ api::Transaction sampleCompletedTransaction() {
 class TransactionsPageTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_blocked_partition_that_cannot_be_checked_is_reported() {
+        TransactionsPageFixture rig;
+        api::TransactionsResponse response;
+        response.unchecked[{"orders", 0}] = "TOPIC_AUTHORIZATION_FAILED";
+        rig.answer(rig.sent<api::DescribeTransactions>().back().first, response);
+
+        QString shown;
+        for (const QLabel* label : rig.page.findChildren<QLabel*>()) shown += label->text();
+        VERIFY_CONTAINS(shown, u"could not be checked"_s);
+        VERIFY_NOT_CONTAINS(shown, u"No transactions yet"_s);
+    }
     void records_blocked_by_two_transactions_are_counted_once() {
         TransactionsPageFixture rig;
         api::Transaction later = sampleOpenTransaction();

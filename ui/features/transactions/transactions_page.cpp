@@ -50,6 +50,11 @@ TransactionsPage::TransactionsPage(ClusterContext& cluster, QWidget* parent)
     column->addLayout(filterBar(filter, {onlyOpen_}));
     column->addWidget(makeSplitter(Qt::Vertical, list_, 3, partitions_, 2), 1);
 
+    connect(poller_, &Poller::reset, this, [this] { uncheckedPartitions_ = 0; });
+    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        const auto* listed = response.get_if<api::TransactionsResponse>();
+        uncheckedPartitions_ = listed ? static_cast<int>(listed->unchecked.size()) : 0;
+    });
     poller_->bind(&api::TransactionsResponse::transactions, transactions_, [this] { refresh(); });
     connect(filter, &QLineEdit::textChanged, this, &TransactionsPage::refresh);
     connect(onlyOpen_, &QCheckBox::toggled, this, &TransactionsPage::refresh);
@@ -160,6 +165,7 @@ void TransactionsPage::refresh() {
         summary << tr("%1 record(s) blocked", nullptr, format::plural(held))
                        .arg(sumText(format::number(held), isHeldPartial));
     }
+    if (uncheckedPartitions_ > 0) summary << uncheckedText();
     summary_->setText(summary.join(u" · "_s));
 
     list_->ensureSelection();
@@ -209,13 +215,21 @@ void TransactionsPage::showTransactionPartitions(const api::Transaction* transac
     partitions_->set(std::move(lines));
 }
 
+QString TransactionsPage::uncheckedText() const {
+    return tr("%n blocked partition(s) could not be checked", nullptr, uncheckedPartitions_);
+}
+
 void TransactionsPage::showEmptyState() {
     const QString reason = cluster_.isExternal() ? readDisabledReason(cluster_, api::DataKind::transactions)
                                                  : consumeDisabledReason(cluster_);
     EmptyState& empty = list_->empty();
     if (showUnavailable(empty, cluster_, u"transaction"_s, tr("No transactions to show"), reason)) return;
 
-    if (!transactions_.empty()) {
+    if (uncheckedPartitions_ > 0) {
+        empty.offer(u"warning"_s, uncheckedText(),
+                    tr("Finding a hanging transaction needs the partition’s leader, and the permission Read "
+                       "on its topic."));
+    } else if (!transactions_.empty()) {
         empty.offer(u"search"_s, tr("No open transactions"), {}, tr("Show all"),
                     [this] { onlyOpen_->setChecked(false); });
     } else if (!showPending(empty, *poller_, tr("Could not list transactions"))) {

@@ -23,6 +23,7 @@ private:
     /// Updates the widgets that depend on the selection.
     void refreshCurrent();
     void showTransactionPartitions(const api::Transaction* transaction);
+    QString uncheckedText() const;
     void showEmptyState();
     void confirmAbort();
     void abort(const api::Transaction& transaction);
@@ -32,6 +33,7 @@ private:
     ClusterContext& cluster_;
     Poller* poller_;
     std::vector<api::Transaction> transactions_;
+    int uncheckedPartitions_ = 0; ///< They hold records back, but their producers could not be read.
     QLabel* summary_ = nullptr;
     QCheckBox* onlyOpen_ = nullptr;
     QPushButton* abort_ = nullptr;
