@@ -2,12 +2,14 @@
 
 #include "context.h"
 
+#include "api/commands/config_commands.h"
 #include "api/commands/metric_commands.h"
 #include "support/test_program.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/time_chart.h"
+#include "ui/features/configuration/config_editor.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/groups/group_page.h"
 #include "ui/features/groups/groups_page.h"
@@ -355,9 +357,19 @@ private slots:
 
         topic->choose(u"retired"_s);
         rig::button(*dialog, u"Delete offsets"_s)->click();
-        QCOMPARE(rig.sent<api::DeleteGroupOffsets>().at(0).second.topic, std::string("retired"));
+        const auto [request, deletion] = rig.sent<api::DeleteGroupOffsets>().at(0);
+        QCOMPARE(deletion.id, std::string("billing"));
+        QCOMPARE(deletion.topic, std::string("retired"));
+
+        rig.answer(request, api::Failed{base::ErrorCategory::refused, "A member has subscribed."});
+        QVERIFY(dialog->isVisible());
+
+        rig::button(*dialog, u"Delete offsets"_s)->click();
+        const std::size_t polls = rig.sent<api::DescribeGroups>().size();
+        rig.answer(rig.sent<api::DeleteGroupOffsets>().at(1).first, api::Done{});
+        QCOMPARE_GT(rig.sent<api::DescribeGroups>().size(), polls);
     }
-    void the_configuration_tab_reads_the_configs_of_the_group() {
+    void the_configuration_tab_reads_and_saves_the_configs_of_the_group() {
         GroupPagesFixture rig;
         ui::GroupPage page(*rig.cluster);
         page.show();
@@ -366,6 +378,26 @@ private slots:
 
         const api::ConfigResource expected{api::ConfigResource::group, "billing"};
         QCOMPARE(rig.sent<api::DescribeConfig>().at(0).second.owner, expected);
+
+        api::ConfigEntry entry;
+        entry.name = "consumer.session.timeout.ms";
+        entry.value = "45000";
+        entry.type = 3;
+        entry.source = api::ConfigSource::default_value;
+        rig.answer(rig.sent<api::DescribeConfig>().back().first, api::ConfigResponse{expected, {entry}});
+
+        auto* editor = page.findChild<ui::ConfigEditor*>();
+        ui::ConfigModel& model = editor->model();
+        QVERIFY(model.setData(model.find(entry.name, ui::ConfigModel::value), u"50000"_s, Qt::EditRole));
+        rig::button(*editor, u"Save…"_s)->click();
+        auto* review = page.findChild<QDialog*>();
+        QVERIFY(review);
+        rig::button(*review, u"Save"_s)->click();
+
+        const api::AlterConfig saved = rig.sent<api::AlterConfig>().back().second;
+        QVERIFY(!saved.validate_only);
+        QCOMPARE(saved.owner, expected);
+        QCOMPARE(saved.changes.at(entry.name), std::optional<std::string>("50000"));
     }
     void deleting_a_group_needs_confirmation() {
         GroupPagesFixture rig;
@@ -389,5 +421,4 @@ private slots:
 };
 
 RIPARIUM_TEST(GroupPagesTest)
-#include "api/commands/config_commands.h"
 #include "group_pages_test.moc"

@@ -32,7 +32,7 @@ QDialog* promptDeleteOffsets(ClusterContext& cluster, const api::Group& group, c
     for (const api::GroupOffset& commit : group.offsets) ++partitions[commit.topic];
 
     Choice::Items items;
-    std::string initial = topic;
+    std::string initial = partitions.contains(topic) ? topic : std::string();
     for (const auto& [name, count] : partitions) {
         items.emplaceBack(DeleteOffsetsDialog::tr("%1 (%n partition(s))", nullptr, count).arg(qt(name)),
                           qt(name));
