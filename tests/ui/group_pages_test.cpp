@@ -90,6 +90,20 @@ private slots:
         page.show();
         QCOMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{3});
     }
+    void a_change_on_an_idle_external_cluster_is_shown_before_the_next_sweep() {
+        GroupPagesFixture rig;
+        rig.session->next.cluster = rig::runningCluster();
+        rig.session->next.cluster->external.emplace().data[api::DataKind::offsets].interval_ms = 10'000;
+        rig.drain();
+
+        ui::GroupsPage page(*rig.cluster);
+        page.show();
+        rig.respondWith({emptyGroup()});
+
+        rig.session->next.groups.push_back({"billing", "Stable", 1, {}});
+        rig.drain();
+        QTRY_COMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{2});
+    }
     void the_empty_state_explains_how_to_create_a_group() {
         GroupPagesFixture rig;
         ui::GroupsPage page(*rig.cluster);

@@ -139,6 +139,16 @@ bool isMetadataStale(const api::ClusterRow& cluster, qint64 nowMs) {
            dataAge(*cluster.external, {api::DataKind::metadata}, nowMs).isStale;
 }
 
+std::chrono::milliseconds timeBetweenNewValues(const api::RowStore& rows) {
+    const auto& external = rows.cluster.external;
+    const bool hasTraffic =
+        std::ranges::any_of(rows.brokers, [](const auto& it) { return it.second.records_in_rate > 0; });
+    if (!external || hasTraffic || !external->data.contains(api::DataKind::offsets)) return {};
+
+    const std::chrono::milliseconds sweeps(external->data.at(api::DataKind::offsets).interval_ms);
+    return std::min<std::chrono::milliseconds>(sweeps, std::chrono::seconds(10));
+}
+
 QString protocolText(const api::ExternalRow& external) {
     const QString protocol = qt(external.security_protocol);
     return external.sasl_mechanism.empty() ? protocol

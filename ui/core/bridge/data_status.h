@@ -2,9 +2,10 @@
 // Describes what is known about an external cluster, and how old it is. Everything is known about a local
 // cluster. Times are milliseconds since 1970. Pure; any thread.
 
-#include "api/rows/rows.h"
+#include "api/rows/row_store.h"
 
 #include <QStringList>
+#include <chrono>
 #include <vector>
 
 namespace ui {
@@ -32,6 +33,9 @@ DataAge dataAge(const api::ExternalRow& external, const std::vector<api::DataKin
 
 /// Whether this is an external cluster whose brokers have stopped responding, so that its health is unknown.
 bool isMetadataStale(const api::ClusterRow& cluster, qint64 nowMs);
+
+/// Without traffic, an external cluster has new values only after a sweep (decision 0163). Otherwise 0.
+std::chrono::milliseconds timeBetweenNewValues(const api::RowStore& rows);
 
 /// "SASL_SSL (SCRAM-SHA-512)"
 QString protocolText(const api::ExternalRow& external);

@@ -2,6 +2,7 @@
 
 #include "base/enum_names.h"
 #include "metrics/external_metrics.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
@@ -43,17 +44,6 @@ ChartEvent chartEventOf(const api::Event& event) {
                           : meaning == EventSeverity::good    ? ChartEvent::Severity::good
                                                               : ChartEvent::Severity::plain;
     return {static_cast<double>(event.time_ms) / 1000, severity, eventMessage(event)};
-}
-
-/// Without traffic, an external cluster has new values only after a sweep (decision 0163).
-std::chrono::milliseconds timeBetweenNewValues(const api::RowStore& rows) {
-    const auto& external = rows.cluster.external;
-    const bool hasTraffic =
-        std::ranges::any_of(rows.brokers, [](const auto& it) { return it.second.records_in_rate > 0; });
-    if (!external || hasTraffic || !external->data.contains(api::DataKind::offsets)) return {};
-
-    const std::chrono::milliseconds sweeps(external->data.at(api::DataKind::offsets).interval_ms);
-    return std::min<std::chrono::milliseconds>(sweeps, 10s);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "ui/features/groups/groups_page.h"
 
 #include "api/analysis/progress.h"
+#include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
@@ -53,9 +54,30 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
         isListPartial_ = listed && listed->is_partial;
     });
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &GroupsPage::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, [this] {
+        if (list_->count() == 0) showEmptyState();
+    });
+    pollRarelyWhileIdle();
 
     refresh();
+}
+
+void GroupsPage::pollRarelyWhileIdle() {
+    static constexpr std::chrono::milliseconds usualInterval(2000);
+    SessionBridge* bridge = &cluster_.bridge();
+
+    connect(poller_, &Poller::responseReceived, this, [this, bridge] {
+        const std::chrono::milliseconds idleInterval = timeBetweenNewValues(bridge->rows());
+        pollsRarely_ = idleInterval > usualInterval && !isListPartial_;
+        poller_->setInterval(pollsRarely_ ? idleInterval : usualInterval);
+    });
+
+    const auto onChange = [this] {
+        if (std::exchange(pollsRarely_, false)) poller_->setInterval(usualInterval);
+    };
+    connect(bridge, &SessionBridge::groupsChanged, this, onChange);
+    connect(bridge, &SessionBridge::partitionsChanged, this, onChange);
+    connect(bridge, &SessionBridge::eventsArrived, this, onChange);
 }
 
 void GroupsPage::refresh() {

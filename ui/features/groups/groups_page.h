@@ -12,6 +12,7 @@ public:
     explicit GroupsPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
+    void pollRarelyWhileIdle();
     void refresh();
     void showEmptyState();
 
@@ -19,6 +20,7 @@ private:
     Poller* poller_;
     std::vector<api::Group> groups_;
     bool isListPartial_ = false;
+    bool pollsRarely_ = false;
     QLabel* summary_ = nullptr;
     TableCard* list_ = nullptr;
 };

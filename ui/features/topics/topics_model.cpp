@@ -199,9 +199,8 @@ void TopicsModel::updateScale() {
     if (rows_.size() > 0) emit dataChanged(index(0, rate), index(rows_.size() - 1, rate), {shareRole});
 }
 
-void TopicsModel::refreshTimes() {
-    if (rows_.size() > 0)
-        emit dataChanged(index(0, lastRecord), index(rows_.size() - 1, lastRecord), {Qt::DisplayRole});
+void TopicsModel::refreshTime(int row) {
+    emit dataChanged(index(row, lastRecord), index(row, lastRecord), {Qt::DisplayRole});
 }
 
 int TopicsModel::rowCount(const QModelIndex& parent) const {

@@ -37,7 +37,7 @@ public:
 
     const api::TopicRow& topic(int row) const { return rows_.at(row); }
     /// Refreshes the relative times.
-    void refreshTimes();
+    void refreshTime(int row);
     /// Formats `rows` as CSV with unformatted numbers.
     static QByteArray csv(const std::vector<api::TopicRow>& rows);
 

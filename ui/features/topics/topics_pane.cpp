@@ -46,9 +46,7 @@ TopicsPane::TopicsPane(ClusterContext& cluster, QWidget* parent)
     connect(&model_, &QAbstractItemModel::dataChanged, this, &TopicsPane::refreshSoon);
 
     refreshTimer_.setInterval(5000);
-    connect(&refreshTimer_, &QTimer::timeout, this, [this] {
-        if (isVisible()) model_.refreshTimes();
-    });
+    connect(&refreshTimer_, &QTimer::timeout, this, &TopicsPane::refreshVisibleTimes);
     refreshTimer_.start();
 
     refresh();
@@ -115,6 +113,16 @@ QString TopicsPane::summary() const {
 
     if (filter_.rowCount() == topics) return all;
     return tr("%1 of %2").arg(format::number(filter_.rowCount()), all);
+}
+
+/// A change of all rows would filter and sort them again, and repaint every column.
+void TopicsPane::refreshVisibleTimes() {
+    if (!isVisible()) return;
+
+    for (int row = std::max(0, table_->rowAt(0)); row < filter_.rowCount(); ++row) {
+        if (table_->rowViewportPosition(row) > table_->viewport()->height()) break;
+        model_.refreshTime(filter_.mapToSource(filter_.index(row, 0)).row());
+    }
 }
 
 void TopicsPane::refreshSoon() {

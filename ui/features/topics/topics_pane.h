@@ -23,6 +23,7 @@ private:
     void buildBar();
     void buildTable();
     void refresh();
+    void refreshVisibleTimes();
     void refreshSoon();
     void openCurrent();
     void exportCsv();
