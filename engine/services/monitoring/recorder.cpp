@@ -158,7 +158,10 @@ void Recorder::flush_stores(bool everything) {
     base::Result<> kept = stores_->database.outcome();
     if (kept) kept = stores_->logs.add(journal_.take());
     if (kept) kept = save_alarm_states();
-    if (kept && (everything || ticks_ % 10 == 0 || errors_.contains("store"))) kept = stores_->series.flush();
+    if (kept && (everything || ticks_ % 10 == 0 || errors_.contains("store"))) {
+        kept =
+            stores_->series.flush(everything ? SeriesStore::Flush::everything : SeriesStore::Flush::routine);
+    }
 
     const std::string file = run_.folder / store_name;
     set_error("store",

@@ -5,6 +5,7 @@
 #include "metrics/catalogue.h"
 
 #include <cmath>
+#include <set>
 
 namespace monitoring {
 
@@ -55,6 +56,8 @@ SeriesStore::SeriesStore(Database& database, Limits limits)
 }
 
 void SeriesStore::OpenRow::add(std::uint8_t step_index, double value) {
+    if (!runs.empty() && value != step.maximum) is_constant = false;
+
     if (runs.empty() || runs.back().first != step_index) {
         if (runs.size() >= 2) {
             Run &before = runs.end()[-2], &last = runs.back();
@@ -118,9 +121,22 @@ std::size_t SeriesStore::add(std::int64_t time, const std::vector<api::Point>& p
     return points.size() - taken;
 }
 
-void SeriesStore::write(const Rows& rows) {
+void SeriesStore::write(const Rows& rows, Flush scope) {
+    constexpr std::size_t many_series = 1000;
+    const bool skips_idle = scope == Flush::routine && rows.series.size() > many_series;
+
+    // A metric is written completely or not at all, so that no reader sums only a part of its series.
+    std::set<std::string_view> changing_metrics;
+    for (const auto& [series, filling] : rows.series) {
+        if (skips_idle && !filling.is_constant && !series.topic.empty()) {
+            changing_metrics.insert(series.metric);
+        }
+    }
+
     auto next_id = ids_.begin(); // Both maps have the same order.
     for (const auto& [series, filling] : rows.series) {
+        if (skips_idle && !series.topic.empty() && !changing_metrics.contains(series.metric)) continue;
+
         const auto cached = ids_.try_emplace(next_id, series);
         next_id = std::next(cached);
 
@@ -154,15 +170,17 @@ void SeriesStore::delete_expired() {
     }
 }
 
-base::Result<> SeriesStore::flush() {
-    const auto written = database_.transaction([this] {
+base::Result<> SeriesStore::flush(Flush scope) {
+    if (std::ranges::any_of(open_rows_, &Rows::finished)) scope = Flush::everything;
+
+    const auto written = database_.transaction([this, scope] {
         if (std::exchange(last_cleanup_hour_, last_time_ / retention_s[0]) != last_time_ / retention_s[0]) {
             ids_.clear(); // This refreshes the `seen` column once an hour.
             database_.run("DELETE FROM series WHERE seen < ?",
                           {last_time_ - retention_s.back() - retention_s[0]});
         }
 
-        for (const Rows& rows : open_rows_) write(rows);
+        for (const Rows& rows : open_rows_) write(rows, scope);
         delete_expired();
     });
 

@@ -1,5 +1,5 @@
 // Stores metric history at 1 s resolution for an hour, 10 s for a day and 1 min for thirty days. A row holds
-// sixty run-length encoded steps of one series. Incomplete rows are kept in memory and rewritten by each
+// sixty run-length encoded steps of one series. Incomplete rows are kept in memory and rewritten by
 // flush(). Times are epoch seconds. One thread. Source: decision 0040.
 #pragma once
 
@@ -20,10 +20,14 @@ public:
 
     SeriesStore(Database& database, Limits limits);
 
+    /// With many series, `routine` leaves out the metrics that are constant for all topics and groups, until
+    /// their minute ends. Only other processes notice that, because read() also sees what is in memory.
+    enum class Flush { everything, routine };
+
     /// Call once per second. Returns the number of trailing points dropped by the series limit.
     std::size_t add(std::int64_t time, const std::vector<api::Point>& points);
     /// After an error, the last few minutes stay in memory for the next attempt.
-    base::Result<> flush();
+    base::Result<> flush(Flush scope = Flush::everything);
     /// REQUIRES: metrics::problem_of(request.what) is empty, and until_s is set.
     api::SeriesResponse read(const api::ReadSeries& request, std::int64_t now);
 
@@ -40,6 +44,7 @@ private:
     struct OpenRow {
         std::vector<Run> runs; ///< The last run is the current step.
         metrics::Tally step;
+        bool is_constant = true;
         void add(std::uint8_t step_index, double value);
     };
     /// The rows of all series for one tier and sixty steps.
@@ -53,7 +58,7 @@ private:
         std::vector<std::pair<const api::Series, OpenRow>*> by_position{};
     };
     Rows& rows_for(std::size_t tier, std::int64_t time);
-    void write(const Rows& rows);
+    void write(const Rows& rows, Flush scope);
     void delete_expired();
     /// Aggregates the given series (with their IDs) into one tally per step of the tier.
     std::vector<metrics::Tally> aggregate_by_step(std::size_t tier,

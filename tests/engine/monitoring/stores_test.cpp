@@ -45,6 +45,34 @@ private slots:
                  std::vector<double>({12'000 + 119 * 60}));
     }
 
+    void many_series_of_a_metric_are_written_once_per_minute_until_one_changes() {
+        monitoring::Database database({});
+        monitoring::SeriesStore store(database, {}), other_process(database, {});
+        std::vector<api::Point> points{{{"BytesInPerSec", 1, "busy"}, 0}};
+        for (int i = 0; i < 1000; ++i) points.push_back({{"BytesInPerSec", 1, std::to_string(i)}, 7});
+
+        const auto has_history = [](monitoring::SeriesStore& reader, const char* topic) {
+            api::ReadSeries request{{"BytesInPerSec", api::Dimension::topic}, midnight + 61, 61, 1};
+            request.what.topic = topic;
+            return !reader.read(request, midnight + 61).timeseries.empty();
+        };
+
+        store.add(midnight, points);
+        QVERIFY(store.flush(monitoring::SeriesStore::Flush::routine));
+        QVERIFY(has_history(store, "5"));
+        QVERIFY(!has_history(other_process, "5"));
+
+        store.add(midnight + 60, points);
+        QVERIFY(store.flush(monitoring::SeriesStore::Flush::routine));
+        QVERIFY(has_history(other_process, "5"));
+
+        points[0].value = 1;
+        points.push_back({{"BytesInPerSec", 1, "late"}, 7});
+        store.add(midnight + 61, points);
+        QVERIFY(store.flush(monitoring::SeriesStore::Flush::routine));
+        QVERIFY(has_history(other_process, "late"));
+    }
+
     void internal_topics_are_omitted_unless_one_is_asked_for() {
         monitoring::Database database({});
         monitoring::SeriesStore store(database, {});
