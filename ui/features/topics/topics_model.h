@@ -36,7 +36,7 @@ public:
     explicit TopicsModel(SessionBridge& bridge, QObject* parent = nullptr);
 
     const api::TopicRow& topic(int row) const { return rows_.at(row); }
-    /// Refreshes the relative times.
+    /// Refreshes the relative time in one row.
     void refreshTime(int row);
     /// Formats `rows` as CSV with unformatted numbers.
     static QByteArray csv(const std::vector<api::TopicRow>& rows);
