@@ -109,13 +109,24 @@ int Model::replicas_in_az_of(const Partition& partition, Index broker, Index ign
     return count;
 }
 
+bool Model::loses_live_az(const Partition& partition, Index from, Index to) const {
+    const auto has_live_neighbor = [&](Index broker) {
+        return std::ranges::any_of(partition.replicas, [&](Index replica) {
+            return replica != from && brokers[replica].source.is_live &&
+                   brokers[replica].az == brokers[broker].az;
+        });
+    };
+    return brokers[from].source.is_live && has_live_neighbor(to) && !has_live_neighbor(from);
+}
+
 bool Model::keeps_spread(const Partition& partition, Index from, Index to) const {
     if (partition.is_on(to)) return false;
     if (brokers[from].az == brokers[to].az) return true;
 
     // A broker without a rack may be in any AZ.
     if (brokers[from].az == rackless || brokers[to].az == rackless) return false;
-    return replicas_in_az_of(partition, to, from) <= replicas_in_az_of(partition, from, from);
+    return replicas_in_az_of(partition, to, from) <= replicas_in_az_of(partition, from, from) &&
+           !loses_live_az(partition, from, to);
 }
 
 bool Model::fits(const Partition& partition, Index index) const {

@@ -89,6 +89,8 @@ public:
 
     /// Counts the partition's replicas in the AZ of `broker`, except the one on `ignored`.
     int replicas_in_az_of(const Partition& partition, Index broker, Index ignored) const;
+    /// Whether the move leaves the live replicas in fewer AZs. A dead replica does not stand in for one.
+    bool loses_live_az(const Partition& partition, Index from, Index to) const;
     /// Whether `to` lacks the partition, and the move leaves the spread over AZs at least as good.
     bool keeps_spread(const Partition& partition, Index from, Index to) const;
     /// Whether the disk stays within the hard limit while the plan runs.

@@ -129,6 +129,18 @@ private:
         return az_spread_of(replicas);
     }
 
+    /// A dead replica keeps its AZ in the count, so the live ones are also compared by themselves.
+    bool loses_live_az(const Ids& from, const Ids& to) const {
+        const auto is_dead = [this](std::int32_t id) { return !cluster_.is_live(id); };
+        if (std::ranges::none_of(to, is_dead)) return false;
+
+        const auto live_azs = [&](Ids ids) {
+            std::erase_if(ids, is_dead);
+            return std::max<std::size_t>(count_by_az(ids).size(), 1);
+        };
+        return live_azs(to) < live_azs(from);
+    }
+
     /// The spread may fall only as far as fewer replicas or dead brokers force it to.
     Refused check_spread(const Placement::Partition& partition, const Ids& to) const {
         if (spread_ == SpreadCheck::skipped) return std::nullopt;
@@ -141,7 +153,7 @@ private:
         const bool loses_az = before.azs > 1 && after.azs < before.azs && after.azs < best_spread(to).azs;
         const bool loses_survivor =
             after.survivors < before.survivors && after.survivors < best_spread(to).survivors;
-        if (!loses_az && !loses_survivor) return std::nullopt;
+        if (!loses_az && !loses_survivor && !loses_live_az(partition.replicas, to)) return std::nullopt;
 
         // A broker without a rack may be in the fullest AZ.
         const auto fullest = std::ranges::max_element(counts, {}, &CountsByAz::value_type::second);

@@ -163,7 +163,8 @@ Index best_target(const Model& model, const Partition& partition, Index from, In
     const auto rank_of = [&](Index index) {
         const Broker& broker = model.brokers[index];
         const int neighbors = model.replicas_in_az_of(partition, index, from);
-        return std::tuple(broker.az == Model::rackless, std::max(neighbors, allowed_neighbors),
+        const bool loses_az = from != no_index && model.loses_live_az(partition, from, index);
+        return std::tuple(broker.az == Model::rackless, std::max(neighbors, allowed_neighbors), loses_az,
                           !model.fits(partition, index), !model.has_room(partition, index), neighbors,
                           !partition.was_on(index), index != favorite, broker.topic_replicas[partition.topic],
                           partition.load[disk_bytes] * broker.load[disk_bytes], broker.load[user_replicas]);

@@ -216,6 +216,18 @@ private slots:
         }
     }
 
+    void a_dead_replica_does_not_stand_in_for_the_last_live_one_of_its_az() {
+        Cluster cluster("abbab");
+        cluster.add_many("t", 4, {1, 2, 3}, 10 * mb);
+        cluster.add("u", {5}, 500 * mb);
+        cluster.kill(3);
+
+        QCOMPARE(per_broker(changed(cluster, {change::Drain{{2}}})), (Ids{4, 0, 4, 0, 5}));
+        QCOMPARE(check_replica_move(cluster, {"t", 0}, 2, 4).value().reason,
+                 PlanRefusal::Reason::worse_az_spread);
+        QVERIFY(!check_replica_move(cluster, {"t", 0}, 3, 4));
+    }
+
     void a_drain_avoids_a_full_disk_and_keeps_other_leaders() {
         Cluster cluster("abbb");
         cluster.add_many("t", 4, {1, 2}, mb);
