@@ -18,14 +18,7 @@ public:
         : placement_(placement), model_(placement), layout_(*placement.layout) {}
 
     std::optional<PlanRefusal> add(const PlacementChange& change) {
-        previous_.resize(model_.partitions.size());
-        for (Partition& partition : model_.partitions) {
-            previous_of(partition).replicas = partition.replicas;
-            previous_of(partition).leader = leader_of(partition);
-            partition.is_movable = false;
-        }
-
-        proposal_.effects.emplace_back();
+        begin_change();
         if (auto refusal = std::visit([this](const auto& kind) { return apply(kind); }, change))
             return refusal;
 
@@ -37,7 +30,10 @@ public:
         return std::nullopt;
     }
 
-    Proposal take_proposal() { return std::move(proposal_); }
+    Proposal take_proposal() {
+        for (const auto& [key, reason] : left_out_) proposal_.left_out.push_back(reason);
+        return std::move(proposal_);
+    }
 
 private:
     using enum PlanRefusal::Reason;
@@ -55,26 +51,10 @@ private:
         const auto selected = select(change.topics);
         if (!selected) return selected.error();
 
-        for (Partition* partition : *selected) {
-            const Refused obstacle = balance_obstacle(*partition);
-            if (obstacle) leave_out(*obstacle);
-            partition->is_movable = !obstacle;
-            partition->elects_leader |= !obstacle;
-        }
+        if (!balance(*selected)) return std::nullopt;
 
-        bool has_changed = balance_replicas();
-        restore_order();
-        has_changed |= even_out_leaders(model_);
-
-        const bool relieves_traffic = even_out_leader_traffic(model_);
-        if (!has_changed && !relieves_traffic) {
-            undo_change();
-            return std::nullopt;
-        }
-
-        // An exchange of leaders can open a new chain. This ends, because the counts only get more even.
-        while (even_out_leaders(model_)) even_out_leader_traffic(model_);
-        restore_follower_order();
+        for (int round = 0; round < max_balance_rounds; ++round)
+            if (!include_next_balance(change)) break;
         return std::nullopt;
     }
 
@@ -159,16 +139,14 @@ private:
         if (auto refusal = check_replica_list(change.key, change.replicas)) return refusal;
         if (auto refusal = check_movable(*partition->source)) return refusal;
 
-        Indexes replicas;
         for (const std::int32_t id : change.replicas) {
             const Index broker = model_.index_of(id);
             if (broker == no_index) return PlanRefusal{unknown_broker, change.key, id};
             if (model_.brokers[broker].is_drained && !partition->is_on(broker))
                 return PlanRefusal{broker_drained, change.key, id};
-            replicas.push_back(broker);
         }
 
-        model_.assign(*partition, replicas);
+        assign(change.key, change.replicas);
         return std::nullopt;
     }
 
@@ -195,6 +173,85 @@ private:
     }
 
     // ---- steps
+
+    void begin_change() {
+        previous_.resize(model_.partitions.size());
+        for (Partition& partition : model_.partitions) {
+            previous_of(partition).replicas = partition.replicas;
+            previous_of(partition).leader = leader_of(partition);
+            partition.is_movable = false;
+        }
+
+        proposal_.effects.emplace_back();
+    }
+
+    /// Returns whether it changed anything.
+    bool balance(const Partitions& selected) {
+        for (Partition* partition : selected) {
+            const Refused obstacle = balance_obstacle(*partition);
+            if (obstacle) leave_out(*obstacle);
+            partition->is_movable = !obstacle;
+            partition->elects_leader |= !obstacle;
+        }
+
+        bool has_changed = balance_replicas();
+        restore_order();
+        has_changed |= even_out_leaders(model_);
+
+        const bool relieves_traffic = even_out_leader_traffic(model_);
+        if (!has_changed && !relieves_traffic) {
+            undo_change();
+            return false;
+        }
+
+        // An exchange of leaders can open a new chain. This ends, because the counts only get more even.
+        while (even_out_leaders(model_)) even_out_leader_traffic(model_);
+        restore_follower_order();
+        return true;
+    }
+
+    /// The search is not exhaustive, so a new one from its result can find more. This makes the plan that the
+    /// user would get next, and takes over its moves. Returns false if it has none, or if they must wait.
+    bool include_next_balance(const change::Balance& change) {
+        const Placement after = placement_after(placement_, net_plan());
+        PlanBuilder next(after);
+        for (Broker& broker : next.model_.brokers)
+            broker.is_drained = model_.brokers[model_.index_of(broker.source.id)].is_drained;
+
+        next.begin_change();
+        if (!next.balance(*next.select(change.topics))) return false;
+
+        const std::vector<PartitionMove> moves = next.net_plan().moves;
+        for (const PartitionMove& move : moves) assign(move.key, move.to);
+
+        const auto checked = check_plan(placement_, net_plan());
+        if (checked) return true;
+
+        for (const PartitionMove& move : moves) assign(move.key, after.find_partition(move.key)->replicas);
+        if (checked.error().reason == disk_full)
+            report_deferred_copies(after, moves, *checked.error().broker);
+        return false;
+    }
+
+    /// A second balance solves this, so it replaces the advice to add storage to that broker.
+    void report_deferred_copies(const Placement& after, const std::vector<PartitionMove>& moves,
+                                std::int32_t broker) {
+        std::erase_if(left_out_, [broker](const auto& entry) {
+            return entry.second.reason == disk_full && entry.second.broker == broker;
+        });
+
+        for (const PartitionMove& move : moves) {
+            if (contains(move.to, broker) && !contains(after.find_partition(move.key)->replicas, broker))
+                leave_out({needs_freed_space, move.key, broker});
+        }
+    }
+
+    /// REQUIRES: the partition and the brokers exist.
+    void assign(const PartitionKey& key, const std::vector<std::int32_t>& ids) {
+        Indexes replicas;
+        for (const std::int32_t id : ids) replicas.push_back(model_.index_of(id));
+        model_.assign(*find(key), replicas);
+    }
 
     Refused balance_obstacle(const Partition& partition) const {
         const Placement::Partition& source = *partition.source;
@@ -389,7 +446,7 @@ private:
 
     void leave_out(PlanRefusal reason) {
         reason.change = proposal_.effects.size() - 1;
-        if (left_out_keys_.insert(*reason.partition).second) proposal_.left_out.push_back(std::move(reason));
+        left_out_[*reason.partition] = reason;
     }
 
     std::int32_t leader_of(const Partition& partition) const {
@@ -441,7 +498,7 @@ private:
     std::vector<NewBroker> added_;
     std::set<std::int32_t> removed_;
     std::vector<Previous> previous_;
-    std::set<PartitionKey> left_out_keys_;
+    std::map<PartitionKey, PlanRefusal> left_out_;
     Proposal proposal_;
 };
 

@@ -46,6 +46,9 @@ const char* refusal_format(const PlanRefusal& refusal) {
     case replica_offline:
         return "{partition} has a replica on broker {broker}, which is offline. Start or drain that broker "
                "first.";
+    case needs_freed_space:
+        return "{partition} fits on broker {broker} only after this plan has freed space there. "
+               "Balance again when it has completed.";
     case leader_out_of_sync:
         return "Broker {broker} cannot lead {partition}, because it is not in sync. Wait until it has caught "
                "up.";

@@ -29,6 +29,7 @@ struct PlanRefusal {
         partition_moving,   ///< `partition` is already being reassigned.
         broker_offline,     ///< `partition` would get a replica or its leader on the dead `broker`.
         replica_offline,    ///< A balance left out `partition`, which has a replica on the dead `broker`.
+        needs_freed_space,  ///< A balance left out `partition`, which fits on `broker` only after the plan.
         leader_out_of_sync, ///< `broker` cannot lead `partition`, because it is not in the ISR.
         size_unknown,       ///< `partition` may not fit on `broker`, because its size has not been read.
         min_isr_unknown,    ///< `partition` would lose replicas, and min.insync.replicas has not been read.

@@ -194,6 +194,25 @@ private slots:
         }
     }
 
+    void a_balance_says_when_a_second_one_can_use_the_freed_space() {
+        Cluster cluster("aa");
+        cluster.broker(1).disk_size = 100 * mb;
+        cluster.add_many("t", 4, {1}, 20 * mb);
+        cluster.add_many("u", 2, {2}, 20 * mb);
+
+        const auto proposal = plan(cluster, {change::Balance{}});
+        QCOMPARE(proposal->left_out.size(), 1);
+        VERIFY_CONTAINS(refusal_text(proposal->left_out[0]), "fits on broker 1 only after this plan");
+        QCOMPARE(per_broker(balanced(cluster)), (Ids{2, 4}));
+        QCOMPARE(per_broker(balanced(balanced(cluster))), (Ids{3, 3}));
+    }
+
+    void a_balance_does_not_use_a_drained_broker() {
+        Cluster cluster("aaa");
+        cluster.add_many("t", 6, {1});
+        QCOMPARE(per_broker(changed(cluster, {change::Drain{{3}}, change::Balance{}})), (Ids{3, 3, 0}));
+    }
+
     void draining_brokers_one_by_one_copies_each_replica_once() {
         Cluster cluster("abcabcabcabcabc");
         cluster.add_many("t", 30, {1, 2, 3}, mb);

@@ -34,7 +34,19 @@ private slots:
             const auto proposal = plan(cluster, {change::Balance{}});
             QVERIFY(proposal);
             QCOMPARE(broken_hard_rule(cluster, proposal->plan), "");
+
+            const auto second = plan(placement_after(cluster, proposal->plan), {change::Balance{}});
+            const auto deferred = std::ranges::count(
+                proposal->left_out, PlanRefusal::Reason::needs_freed_space, &PlanRefusal::reason);
+            QCOMPARE(second->plan.empty(), deferred == 0);
         }
+    }
+
+    void a_balance_includes_what_a_second_search_finds() {
+        base::Rng rng(11'845);
+        const Cluster cluster = random_cluster(rng);
+        const change::Balance balance{{"t1"}};
+        VERIFY_EMPTY(plan(placement_after(cluster, plan(cluster, {balance})->plan), {balance})->plan);
     }
 
     void a_series_of_changes_is_refused_or_obeys_the_hard_rules() {

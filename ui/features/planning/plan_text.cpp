@@ -158,6 +158,9 @@ QString PlanText::refusal(const api::PlanRefusal& refusal) {
         return tr("%1 cannot use broker %2, which is offline.").arg(key, broker);
     case Reason::replica_offline:
         return tr("%1 has a replica on the offline broker %2. Start or drain that broker.").arg(key, broker);
+    case Reason::needs_freed_space:
+        return tr("%1 fits on broker %2 only after this plan has freed space there. Balance again then.")
+            .arg(key, broker);
     case Reason::leader_out_of_sync:
         return tr("Broker %1 cannot lead %2 until its replica is in sync.").arg(broker, key);
     case Reason::size_unknown:
