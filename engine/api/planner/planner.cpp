@@ -23,7 +23,7 @@ public:
             return refusal;
 
         auto checked = check_plan(placement_, net_plan());
-        if (!checked) return checked.error();
+        if (!checked) return with_drained_az(checked.error());
 
         proposal_.plan = std::move(*checked);
         proposal_.effects.back().counts = count_changes();
@@ -442,6 +442,20 @@ private:
                 .partition = partition.source->key,
                 .value = static_cast<std::int64_t>(needed),
                 .limit = std::ssize(model_.usable_brokers())};
+    }
+
+    /// Names the broker if the spread gets worse because the plan drains the last live brokers of an AZ.
+    PlanRefusal with_drained_az(PlanRefusal refusal) {
+        if (refusal.reason != worse_az_spread) return refusal;
+
+        std::set<Index> usable_azs;
+        for (const Index index : model_.usable_brokers()) usable_azs.insert(model_.brokers[index].az);
+
+        for (const Index index : find(*refusal.partition)->original) {
+            const Broker& broker = model_.brokers[index];
+            if (broker.is_drained && !usable_azs.contains(broker.az)) refusal.broker = broker.source.id;
+        }
+        return refusal;
     }
 
     void leave_out(PlanRefusal reason) {

@@ -71,6 +71,12 @@ const char* refusal_format(const PlanRefusal& refusal) {
                "{limit}. "
                "Lower min.insync.replicas first.";
     case worse_az_spread:
+        if (refusal.broker) {
+            return "{partition} would have {value} of its {limit} replicas in AZ {name}, which worsens its "
+                   "spread over AZs. Add a broker in the AZ of broker {broker}, or in a new AZ. "
+                   "To give up that AZ, check its loss with 'ripariumctl what-if', stop its brokers, "
+                   "and then drain them.";
+        }
         return "{partition} would have {value} of its {limit} replicas in AZ {name}, which worsens its "
                "spread over AZs. "
                "Use or add a broker in the AZ that would lose a replica.";

@@ -38,6 +38,7 @@ struct PlanRefusal {
         too_few_brokers,       ///< `partition` needs `value` brokers, and only `limit` can be used.
         below_min_isr,         ///< `partition` would have `value` replicas, with a min ISR of `limit`.
         worse_az_spread,       ///< `partition` would have `value` of its `limit` replicas in the AZ `name`.
+                               ///< `broker` is set if the plan drains all of that broker's AZ.
         disk_full,             ///< `partition` would fill `broker` to `value` percent; `limit` is allowed.
         drops_healthy_replica, ///< `partition` would drop a good replica and keep the failing one on
                                ///< `broker`.

@@ -247,6 +247,19 @@ private slots:
         QVERIFY(!check_replica_move(cluster, {"t", 0}, 3, 4));
     }
 
+    void the_refusal_to_drain_a_whole_az_names_ways_that_work() {
+        Cluster cluster("abca");
+        const PartitionKey key = cluster.add("t", {1, 2, 3}).key;
+        const change::Drain drain{{3}, {}, true};
+
+        VERIFY_CONTAINS(refusal_text(plan(cluster, {drain}).error()), "in the AZ of broker 3");
+        QCOMPARE(plan(cluster, {change::MoveReplica{key, 3, 4}}).error().broker, std::nullopt);
+
+        for (const char* az : {"c", "d"}) QVERIFY(plan(cluster, {change::AddBrokers{{az}}, drain}));
+        cluster.kill(3);
+        QVERIFY(plan(cluster, {drain}));
+    }
+
     void a_drain_avoids_a_full_disk_and_keeps_other_leaders() {
         Cluster cluster("abbb");
         cluster.add_many("t", 4, {1, 2}, mb);

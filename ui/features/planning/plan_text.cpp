@@ -177,6 +177,11 @@ QString PlanText::refusal(const api::PlanRefusal& refusal) {
         return tr("%1 would have a replication factor of %2. Lower its min.insync.replicas of %3 first.")
             .arg(key, value, limit);
     case Reason::worse_az_spread:
+        if (refusal.broker) {
+            return tr("%1 would lose the AZ of broker %2. Add a broker there first. "
+                      "To give up that AZ, stop its brokers and then drain them.")
+                .arg(key, broker);
+        }
         return tr("%1 would have %2 of its %n replica(s) in AZ %3. It needs a broker in another AZ.", nullptr,
                   static_cast<int>(refusal.limit))
             .arg(key, value, name);
