@@ -3,6 +3,7 @@
 #include "api/analysis/internal.h"
 #include "api/analysis/replica_counts.h"
 #include "api/analysis/what_if.h"
+#include "api/commands/context_commands.h"
 #include "api/planner/plan_file.h"
 #include "api/planner/planner.h"
 #include "app/ctl/blocking_session.h"
@@ -10,6 +11,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/plan_text.h"
 #include "app/ctl/table.h"
+#include "base/clock.h"
 #include "base/json/members.h"
 
 #include <algorithm>
@@ -30,6 +32,10 @@ bool check_rows_complete(const api::RowStore& rows) {
 }
 
 // ---- reassign plan
+
+/// The least time between the two readings of the log sizes, and the longest wait for the second.
+constexpr std::chrono::milliseconds traffic_sample_time{1'000};
+constexpr std::chrono::milliseconds traffic_sample_timeout{15'000};
 
 /// Returns nullopt after printing a usage error.
 std::optional<std::vector<api::PlacementChange>> requested_placement_changes(const Invocation& call) {
@@ -71,6 +77,49 @@ void report_unread_plan_inputs(const api::ExternalRow& external) {
     }
 }
 
+/// Metadata omits the topics that a user may not describe, so an empty plan does not prove an empty broker.
+void report_hidden_topics(const api::ExternalRow& external) {
+    const auto acls = external.data.find(api::DataKind::acls);
+    if (acls != external.data.end() && acls->second.availability == api::Availability::unsupported) return;
+
+    report_done("The drain covers only the topics that you may describe. "
+                "Before you remove a broker, check that you have Describe on all topics.");
+}
+
+/// When the oldest of the log sizes was read, or 0.
+std::int64_t log_sizes_read_ms(const api::RowStore& rows) {
+    if (!rows.cluster.external) return 0;
+
+    const auto& statuses = rows.cluster.external->data;
+    const auto status = statuses.find(api::DataKind::log_sizes);
+    return status == statuses.end() ? 0 : status->second.observed_ms;
+}
+
+/// The traffic of an external cluster is the growth of its logs, so this waits until every broker has
+/// reported their sizes again. Returns false if one has not.
+bool sample_traffic(BlockingSession& cluster) {
+    if (log_sizes_read_ms(cluster.rows()) == 0) return false;
+
+    const auto start = std::chrono::steady_clock::now();
+    const auto elapsed = [start] { return std::chrono::steady_clock::now() - start; };
+    while (elapsed() < traffic_sample_time) cluster.await_rows();
+
+    const std::int64_t requested_ms = base::SystemClock().wall_ms();
+    if (!cluster.request(api::RefreshCluster{})) return false;
+
+    while (log_sizes_read_ms(cluster.rows()) < requested_ms) {
+        if (elapsed() > traffic_sample_timeout) return false;
+        cluster.await_rows();
+    }
+    return true;
+}
+
+/// The rates of only some brokers would make the others seem idle.
+void discard_rates(api::Placement& placement) {
+    placement.has_rates = false;
+    for (api::Placement::Partition& partition : placement.partitions) partition.bytes_in_rate = 0;
+}
+
 /// Prints one example for each cause.
 void report_left_out(const std::vector<api::PlanRefusal>& left_out) {
     using Cause = std::pair<api::PlanRefusal::Reason, std::optional<std::int32_t>>;
@@ -90,11 +139,23 @@ int print_reassignment_plan(const Invocation& call) {
 
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
+    const bool needs_sample = cluster.is_external() && call.has("--balance");
+    const bool has_sample = needs_sample && sample_traffic(cluster);
     if (!check_rows_complete(cluster.rows())) return exit_failed;
 
-    if (const auto& external = cluster.rows().cluster.external) report_unread_plan_inputs(*external);
+    if (const auto& external = cluster.rows().cluster.external) {
+        report_unread_plan_inputs(*external);
+        if (call.has("--drain") && !call.has("--topic")) report_hidden_topics(*external);
+    }
 
-    const api::Placement placement = api::placement_of(cluster.rows());
+    api::Placement placement = api::placement_of(cluster.rows());
+    placement.has_rates |= has_sample;
+    if (needs_sample && !has_sample) {
+        discard_rates(placement);
+        report_done("The plan ignores traffic, because not every broker reported its log sizes.");
+    }
+
     const auto proposal = api::plan_changes(placement, *changes);
     if (!proposal) return report_failure(printable(api::refusal_text(proposal.error())));
 

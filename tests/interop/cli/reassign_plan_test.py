@@ -1,8 +1,10 @@
 """`reassign plan` and `what-if`, on a local cluster and on the same cluster as an external one."""
 import collections
+import concurrent.futures
 import json
 import unittest
 
+from confluent_kafka import Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 from harness.ctl_case import CtlTest
 from harness.server import Folder, Server
@@ -14,6 +16,7 @@ class Planning(CtlTest):
     def setUpClass(cls):
         folder = cls.enterClassContext(Folder())
         server = cls.enterClassContext(Server('--preset', 'ha6', '--data-dir', folder))
+        cls.bootstrap = server.bootstrap
         cls.local, cls.external = f'-d {folder}', f'-b {server.bootstrap}'
 
         admin = AdminClient({'bootstrap.servers': server.bootstrap, 'log_level': 0})
@@ -27,7 +30,7 @@ class Planning(CtlTest):
 
     def knows_all_partitions(self, cluster):
         counts = self.json(f'what-if --broker 1 {cluster}')['counts']
-        return sum(counts.values()) >= 13 and not self.ctl(f'reassign plan --balance -o json {cluster}').stderr
+        return sum(counts.values()) >= 13 and not self.ctl(f'reassign plan --balance -o json {self.local}').stderr
 
     def test_a_balance_gives_every_broker_its_share(self):
         for cluster in self.local, self.external:
@@ -48,6 +51,20 @@ class Planning(CtlTest):
                 result = self.ctl(f'reassign plan {options} -o json {cluster}', code=1)
                 self.assertIn(reason, result.stderr)
                 self.assertEqual(result.stdout, '')
+
+    def test_the_traffic_of_an_external_cluster_is_measured(self):
+        producer = Producer({'bootstrap.servers': self.bootstrap, 'log_level': 0})
+        producer.produce('single', b'x')
+        producer.flush()
+
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            planning = pool.submit(self.ctl, f'reassign plan --balance {self.external}')
+            while not planning.done():
+                producer.produce('single', b'x')
+                concurrent.futures.wait([planning], timeout=0.02)
+
+        producer.flush()
+        self.assertRegex(planning.result().stdout, r'Busiest broker +[1-9]')
 
     def test_usage_errors(self):
         for line in ('reassign plan', 'reassign plan --drain x', 'reassign plan --replication-factor 0', 'what-if --broker x',
