@@ -236,7 +236,7 @@ private:
     /// A second balance solves this, so it replaces the advice to add storage to that broker.
     void report_deferred_copies(const Placement& after, const std::vector<PartitionMove>& moves,
                                 std::int32_t broker) {
-        std::erase_if(left_out_, [broker](const auto& entry) {
+        std::erase_if(left_out_, [broker](const std::pair<const PartitionKey, PlanRefusal>& entry) {
             return entry.second.reason == disk_full && entry.second.broker == broker;
         });
 
