@@ -213,6 +213,70 @@ private slots:
         QCOMPARE(per_broker(changed(cluster, {change::Drain{{3}}, change::Balance{}})), (Ids{3, 3, 0}));
     }
 
+    void a_full_disk_loses_only_what_it_must_and_may() {
+        const std::tuple<const char*, std::int64_t, int> cases[]{
+            {"aba", 1000, 1}, {"abb", 1000, 0}, {"ab", 1000, 0}, {"aba", 10, 0}};
+        for (const auto& [azs, last_disk, copies] : cases) {
+            Cluster cluster(azs);
+            cluster.broker(1).disk_size = 100;
+            cluster.brokers.back().disk_size = last_disk;
+            cluster.add("large", {1, 2}, 10);
+            cluster.add("small", {1, 2}, 9);
+            cluster.add("other", {1}, 70);
+            cluster.add_many("other", 2, {cluster.brokers.back().id});
+
+            const ClusterPlan relief = plan(cluster, {change::Balance{{"large", "small"}}})->plan;
+            const Placement after = placement_after(cluster, relief);
+            FOR_CASE(azs, QCOMPARE(after.brokers[0].disk_used, 89 - 10 * copies));
+        }
+    }
+
+    void no_replica_moves_between_a_rack_and_a_broker_without_one() {
+        for (const std::int32_t holder : {1, 3}) {
+            Cluster cluster("ab-");
+            cluster.add_many("t", 6, {holder});
+            QCOMPARE(per_broker(balanced(cluster))[2], holder == 3 ? 6 : 0);
+        }
+    }
+
+    void a_balance_repairs_the_spread_of_only_the_chosen_topics() {
+        Cluster cluster("aab");
+        cluster.add("chosen", {1, 3});
+        cluster.add("other", {2, 1});
+        VERIFY_EMPTY(plan(cluster, {change::Balance{{"chosen"}}})->plan);
+    }
+
+    void an_assignment_may_repeat_a_broker_or_name_an_unknown_one() {
+        Cluster cluster("--");
+        cluster.add("t", {1}).replicas = {1, 1, 9};
+        QCOMPARE(figures_of(cluster).brokers.size(), 2);
+        QCOMPARE(plan(cluster, {change::Drain{{9}}})->plan.moves.at(0).to, (Ids{1, 2}));
+    }
+
+    void a_new_replica_can_lead_and_a_dead_one_cannot() {
+        Cluster cluster("aaa");
+        const PartitionKey key = cluster.add("t", {1, 2}).key;
+        QVERIFY(plan(cluster, {change::MoveReplica{key, 2, 3}, change::MakeLeader{key, 3}}));
+
+        cluster.partitions[0].leader = 2;
+        cluster.broker(1).is_live = false;
+        QCOMPARE(plan(cluster, {change::MakeLeader{key, 1}}).error().reason,
+                 PlanRefusal::Reason::broker_offline);
+    }
+
+    void a_drain_evens_out_only_the_leaders_that_it_displaces() {
+        Cluster cluster("aaa");
+        cluster.add_many("t", 4, {1, 2});
+        cluster.add_many("u", 4, {2, 1});
+        QCOMPARE(per_broker(changed(cluster, {change::Drain{{1}}}), &BrokerFigures::leaders), (Ids{0, 6, 2}));
+    }
+
+    void a_lower_factor_of_a_healthy_partition_copies_nothing() {
+        Cluster cluster("aaab");
+        cluster.add("t", {1, 2, 3});
+        QCOMPARE(per_broker(changed(cluster, {change::SetReplicationFactor{2}}))[3], 0);
+    }
+
     void draining_brokers_one_by_one_copies_each_replica_once() {
         Cluster cluster("abcabcabcabcabc");
         cluster.add_many("t", 30, {1, 2, 3}, mb);
@@ -254,6 +318,11 @@ private slots:
 
         VERIFY_CONTAINS(refusal_text(plan(cluster, {drain}).error()), "in the AZ of broker 3");
         QCOMPARE(plan(cluster, {change::MoveReplica{key, 3, 4}}).error().broker, std::nullopt);
+        QCOMPARE(
+            plan(cluster, {change::Drain{{1}}, change::AddBrokers{{"a"}}, change::MoveReplica{key, 3, 5}})
+                .error()
+                .broker,
+            std::nullopt);
 
         for (const char* az : {"c", "d"}) QVERIFY(plan(cluster, {change::AddBrokers{{az}}, drain}));
         cluster.kill(3);

@@ -26,12 +26,14 @@ private slots:
         const std::tuple<const char*, Ids, Ids, const char*> cases[]{
             {"abca", {1, 2, 3}, {4, 2, 3}, "accepted"},
             {"abca", {1, 2, 3}, {1, 2, 4}, "2 of its 3 replicas in AZ a"},
+            {"abca", {1, 2, 3}, {1, 4, 3}, "Use or add a broker"},
             {"abca", {1, 2, 3}, {1, 2}, "accepted"},
             {"abca", {1, 2, 3}, {1, 4}, "worsens"},
             {"abca", {1, 4}, {4, 1}, "accepted"},
             {"abca", {1}, {1, 4}, "accepted"},
             {"aabba", {1, 2, 3, 4}, {1, 2, 3, 5}, "3 of its 4"},
             {"aabcb", {1, 2, 3, 4}, {1, 2, 3, 5}, "worsens"},
+            {"aabca", {1, 2, 3}, {1, 5, 3}, "accepted"},
             {"ab-", {1, 2}, {1, 3}, "worsens"},
             {"ab-", {1}, {3}, "accepted"},
             {"---", {1, 2}, {1, 3}, "accepted"},
@@ -42,6 +44,14 @@ private slots:
             FOR_CASE(azs, VERIFY_CONTAINS(verdict_on_replicas(cluster, to), verdict));
             QVERIFY(!check_move(cluster, {.key = {"t", 0}, .to = to}, SpreadCheck::skipped));
         }
+    }
+
+    void a_dead_replica_may_stay_first_or_go_where_the_live_brokers_are() {
+        Cluster cluster("baaba-");
+        cluster.add("t", {1, 2, 3, 4});
+        cluster.kill(1);
+        QCOMPARE(verdict_on_replicas(cluster, {1, 2, 5, 4}), "accepted");
+        QCOMPARE(verdict_on_replicas(cluster, {5, 2, 3, 4}), "accepted");
     }
 
     void failing_replicas_go_first_and_a_dead_one_is_never_preferred() {
@@ -56,7 +66,7 @@ private slots:
                                                   {{1, 2, 4}, "keep the one on broker 4"},
                                                   {{1, 3}, "keep the one on broker 3"},
                                                   {{4, 1, 2, 3}, "broker 4, which is offline"},
-                                                  {{1, 9}, "not part of"},
+                                                  {{1, 9}, "t-0 cannot use broker 9"},
                                                   {{1, 1}, "two replicas"}};
         for (const auto& [to, verdict] : cases) VERIFY_CONTAINS(verdict_on_replicas(cluster, to), verdict);
     }
@@ -191,6 +201,10 @@ private slots:
             {"{\n\nx", "line 3"},
             {std::string(1000, '['), "not valid JSON"},
             {std::string(5'000'000, ','), "too large"},
+            {std::string(2'500'000, '[') + std::string(2'500'000, '{'), "too large"},
+            {R"({"partitions":[{"partition":0,"topic":")" + std::string(250, 't') + "\"}]}", "Entry 1"},
+            {R"({"partitions":[{"partition":2147483647,"topic":")" + std::string(249, 't') + "\"}]}",
+             "no replicas"},
             {std::string((max_plan_file_mib << 20) + 1, ' '), "too large"},
             {"Current partition replica assignment\n{}", "Keep only the line"},
             {"[]", "must be a JSON object"},

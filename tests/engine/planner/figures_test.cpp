@@ -32,6 +32,78 @@ private slots:
         QCOMPARE(figures_of(placement).fullest_disk, 0.12);
     }
 
+    void the_placement_has_rates_and_counts_only_missing_replicas_as_incoming() {
+        RowStore rows = row_fixtures::three_azs();
+        rows.brokers[{1}].disk_size = 0;
+        PartitionRow& row = row_fixtures::put(rows, "t", 0, {1, 2, 3, 9}, {1, 2}, 1);
+        row.adding = {2};
+        row.size = 7;
+        row.bytes_in_rate = 5;
+
+        const Placement placement = placement_of(rows);
+        QCOMPARE(placement.partitions[0].bytes_in_rate, 5);
+        QCOMPARE(placement.brokers[0].disk_size, std::nullopt);
+        QCOMPARE(placement.brokers.back().id, 9);
+        QVERIFY(!placement.find_broker(8));
+        QVERIFY(!placement.is_live(8));
+        for (const auto& broker : placement.brokers) QCOMPARE(broker.incoming_bytes, 0);
+    }
+
+    void rows_follow_the_plan_and_ignore_a_deleted_partition() {
+        RowStore rows = row_fixtures::three_azs();
+        row_fixtures::put(rows, "t", 0, {1, 2}, {1}, 1).size = 7;
+        const PartitionKey key{"t", 0};
+        const ClusterPlan moves{.moves = {{.key = {"gone", 0}, .to = {1}}, {.key = key, .to = {2, 3}}}};
+
+        const PartitionRow after = rows_after(rows, moves).partitions.at(key);
+        QCOMPARE(after.replicas, (Ids{2, 3}));
+        QCOMPARE(after.isr, Ids{3});
+        QCOMPARE(after.leader, 3);
+        QCOMPARE(rows_after(rows, {.moves = {{.key = key, .to = {2}}}}).partitions.at(key).leader, -1);
+
+        const Placement placement = placement_of(rows);
+        QCOMPARE(count_moves(placement, moves).partitions, 1);
+        QCOMPARE(count_moves(placement, {.moves = {{.key = key}}}).partitions, 0);
+        QCOMPARE(cost_of(placement, moves, {}).bytes, 7);
+    }
+
+    void a_move_of_unknown_size_makes_only_its_two_disks_unknown() {
+        Cluster cluster("aaa");
+        cluster.add("t", {1, 2}).size.reset();
+        cluster.add("u", {1}, 5);
+
+        const ClusterPlan moves{.added_brokers = {{3, "a"}},
+                                .moves = {{.key = {"t", 0}, .to = {3, 2}}, {.key = {"u", 0}, .to = {3}}}};
+        const PlacementFigures after = figures_of(placement_after(cluster, moves));
+        QCOMPARE(after.brokers.size(), 3);
+        QCOMPARE(after.brokers[0].disk_usage, std::nullopt);
+        QCOMPARE(after.brokers[1].disk_usage, 0.0);
+        QCOMPARE(after.brokers[2].disk_usage, std::nullopt);
+        QCOMPARE(after.brokers[2].replica_bytes, std::nullopt);
+    }
+
+    void a_partition_that_already_fails_survives_nothing() {
+        Cluster cluster("abc-");
+        cluster.controllers = {{101, "a"}, {102, "b"}, {103, "c"}};
+        cluster.add("t", {1, 2, 3});
+        cluster.kill(4);
+        QCOMPARE(figures_of(cluster).az_loss.verdict, Survival::Verdict::yes);
+
+        cluster.broker(3).is_disk_full = true;
+        QCOMPARE(figures_of(cluster).az_loss.failed_partitions, 1);
+
+        cluster.add("u", {4, 1}).isr = {4, 9};
+        QCOMPARE(figures_of(cluster).az_loss.failed_partitions, 2);
+    }
+
+    void brokers_without_racks_are_no_az_that_can_fail() {
+        Cluster cluster("a--");
+        cluster.controllers = {{101, ""}};
+        cluster.add("t", {2, 3});
+        QCOMPARE(figures_of(cluster).az_loss.verdict, Survival::Verdict::unknown);
+        QCOMPARE(figures_of(cluster).broker_loss.verdict, Survival::Verdict::yes);
+    }
+
     void figures_follow_the_plan() {
         Cluster cluster("aaa", 100);
         cluster.add("t", {1, 2}, 25).bytes_in_rate = 5;
