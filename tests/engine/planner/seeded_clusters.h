@@ -255,8 +255,8 @@ private:
 /// more.
 inline double lower_bound_bytes(const api::Placement& placement, Skew skew) {
     constexpr double tolerance = 0.1;
-    // The slower bound is higher only where counts are already even, so that replicas must be exchanged.
-    const int rounds = skew == Skew::heavy_broker ? 120 : 0;
+    // The slower bound is higher where replicas must be exchanged: if they are few, or their counts are even.
+    const int rounds = skew == Skew::heavy_broker || placement.partitions.size() < 500 ? 120 : 0;
 
     double bound = 0;
     for (const auto& [name, az] : content_by_az(placement)) {
