@@ -5,6 +5,18 @@
 namespace api {
 namespace {
 
+const char* worse_spread_format(const PlanRefusal& refusal) {
+    if (refusal.broker) {
+        return "{partition} would have {value} of its {limit} replicas in AZ {name}, which worsens its "
+               "spread over AZs. Add a broker in the AZ of broker {broker}, or in a new AZ. "
+               "To give up that AZ, check its loss with 'ripariumctl what-if', stop its brokers, "
+               "and then drain them.";
+    }
+    return "{partition} would have {value} of its {limit} replicas in AZ {name}, which worsens its "
+           "spread over AZs. "
+           "Use or add a broker in the AZ that would lose a replica.";
+}
+
 const char* refusal_format(const PlanRefusal& refusal) {
     using enum PlanRefusal::Reason;
 
@@ -57,8 +69,7 @@ const char* refusal_format(const PlanRefusal& refusal) {
                "Try again shortly.";
     case min_isr_unknown:
         return "{partition} cannot lose replicas while its min.insync.replicas is unknown. Check that you "
-               "have "
-               "the DescribeConfigs permission on the topic.";
+               "have the DescribeConfigs permission on the topic.";
 
     case broker_drained:
         return "{partition} cannot use broker {broker}, which this plan drains. Choose another broker.";
@@ -71,15 +82,7 @@ const char* refusal_format(const PlanRefusal& refusal) {
                "{limit}. "
                "Lower min.insync.replicas first.";
     case worse_az_spread:
-        if (refusal.broker) {
-            return "{partition} would have {value} of its {limit} replicas in AZ {name}, which worsens its "
-                   "spread over AZs. Add a broker in the AZ of broker {broker}, or in a new AZ. "
-                   "To give up that AZ, check its loss with 'ripariumctl what-if', stop its brokers, "
-                   "and then drain them.";
-        }
-        return "{partition} would have {value} of its {limit} replicas in AZ {name}, which worsens its "
-               "spread over AZs. "
-               "Use or add a broker in the AZ that would lose a replica.";
+        return worse_spread_format(refusal);
     case disk_full:
         return "{partition} would fill the disk of broker {broker} to {value}%, and the limit is {limit}%. "
                "Add storage or brokers, or delete data first.";
