@@ -2,6 +2,7 @@
 
 #include "api/analysis/internal.h"
 #include "api/analysis/replica_counts.h"
+#include "api/analysis/summary.h"
 #include "api/analysis/what_if.h"
 #include "api/commands/context_commands.h"
 #include "api/planner/plan_file.h"
@@ -24,7 +25,12 @@ namespace {
 
 /// The rows of a cluster that is starting lack partitions, so a prediction from them would be wrong.
 bool check_rows_complete(const api::RowStore& rows) {
-    if (rows.cluster.state == api::ClusterState::running) return true;
+    if (rows.cluster.state == api::ClusterState::running) {
+        if (api::are_topics_known(rows)) return true;
+
+        report_failure("The cluster has not reported its topics. Check 'ripariumctl status', and try again.");
+        return false;
+    }
 
     const std::string& failure = rows.cluster.failure;
     report_failure(failure.empty() ? "The cluster is not running. Try again when it has started." : failure);
