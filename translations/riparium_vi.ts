@@ -18938,7 +18938,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>%1, so the controller fenced the broker</source>
-        <translation>%1, nên controller đã fence broker</translation>
+        <translation>%1, nên controller đã cách ly broker</translation>
     </message>
 </context>
 <context>
