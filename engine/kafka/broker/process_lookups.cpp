@@ -4,6 +4,7 @@
 #include "io/net/faults/links.h"
 #include "io/net/peer_user.h"
 #include "kafka/wire/codec.h"
+#include "kafka/wire/messages/produce.h"
 
 #include <algorithm>
 
@@ -14,9 +15,12 @@ namespace {
 constexpr auto max_process_lookup_time = std::chrono::milliseconds(250);
 constexpr std::size_t max_process_lookups = 64;
 
-bool has_default_client_id(const base::Buffer& frame) {
+/// A Produce request never waits: with acks=0, its client may close the connection at once.
+bool needs_process_lookup(const base::Buffer& frame) {
     const auto parsed = wire::parse_request(frame);
-    return parsed && api::is_default_client_id(parsed->header.client_id.value_or(""));
+    if (!parsed || base::load_be<std::int16_t>(frame.data()) == wire::ProduceRequest::api.key) return false;
+
+    return api::is_default_client_id(parsed->header.client_id.value_or(""));
 }
 
 /// Returns 0 unless the client itself is a process of this user.
@@ -35,7 +39,7 @@ bool ProcessLookups::hold(net::Exchange& exchange, base::Buffer& frame) {
     if (connection.peer_process || connection.az() != net::outside) return false;
 
     if (!lookups_.contains(connection.id())) {
-        if (lookups_.size() >= max_process_lookups || !has_default_client_id(frame)) {
+        if (lookups_.size() >= max_process_lookups || !needs_process_lookup(frame)) {
             connection.peer_process = 0;
             return false;
         }

@@ -1,8 +1,11 @@
 """Real clients read each other's records, with every codec and with keys, headers, null, empty and 10 MB values."""
 import random
+import struct
 import unittest
 
-from harness import clients, segments, server
+from harness import clients, framing, segments, server
+from harness.differential.protocol import record_batch
+from harness.raw_client import RawConnection, encode_string
 
 RECORDS = [
     (b'key', b'value', []),
@@ -75,6 +78,19 @@ class Clients(unittest.TestCase):
         clients.KafkaPython.produce(self.server, topic, records, acks=0)
         clients.Confluent.produce(self.server, topic, RECORDS, acks=1)
         self.assertEqual(clients.Confluent.consume(self.server, topic, 2 * len(RECORDS)), records + RECORDS)
+
+    def test_acks_0_arrives_from_a_client_that_sends_nothing_else_and_closes_at_once(self):
+        topic = clients.create_topic(self.server, 'fire-and-forget', 1)
+        clients.Confluent.produce(self.server, topic, RECORDS[:1])  # The leader is ready after this.
+
+        batch = record_batch(1)
+        header = struct.pack('>hhi', -1, 0, 1000)  # No transactional ID, acks and the timeout.
+        topics = struct.pack('>i', 1) + encode_string(topic.encode()) + struct.pack('>iii', 1, 0, len(batch)) + batch
+        for broker in self.server.bootstrap.split(','):  # Only the leader accepts it.
+            with RawConnection(broker) as connection:
+                connection.socket.sendall(framing.request(0, 3, 1, header + topics, client=b'sarama'))
+
+        self.assertEqual(len(clients.Confluent.consume(self.server, topic, 2)), 2)
 
     def test_the_topics_compression_type_recompresses_batches(self):
         topic = clients.create_topic(self.server, 'recompressed', 1, compression_type='zstd')
