@@ -122,7 +122,7 @@ void AzCanvas::addWidgets() {
     for (const auto& [name, az] : state_.azs) {
         if (columns_.contains(name)) continue;
 
-        auto* column = new AzColumn(name, !state_.isExternal, this);
+        auto* column = new AzColumn(name, state_.isExternal, this);
         column->setAddDisabledReason(addDisabledReason_);
         column->stackUnder(overlay_);
         connect(column, &AzColumn::menuRequested, this,

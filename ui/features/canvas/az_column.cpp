@@ -1,5 +1,6 @@
 #include "ui/features/canvas/az_column.h"
 
+#include "api/rows/external.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/features/canvas/canvas_layout.h"
@@ -12,19 +13,23 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
-AzColumn::AzColumn(const std::string& name, bool canAddBrokers, QWidget* parent)
+AzColumn::AzColumn(const std::string& name, bool isExternal, QWidget* parent)
     : QWidget(parent), colorIndex_(style::azIndex(name)), addButton_(new QToolButton(this)),
       menuButton_(new QToolButton(this)) {
     constexpr std::size_t max_prefixed_length = 4; // A longer name needs the space.
     title_ = name.size() > max_prefixed_length ? qt(name) : tr("AZ %1").arg(qt(name));
-    if (name.empty()) title_ = tr("No rack");
     setObjectName(u"az."_s + qt(name));
-    setAccessibleName(name.empty() ? title_ : tr("Availability zone %1").arg(qt(name)));
+    setAccessibleName(tr("Availability zone %1").arg(qt(name)));
+
+    if (name.empty() || (isExternal && (name == api::default_az || name == api::unknown_az))) {
+        title_ = name == api::unknown_az ? tr("Unknown rack") : tr("No rack");
+        setAccessibleName(title_);
+    }
 
     addButton_->setText(u"+"_s);
     addButton_->setObjectName(u"addBroker."_s + qt(name));
     addButton_->setAccessibleName(tr("Add a broker to AZ %1").arg(qt(name)));
-    addButton_->setVisible(canAddBrokers);
+    addButton_->setVisible(!isExternal);
     connect(addButton_, &QToolButton::clicked, this, &AzColumn::addBrokerRequested);
 
     menuButton_->setText(u"⋯"_s);

@@ -13,7 +13,7 @@ namespace ui {
 class AzColumn : public QWidget {
     Q_OBJECT
 public:
-    AzColumn(const std::string& name, bool canAddBrokers, QWidget* parent);
+    AzColumn(const std::string& name, bool isExternal, QWidget* parent);
 
     /// The past is drawn in grey.
     void setAz(const CanvasAz& az, bool isPast);
