@@ -62,9 +62,6 @@ int transaction_find_hanging(const Invocation& call) {
     const auto found = find_hanging(cluster, {{}, true});
     if (!found) return cluster.exit_code();
 
-    const bool is_partial = !found->unchecked.empty();
-    if (is_partial) report_done(printable("Warning: " + unchecked_partitions_text(*found)));
-
     boost::json::array all;
     Table table{"TOPIC", "PARTITION", "PRODUCER", "BEGINS AT", "LAST WRITE"};
     for (const api::Transaction& transaction : found->transactions) {
@@ -80,10 +77,14 @@ int transaction_find_hanging(const Invocation& call) {
                        {"first_offset", place.first_offset.value_or(-1)}});
     }
 
-    if (call.wants_json()) return print_json(all);
-    if (all.empty() && is_partial)
-        return print("The partitions that could be checked have no hanging transactions.\n");
-    return print(all.empty() ? "There are no hanging transactions.\n" : table.text());
+    const bool is_partial = !found->unchecked.empty();
+    const std::string none = is_partial
+                                 ? "The partitions that could be checked have no hanging transactions.\n"
+                                 : "There are no hanging transactions.\n";
+    const int printed = call.wants_json() ? print_json(all) : print(all.empty() ? none : table.text());
+
+    // A script must not take an incomplete search for a clean one.
+    return is_partial ? report_failure(unchecked_partitions_text(*found)) : printed;
 }
 
 int transaction_abort_hanging(const Invocation& call) {

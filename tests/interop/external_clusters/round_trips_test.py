@@ -96,7 +96,7 @@ class WithADeadBroker(LargeCluster):
         until(lambda: self.ctl('group list --context far', code=None).stdout.count('group-') == COUNT, 'the groups have moved')
         self.assertEqual(self.lags(), {**dict.fromkeys(self.groups, 1), 'partial': None})
 
-        hanging = self.remote('transaction find-hanging')
+        hanging = self.remote('transaction find-hanging', code=1)
         self.assertRegex(hanging.stderr, r'1 partition could not be checked: solo-\d \(LEADER_NOT_AVAILABLE\)')
         self.assertNotIn('There are no hanging', hanging.stdout)
 
