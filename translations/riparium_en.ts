@@ -1217,6 +1217,13 @@
             <numerusform>Plan %n more brokers</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Too many replicas of a partition share an AZ in %n topic(s)</source>
+        <translation>
+            <numerusform>Too many replicas of a partition share an AZ in %n topic</numerusform>
+            <numerusform>Too many replicas of a partition share an AZ in %n topics</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::Problems</name>
@@ -1909,6 +1916,13 @@
         <translation>
             <numerusform>%1 record blocked</numerusform>
             <numerusform>%1 records blocked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n blocked partition(s) could not be checked</source>
+        <translation>
+            <numerusform>%n blocked partition could not be checked</numerusform>
+            <numerusform>%n blocked partitions could not be checked</numerusform>
         </translation>
     </message>
 </context>

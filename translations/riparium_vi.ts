@@ -2422,6 +2422,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>%1 and %2 more</source>
         <translation>%1 và %2 mục khác</translation>
     </message>
+    <message>
+        <source>Group %1 has stalled in %2, with a lag of %3</source>
+        <translation>Group %1 bị đình trệ ở %2, với độ trễ %3</translation>
+    </message>
+    <message>
+        <source>It commits in its other partitions. Check whether the consumer fails on the next record.</source>
+        <translation>Group vẫn commit ở các partition khác. Hãy kiểm tra xem consumer có gặp lỗi ở bản ghi kế tiếp không.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ApplyDialog</name>
@@ -2802,6 +2810,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Actions for AZ %1</source>
         <translation>Thao tác cho AZ %1</translation>
     </message>
+    <message>
+        <source>Unknown rack</source>
+        <translation>Chưa rõ rack</translation>
+    </message>
 </context>
 <context>
     <name>ui::Background</name>
@@ -3169,10 +3181,6 @@ Bảng cho biết những việc còn lại.</translation>
         </translation>
     </message>
     <message>
-        <source>The topic did not exist yet.</source>
-        <translation>Lúc đó topic chưa tồn tại.</translation>
-    </message>
-    <message>
         <source>The topic does not exist.</source>
         <translation>Topic không tồn tại.</translation>
     </message>
@@ -3235,6 +3243,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>%1 trên %n broker</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The topic did not exist at that time.</source>
+        <translation>Topic không tồn tại vào lúc đó.</translation>
     </message>
 </context>
 <context>
@@ -3651,16 +3663,16 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Gồm cả phần bạn xem</translation>
     </message>
     <message>
-        <source>Removed brokers</source>
-        <translation>Broker đã gỡ</translation>
-    </message>
-    <message>
         <source>AZ %1</source>
         <translation>AZ %1</translation>
     </message>
     <message>
         <source>All</source>
         <translation>Tất cả</translation>
+    </message>
+    <message>
+        <source>Other brokers</source>
+        <translation>Các broker khác</translation>
     </message>
 </context>
 <context>
@@ -6422,6 +6434,18 @@ Bảng cho biết những việc còn lại.</translation>
         <source>The context was removed, or its file is damaged.</source>
         <translation>Context đã bị xóa hoặc tệp của nó bị hỏng.</translation>
     </message>
+    <message>
+        <source>An interrupted plan keeps its replication throttle until you resume or cancel it.</source>
+        <translation>Kế hoạch bị gián đoạn vẫn giữ giới hạn tốc độ sao chép cho đến khi bạn tiếp tục hoặc hủy nó.</translation>
+    </message>
+    <message>
+        <source>Saving other connection settings closes and reopens the cluster.</source>
+        <translation>Lưu cài đặt kết nối khác sẽ đóng rồi mở lại cluster.</translation>
+    </message>
+    <message>
+        <source>This also closes the cluster.</source>
+        <translation>Thao tác này cũng đóng cluster.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ContextDialog</name>
@@ -6844,10 +6868,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đang liệt kê topic…</translation>
     </message>
     <message>
-        <source>No topics were copied</source>
-        <translation>Chưa sao chép topic nào</translation>
-    </message>
-    <message>
         <source>The copy from %1 to %2 is still running.</source>
         <translation>Việc sao chép từ %1 sang %2 vẫn đang chạy.</translation>
     </message>
@@ -6874,6 +6894,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Stop following, copy the remaining records and verify the copy. Stop the producers and consumers first.</source>
         <translation>Ngừng theo dõi, sao chép các bản ghi còn lại và xác minh bản sao. Hãy dừng các producer và consumer trước.</translation>
+    </message>
+    <message>
+        <source>This run copied no records</source>
+        <translation>Lần chạy này chưa sao chép bản ghi nào</translation>
     </message>
 </context>
 <context>
@@ -13537,6 +13561,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Keep moving</source>
         <translation>Tiếp tục chuyển</translation>
     </message>
+    <message>
+        <source>The reassignment has ended.</source>
+        <translation>Việc gán lại đã kết thúc.</translation>
+    </message>
 </context>
 <context>
     <name>ui::OngoingMovesLink</name>
@@ -14081,10 +14109,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Broker %1</translation>
     </message>
     <message>
-        <source>No rack</source>
-        <translation>Không có rack</translation>
-    </message>
-    <message>
         <source>AZ %1</source>
         <translation>AZ %1</translation>
     </message>
@@ -14095,6 +14119,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Offline: %1</source>
         <translation>Ngoại tuyến: %1</translation>
+    </message>
+    <message>
+        <source>No known rack</source>
+        <translation>Không rõ rack</translation>
     </message>
 </context>
 <context>
@@ -15012,16 +15040,28 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         </translation>
     </message>
     <message>
-        <source>The plan of %1 has not ended. If this window runs it, closing interrupts it: no further move starts until you connect again and resume it.</source>
-        <translation>Kế hoạch của %1 chưa kết thúc. Nếu cửa sổ này đang chạy nó, việc đóng sẽ làm nó gián đoạn: không lượt chuyển nào bắt đầu nữa cho đến khi bạn kết nối lại và tiếp tục.</translation>
-    </message>
-    <message>
         <source>Close with an unfinished plan?</source>
         <translation>Đóng khi kế hoạch chưa xong?</translation>
     </message>
     <message>
         <source>Close anyway</source>
         <translation>Vẫn đóng</translation>
+    </message>
+    <message>
+        <source>The cluster has changed. Review the plan again.</source>
+        <translation>Cluster đã thay đổi. Hãy xem lại kế hoạch.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>The cluster has not reported its topics.</source>
+        <translation>Cluster chưa báo cáo các topic của nó.</translation>
+    </message>
+    <message>
+        <source>The plan of %1 has not ended. If this window runs it, closing interrupts it: no further move starts until you connect again and resume it. Its replication throttle stays set.</source>
+        <translation>Kế hoạch của %1 chưa kết thúc. Nếu cửa sổ này đang chạy kế hoạch, việc đóng sẽ làm gián đoạn nó: không có lượt di chuyển nào bắt đầu cho đến khi bạn kết nối lại và tiếp tục. Giới hạn tốc độ sao chép của kế hoạch vẫn được giữ nguyên.</translation>
     </message>
 </context>
 <context>
@@ -15093,6 +15133,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Throttle…</source>
         <translation>Giới hạn…</translation>
+    </message>
+    <message>
+        <source>The plan has ended.</source>
+        <translation>Kế hoạch đã kết thúc.</translation>
     </message>
 </context>
 <context>
@@ -15780,6 +15824,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
             <numerusform>Gỡ broker %1.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 fits on broker %2 only after this plan has freed space there. Balance again then.</source>
+        <translation>%1 chỉ vừa với broker %2 sau khi kế hoạch này giải phóng dung lượng ở đó. Khi đó hãy cân bằng lần nữa.</translation>
+    </message>
+    <message>
+        <source>%1 would lose the AZ of broker %2. Add a broker there first. To give up that AZ, stop its brokers and then drain them.</source>
+        <translation>%1 sẽ mất AZ của broker %2. Hãy thêm broker ở đó trước. Để bỏ AZ đó, hãy dừng các broker của nó rồi dọn trống chúng.</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlannedChangeDialog</name>
@@ -15801,6 +15853,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Broker %1 is already the leader.</source>
         <translation>Broker %1 đã là leader.</translation>
+    </message>
+    <message>
+        <source>The plan is starting.</source>
+        <translation>Kế hoạch đang bắt đầu.</translation>
     </message>
 </context>
 <context>
@@ -16320,6 +16376,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Best practices not checked: %1</source>
         <translation>Khuyến nghị chưa kiểm tra: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Too many replicas of a partition share an AZ in %n topic(s)</source>
+        <translation>
+            <numerusform>Quá nhiều replica của một partition nằm cùng một AZ trong %n topic</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Writes with acks=all fail without that AZ.</source>
+        <translation>Thao tác ghi với acks=all sẽ thất bại khi mất AZ đó.</translation>
     </message>
 </context>
 <context>
@@ -17070,6 +17136,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Problems</source>
         <translation>Vấn đề</translation>
+    </message>
+    <message>
+        <source>The health is not fully known</source>
+        <translation>Chưa biết đầy đủ tình trạng</translation>
+    </message>
+    <message>
+        <source>Some data cannot be read from the cluster, so problems may be missing.</source>
+        <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
     </message>
 </context>
 <context>
@@ -18724,6 +18798,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>%1 (seen in a poll).</source>
         <translation>%1 (thấy khi thăm dò).</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>Phát lại</translation>
     </message>
 </context>
 <context>
@@ -24842,6 +24920,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
             <numerusform>%1 bản ghi bị chặn</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n blocked partition(s) could not be checked</source>
+        <translation>
+            <numerusform>Không thể kiểm tra %n partition bị chặn</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Finding a hanging transaction needs the partition’s leader, and the permission Read on its topic.</source>
+        <translation>Để tìm giao dịch bị treo, cần có leader của partition và quyền Read trên topic của nó.</translation>
+    </message>
 </context>
 <context>
     <name>ui::TransformsTab</name>
@@ -25145,6 +25233,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Hash iterations: %1</source>
         <translation>Số vòng băm: %1</translation>
+    </message>
+    <message>
+        <source>more on the ACLs tab</source>
+        <translation>xem thêm ở thẻ ACL</translation>
+    </message>
+    <message>
+        <source>all operations: the cluster has no authorizer</source>
+        <translation>mọi thao tác: cluster không có authorizer</translation>
     </message>
 </context>
 <context>
