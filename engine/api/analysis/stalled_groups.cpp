@@ -105,12 +105,16 @@ const DataStatus* group_poll_status(const ClusterRow& cluster) {
     return found == cluster.external->data.end() ? nullptr : &found->second;
 }
 
+bool is_group_poll_failing(const ClusterRow& cluster) {
+    const DataStatus* poll = group_poll_status(cluster);
+    return poll && poll->availability == Availability::failing;
+}
+
 } // namespace
 
 std::vector<LaggingGroup> lagging_groups(const RowStore& rows, std::span<const Client> clients) {
     // Offsets that cannot be read again would look like a stall.
-    const DataStatus* poll = group_poll_status(rows.cluster);
-    if (poll && poll->availability == Availability::failing) return {};
+    if (is_group_poll_failing(rows.cluster)) return {};
 
     std::set<std::string_view> attended;
     for (const Client& client : clients) {
@@ -296,6 +300,11 @@ void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, 
     // The time in which this machine slept, or by which its clock was set, was not watched.
     if (now_ms < now_ms_ || now_ms - now_ms_ > 2 * backlog_overdue_ms) groups_.clear();
 
+    // A poll that fails, as one does whenever a broker dies, neither begins nor ends a stall.
+    std::set<std::string> unverified_stalls;
+    if (is_group_poll_failing(rows.cluster))
+        for (const StalledGroup& group : stalled()) unverified_stalls.insert(group.id);
+
     const DataStatus* poll = group_poll_status(rows.cluster);
     poll_delay_ms_ = poll ? 2 * poll->interval_ms : 0;
     now_ms_ = now_ms;
@@ -307,7 +316,17 @@ void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, 
     for (const auto& [key, row] : rows.groups) {
         Watched& watched = groups_[row.id];
         record_commits(watched, row);
-        record_lag(watched, std::move(lagging[row.id]));
+
+        LaggingGroup& group = lagging[row.id];
+        if (unverified_stalls.contains(row.id)) {
+            group = watched.group;
+            std::erase_if(group.unread, [&](const UnreadRecords& records) {
+                const Partition& partition = watched.partitions.at(records.key);
+                const bool has_committed = !partition.since_ms;
+                return has_committed || !backlog_of(partition, watched.dated.value_or(Backlog())).is_overdue;
+            });
+        }
+        record_lag(watched, std::move(group));
     }
 }
 

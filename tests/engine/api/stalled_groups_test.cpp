@@ -90,6 +90,24 @@ private slots:
         VERIFY_EMPTY(watch.stalled());
     }
 
+    void a_failing_poll_neither_begins_nor_ends_a_stall() {
+        for (const int fails_from : {30, 70}) {
+            RowStore rows = rows_with_unread_records("mailer", 1, 10);
+            rows.cluster.external = ExternalRow();
+            GroupWatch watch;
+            for (int second = 0; second <= 100; second += 2) {
+                if (second == fails_from)
+                    rows.cluster.external->data[DataKind::groups].availability = Availability::failing;
+                watch.observe(rows, {}, noon + second * 1000);
+            }
+            QCOMPARE(watch.stalled().size(), fails_from > 60 ? 1U : 0U);
+
+            ++rows.groups.at({"mailer"}).offsets[0].offset;
+            watch.observe(rows, {}, noon + 102'000);
+            VERIFY_EMPTY(watch.stalled());
+        }
+    }
+
     void an_idle_group_is_dated_only_when_its_lag_rises_and_only_once() {
         RowStore rows = rows_with_unread_records("old", 0, 2);
         GroupWatch watch;
