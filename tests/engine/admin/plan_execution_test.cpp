@@ -295,9 +295,31 @@ private slots:
         QCOMPARE(rig.progress().state, PlanState::completed);
     }
 
+    void an_outdated_size_of_the_new_leader_does_not_shrink_the_copied_bytes() {
+        Rig rig(1);
+        rig.start();
+        rig.round();
+        rig.finish_copies();
+        rig.partition(0).size = gigabyte / 2;
+
+        rig.run_to_end();
+        QCOMPARE(rig.progress().bytes_copied, gigabyte);
+    }
+
+    void a_first_burst_does_not_promise_more_than_the_throttle_allows() {
+        Rig rig(2);
+        rig.start();
+        rig.round();
+        rig.copied[{"orders", 0}] = 0.5;
+        for (int second = 0; second < 3; ++second) rig.round();
+
+        QCOMPARE(rig.progress().remaining_ms.value_or(0), 30'000);
+    }
+
     void the_time_left_follows_the_copy_until_it_stalls() {
         Rig rig(2);
         rig.start();
+        rig.execution->apply({Action::resume, api::PlanLimits{.throttle = 0, .moves_per_broker = 1}});
         rig.round();
         for (int second = 0; second < 4; ++second) {
             rig.copied[{"orders", 0}] += 0.125;

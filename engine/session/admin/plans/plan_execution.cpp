@@ -264,7 +264,8 @@ void PlanExecution::follow_copy(std::size_t index, const Partition& partition,
     }
 
     const std::vector<std::int32_t> added = new_replicas_of(move);
-    if (partition.size > 0)
+    // After the move, the size can be the one that the new leader had while it was still copying.
+    if (partition.size > 0 && (partition.is_moving() || !move.bytes))
         move.bytes = saturated(static_cast<double>(*partition.size) * static_cast<double>(added.size()));
 
     if (!partition.is_moving()) {
@@ -642,7 +643,29 @@ void PlanExecution::estimate_time_left() {
     if (elapsed_ms < min_window_ms || first.work_left <= now.work_left) return;
 
     const double rate = (first.work_left - now.work_left) / static_cast<double>(elapsed_ms);
-    progress.remaining_ms = saturated(now.work_left / rate);
+    progress.remaining_ms = std::max(saturated(now.work_left / rate), throttled_time_left_ms());
+}
+
+/// Kafka lets the first fetches exceed the throttle, so the measured rate alone promises too much.
+std::int64_t PlanExecution::throttled_time_left_ms() const {
+    const std::int64_t throttle = progress().limits.throttle;
+    if (throttle <= 0) return 0;
+
+    std::map<std::int32_t, double> incoming_bytes;
+    double most = 0;
+    for (std::size_t index = 0; index < watches_.size(); ++index) {
+        const MoveState state = record_.status.moves[index];
+        if (state != MoveState::pending && state != MoveState::copying) continue;
+
+        const api::PartitionMove& move = record_.plan.moves[index];
+        const std::vector<std::int32_t> added = new_replicas_of(move);
+        const double missing = static_cast<double>(move.bytes.value_or(0)) * (1 - watches_[index].copied);
+        for (const std::int32_t id : added) {
+            incoming_bytes[id] += missing / static_cast<double>(added.size());
+            most = std::max(most, incoming_bytes[id]);
+        }
+    }
+    return saturated(most * 1'000 / static_cast<double>(throttle));
 }
 
 } // namespace admin

@@ -123,6 +123,7 @@ private:
     std::int32_t count(MoveState state) const;
     void count_progress();
     void estimate_time_left();
+    std::int64_t throttled_time_left_ms() const;
 
     PlanRecord record_;
     std::vector<MoveWatch> watches_;     ///< One for each move.
