@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "session/admin/plans/plan_rounds.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace admin {
@@ -12,6 +13,7 @@ constexpr std::chrono::milliseconds shortest_round_delay{20};
 constexpr std::chrono::seconds failed_round_delay{1};
 constexpr std::chrono::seconds forwarding_timeout{15};
 constexpr std::chrono::minutes leftover_cleanup_interval{5};
+constexpr std::chrono::seconds returned_broker_delay{5};
 
 base::Error plan_is_locked() {
     return {base::ErrorCategory::aborted, "Another command is working on this cluster's plan. Try again."};
@@ -383,6 +385,10 @@ void PlanService::watch_journal() {
         if (request && check_control(run_->execution->progress().state, *request) && apply(*request))
             journal_->remove_request();
     }
+
+    const bool awaits_brokers = has_leftover_throttle(status_) && host_.is_offline &&
+                                std::ranges::all_of(status_->throttled.brokers, host_.is_offline);
+    if (awaits_brokers) next_cleanup_ = clock_.now() + returned_broker_delay;
 
     if (!run_ && has_leftover_throttle(status_) && clock_.now() >= next_cleanup_ && host_.may_clean_up()) {
         next_cleanup_ = clock_.now() + leftover_cleanup_interval;

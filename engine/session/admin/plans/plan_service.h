@@ -19,6 +19,8 @@ struct PlanHost {
     std::function<void(const std::optional<api::PlanProgress>&)> publish;
     /// Whether the session may remove a throttle that an ended plan has left, without being asked.
     std::function<bool()> may_clean_up;
+    /// Whether a broker is known to be offline. If this is set, the removal follows the broker's return.
+    std::function<bool(std::int32_t)> is_offline{};
 
     /// Only a local cluster has the rest. Its rows are the controller's current state.
     std::function<api::RowStore()> rows{};
