@@ -140,10 +140,14 @@ class WithCluster(ContextTest):
         self.add('--read-write')
         self.ctl('topic create throttled:1:1')
         self.ctl('config set broker 2 leader.replication.throttled.rate=12345678')
+        self.ctl('config set topic throttled leader.replication.throttled.replicas=0:2')
         error = self.ctl('reassign throttled 0 1,2 --throttle 10MB/s --context remote', code=1).stderr
         self.assertIn('broker 2 already has a replication throttle', error)
         self.assertIn('12345678', self.ctl('config describe broker 2').stdout)
-        self.ctl(error.split('ripariumctl ')[-1].splitlines()[0])
+
+        for command in error.split('run on this cluster: ')[1].splitlines()[0].split(' && '):
+            self.ctl(command.removeprefix('ripariumctl '))
+        self.assertNotIn('0:2', self.ctl('config describe topic throttled').stdout)
         self.assertNotIn('12345678', self.ctl('config describe broker 2').stdout)
 
     def test_production_requires_the_name_for_every_deletion(self):

@@ -89,18 +89,36 @@ bool is_throttle_key(const std::string& key) {
     return key.find(".replication.throttled.") != std::string::npos;
 }
 
-base::Error other_throttle_error(const std::string& resource, const std::string& keys) {
-    return {
-        base::ErrorCategory::refused,
-        fmt::format("The moves cannot start, because {0} already has a replication throttle, which would "
-                    "be lost. Use a throttle of 0, which sets none, or wait for the other reassignment. To "
-                    "remove that throttle, run on this cluster: ripariumctl config unset {0}{1}",
-                    resource, keys)};
+struct OtherThrottle {
+    std::string resource; ///< Such as "broker 1".
+    std::string keys;     ///< Each follows a space. Empty if the resource has no throttle.
+};
+
+/// `throttles` must not be empty.
+base::Error other_throttle_error(const std::vector<OtherThrottle>& throttles) {
+    constexpr std::size_t max_commands = 12;
+
+    std::string commands;
+    for (std::size_t index = 0; index < std::min(throttles.size(), max_commands); ++index) {
+        commands += fmt::format("{}ripariumctl config unset {}{}", index > 0 ? " && " : "",
+                                throttles[index].resource, throttles[index].keys);
+    }
+    const std::string scope = throttles.size() > max_commands ? fmt::format("the first {} of {} throttles",
+                                                                            max_commands, throttles.size())
+                                                              : "it yourself";
+
+    return {base::ErrorCategory::refused,
+            fmt::format("The moves cannot start, because {} already has a replication throttle, which would "
+                        "be lost. Use a throttle of 0, which sets none, or wait for the other reassignment. "
+                        "kafka-reassign-partitions.sh removes its throttle only with --verify. "
+                        "To remove {}, run on this cluster: {}",
+                        throttles.front().resource, scope, commands)};
 }
 
 /// A broker may still show the rate that the previous plan has just removed, so a rate counts only if it
 /// lasts.
-client::Awaitable<base::Result<>> check_no_rate(client::ClusterClient& client, std::int32_t broker) {
+client::Awaitable<base::Result<OtherThrottle>> read_other_rate(client::ClusterClient& client,
+                                                               std::int32_t broker) {
     constexpr std::int8_t broker_source = 2;
     constexpr int max_checks = 5;
 
@@ -113,8 +131,8 @@ client::Awaitable<base::Result<>> check_no_rate(client::ClusterClient& client, s
         for (const client::TopicConfig& config : *configs)
             if (config.source == broker_source && is_throttle_key(config.name)) keys += ' ' + config.name;
 
-        if (keys.empty()) co_return base::Result<>();
-        if (check == max_checks) co_return other_throttle_error(fmt::format("broker {}", broker), keys);
+        const OtherThrottle found{fmt::format("broker {}", broker), keys};
+        if (keys.empty() || check == max_checks) co_return found;
         co_await pause_for(std::chrono::milliseconds(300));
     }
 }
@@ -189,12 +207,16 @@ ReassignmentThrottle::check_no_other_throttle(client::ClusterClient& client, con
         if (!read) co_return read;
     }
 
-    std::vector<client::Awaitable<base::Result<>>> checks;
+    std::vector<client::Awaitable<base::Result<OtherThrottle>>> checks;
     for (const std::int32_t broker : wanted.brokers)
-        if (!own_.brokers.contains(broker)) checks.push_back(check_no_rate(client, broker));
+        if (!own_.brokers.contains(broker)) checks.push_back(read_other_rate(client, broker));
     const auto results = co_await client::collect_concurrently(std::move(checks));
-    for (const base::Result<>& checked : results)
-        if (!checked) co_return checked;
+
+    std::vector<OtherThrottle> others;
+    for (const base::Result<OtherThrottle>& rate : results) {
+        if (!rate) co_return rate.error();
+        if (!rate->keys.empty()) others.push_back(*rate);
+    }
 
     std::vector<std::string> names;
     for (const auto& topic : wanted.topics)
@@ -207,8 +229,10 @@ ReassignmentThrottle::check_no_other_throttle(client::ClusterClient& client, con
         std::string keys;
         for (const auto& [key, value] : configs)
             if (is_throttle_key(key) && !value.empty()) keys += ' ' + key;
-        if (!keys.empty()) co_return other_throttle_error("topic " + topic, keys);
+        if (!keys.empty()) others.push_back({"topic " + topic, keys});
     }
+
+    if (!others.empty()) co_return other_throttle_error(others);
     co_return check_topic_rejections(overrides->rejections);
 }
 
