@@ -303,10 +303,11 @@ HealthReport read_health(const Invocation& call, BlockingSession& cluster, const
 
 std::string with_health_report(std::string status, const HealthReport& report) {
     // The verdict in the first line is only about the brokers and their data.
-    const auto problems = std::ranges::count(report.applications, false, api::is_notice) +
-                          std::ranges::count_if(report.practices.findings, &api::PracticeFinding::is_problem);
+    const bool has_problems =
+        !std::ranges::all_of(report.applications, api::is_notice) ||
+        std::ranges::any_of(report.practices.findings, &api::PracticeFinding::is_problem);
     std::string out = std::move(status);
-    if (problems > 0) out.insert(out.find('\n'), fmt::format("  ({} below)", pluralize(problems, "problem")));
+    if (has_problems) out.insert(out.find('\n'), "  (problems below)");
 
     for (const api::Problem& problem : report.applications)
         out += printable(application_problem_text(problem)) + '\n';

@@ -295,7 +295,8 @@ int reassign_cancel(const Invocation& call) {
         const int code = cancel_own_plan(call, cluster);
         if (code != 0 || !call.has("--all")) return code;
     } else if (plan && plan->has_leftover_throttle && !call.has("--all")) {
-        return cluster.execute(api::CancelPlan{}, "Removed the rest of the last plan's throttle.");
+        return cluster.execute(api::CancelPlan{}, "Removed the rest of the last plan's throttle. No move was "
+                                                  "cancelled: --all cancels those of other tools.");
     }
     return cancel_listed_moves(call, std::nullopt);
 }
