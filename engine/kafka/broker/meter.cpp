@@ -24,9 +24,17 @@ api::PartitionKey row_key(const Partition& partition) {
     return {partition.name().topic, partition.name().partition.value};
 }
 
-metrics::ReplicaSample replica_sample_of(Partition& partition, RemoteLogManager* remote) {
+/// As in Kafka's OngoingReassignmentState, the replicas that are being added do not count.
+std::int32_t metered_replication_factor(const Partition& partition, const metadata::ClusterImage& image) {
+    const metadata::PartitionInfo* info = image.partition(partition.topic_id(), partition.name().partition);
+    if (!info) return static_cast<std::int32_t>(partition.assignment().replicas.size());
+    return static_cast<std::int32_t>(info->replicas.size() - info->adding.size());
+}
+
+metrics::ReplicaSample replica_sample_of(Partition& partition, const metadata::ClusterImage& image,
+                                         RemoteLogManager* remote) {
     return {.leads = partition.leads(),
-            .replicas = static_cast<std::int32_t>(partition.assignment().replicas.size()),
+            .replicas = metered_replication_factor(partition, image),
             .in_sync = static_cast<std::int32_t>(partition.assignment().isr.size()),
             .needed = partition.leads() ? partition.leader()->effective_min_isr() : 0,
             .size = partition.size(),
@@ -156,8 +164,10 @@ void Meter::read() {
     RemoteLogManager* remote = broker_.remote_log_manager();
     if (remote) sample_.remote_threads = remote->sample_threads();
 
-    for (Partition* partition : std::exchange(changed_, {}))
-        sample_.replicas.emplace_back(row_key(*partition), replica_sample_of(*partition, remote));
+    for (Partition* partition : std::exchange(changed_, {})) {
+        sample_.replicas.emplace_back(row_key(*partition),
+                                      replica_sample_of(*partition, broker_.image(), remote));
+    }
     broker_.clients().read(now, [this](const Clients::Client& client) {
         sample_.clients.emplace_back(client.name, client.reading);
         if (client.reading.throttle_ms > 0)

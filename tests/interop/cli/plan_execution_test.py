@@ -106,6 +106,15 @@ class LocalCluster(AnyCluster, plan_case.PlanTest):
     def selection(self):
         return '--data-dir', self.folder
 
+    def test_the_metrics_do_not_count_a_new_replica_as_missing(self):
+        def total(metric):
+            points = map(json.loads, self.ctl('metrics -o json').stdout.splitlines())
+            return sum(point['value'] for point in points if point['metric'] == metric)
+
+        self.start_slow_plan()
+        until_equal(lambda: total('PartitionCount'), 10)
+        until_equal(lambda: total('UnderReplicatedPartitions'), 0)
+
     def test_a_killed_cluster_continues_its_plan_and_loses_no_record(self):
         self.create_topic('orders', [OLD] * 3, megabytes=3)
         plan = self.ctl('reassign plan --drain 1 -o json').stdout
