@@ -459,8 +459,12 @@ Problem group_problem(std::vector<StalledGroup> groups) {
     const bool is_abandoned = groups.front().is_abandoned;
     const std::size_t named = std::min(groups.size(), max_named_groups);
 
+    // A consumer that is still a member may only be paused.
+    const bool has_lost_consumers = std::ranges::count(groups, 0, &StalledGroup::members) > 0;
+    const Severity severity = has_lost_consumers ? Severity::bad : Severity::warning;
+
     Problem problem{.kind = is_abandoned ? ProblemKind::groups_abandoned : ProblemKind::group_stalled,
-                    .severity = is_abandoned ? Severity::info : Severity::warning,
+                    .severity = is_abandoned ? Severity::info : severity,
                     .total = static_cast<std::int32_t>(groups.size() - named)};
     std::ranges::stable_sort(groups, std::greater(), &StalledGroup::lag);
     groups.resize(named);

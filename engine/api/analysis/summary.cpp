@@ -11,6 +11,7 @@ Verdict verdict_of(const Problem& problem) {
     if (problem.planned) return Verdict::maintenance;
     switch (problem.kind) {
     case ProblemKind::client_unhealthy:
+    case ProblemKind::group_stalled:
         return problem.severity == Severity::bad ? Verdict::client_failing : Verdict::healthy;
     case ProblemKind::partitions_offline:
         return Verdict::offline;
@@ -24,10 +25,6 @@ Verdict verdict_of(const Problem& problem) {
         return Verdict::unknown;
     case ProblemKind::records_lost:
         return Verdict::records_lost;
-    case ProblemKind::group_stalled:
-        // A consumer that is still a member may only be paused.
-        return std::ranges::count(problem.groups, 0, &StalledGroup::members) > 0 ? Verdict::client_failing
-                                                                                 : Verdict::healthy;
     case ProblemKind::service_unavailable:
     case ProblemKind::service_jobs_failing:
     case ProblemKind::access_warning:

@@ -164,6 +164,16 @@ private slots:
         QCOMPARE(problems.back().total, 21);
         QCOMPARE(summary_of(rows, problems).verdict, Verdict::client_failing);
     }
+    void a_stalled_group_without_members_is_severe_even_among_many() {
+        const RowStore rows = row_fixtures::three_azs();
+        std::vector<StalledGroup> groups(30, StalledGroup{.id = "paused", .members = 1, .lag = 900});
+        QCOMPARE(problems_of(rows, {}, groups).front().severity, Severity::warning);
+
+        groups.push_back({.id = "crashed", .lag = 5});
+        const std::vector<Problem> problems = problems_of(rows, {}, groups);
+        QCOMPARE(problems.front().severity, Severity::bad);
+        QCOMPARE(summary_of(rows, problems).verdict, Verdict::client_failing);
+    }
     void an_outage_comes_before_clients_and_an_exited_client_is_only_a_warning() {
         RowStore rows = row_fixtures::three_azs();
         rows.azs["b"].cut = true;
