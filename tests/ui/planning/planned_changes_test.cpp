@@ -331,6 +331,18 @@ private slots:
         VERIFY_EMPTY(ui::planningDisabledReason(f.cluster));
     }
 
+    void a_long_list_scrolls_to_a_new_change_and_to_a_refused_one() {
+        PlanningFixture f;
+        f.plan(move_);
+        for (int i = 0; i < 20; ++i) f.changes().add(api::change::MakeLeader{first_, 2 + i % 2});
+
+        const auto details = f.window().findChildren<QLabel*>(u"changeDetail"_s);
+        QTRY_VERIFY(details.front()->visibleRegion().isEmpty() && !details.back()->visibleRegion().isEmpty());
+
+        f.cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 4}});
+        QTRY_VERIFY(!details.front()->visibleRegion().isEmpty());
+    }
+
     void a_target_that_dies_refuses_the_move() {
         PlanningFixture f;
         f.plan(move_);

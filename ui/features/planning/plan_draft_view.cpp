@@ -9,11 +9,26 @@
 #include "ui/features/planning/plan_widgets.h"
 #include "ui/features/planning/planned_changes.h"
 
+#include <QCoreApplication>
 #include <QGridLayout>
+#include <QScrollArea>
+#include <QTimer>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+void scrollToChangeRow(QWidget* row) {
+    for (QWidget* widget = row; widget; widget = widget->parentWidget()) {
+        // The row has its final position only after the layouts around it have run.
+        QCoreApplication::sendPostedEvents(widget, QEvent::LayoutRequest);
+        if (auto* area = qobject_cast<QScrollArea*>(widget)) return area->ensureWidgetVisible(row);
+    }
+}
+
+} // namespace
 
 PlanDraftView::PlanDraftView(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster), changes_(PlannedChanges::of(cluster.bridge())) {
@@ -90,6 +105,7 @@ void PlanDraftView::refresh() {
     enableUnless(undo_, changes_.canUndo() ? QString() : tr("Nothing to undo."), u"Ctrl+Z"_s);
     enableUnless(redo_, changes_.canRedo() ? QString() : tr("Nothing to redo."), u"Ctrl+Shift+Z"_s);
     refreshChangeRows();
+    revealNewOrRefusedChange();
 
     balance_->setVisible(changes_.draft().leavesNewBrokersEmpty() && !cluster_.bridge().partitions().empty());
     enableUnless(balance_, changes_.lockedReason(),
@@ -128,6 +144,29 @@ void PlanDraftView::refreshChangeRows() {
         row.detail->setText(preview ? withLineBreakHints(plannedChangeDetail(*preview, index)) : pending);
         style::setTone(row.detail, isRefused ? style::Tone::bad : style::Tone::muted);
     }
+}
+
+void PlanDraftView::revealNewOrRefusedChange() {
+    if (changes_.isEmpty()) {
+        previewedChanges_ = 0;
+        return;
+    }
+
+    const auto preview = changes_.preview();
+    if (!preview || !changes_.previewer().isCurrent()) return;
+
+    const std::size_t count = changes_.draft().size();
+    const bool hasGrown = std::exchange(previewedChanges_, count) < count;
+
+    std::optional<std::size_t> refused;
+    if (preview->refusal && preview->refusal->change < count) refused = preview->refusal->change;
+    const bool isNewlyRefused = std::exchange(refusedChange_, refused) != refused && refused;
+
+    // A second click on Redo must not hit a button that has scrolled into its place.
+    if (redo_->underMouse() || undo_->underMouse() || !(hasGrown || isNewlyRefused)) return;
+
+    QWidget* row = rows_[refused.value_or(count - 1)].frame;
+    QTimer::singleShot(0, row, [row] { scrollToChangeRow(row); });
 }
 
 } // namespace ui

@@ -4,6 +4,7 @@
 #include "ui/core/panes/cluster_context.h"
 
 #include <QWidget>
+#include <optional>
 
 class QLabel;
 class QPushButton;
@@ -32,6 +33,7 @@ private:
     void addChangeRow();
     void refresh();
     void refreshChangeRows();
+    void revealNewOrRefusedChange();
 
     ClusterContext& cluster_;
     PlannedChanges& changes_;
@@ -46,6 +48,8 @@ private:
     PlanCostView* cost_ = nullptr;
     QPushButton* showMoves_ = nullptr;
     QPushButton* save_ = nullptr;
+    std::size_t previewedChanges_ = 0;
+    std::optional<std::size_t> refusedChange_;
 };
 
 } // namespace ui
