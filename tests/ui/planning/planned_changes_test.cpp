@@ -343,6 +343,13 @@ private slots:
         QTRY_VERIFY(!details.front()->visibleRegion().isEmpty());
     }
 
+    void a_repeated_change_is_planned_once() {
+        PlanningFixture f;
+        f.plan(api::change::Balance{});
+        f.plan(api::change::Balance{});
+        QCOMPARE(f.changes().draft().size(), std::size_t{1});
+    }
+
     void a_target_that_dies_refuses_the_move() {
         PlanningFixture f;
         f.plan(move_);

@@ -105,6 +105,9 @@ QString PlannedChanges::leaderDisabledReason(const api::PartitionKey& key, std::
 void PlannedChanges::add(api::PlacementChange change) {
     if (!lockedReason().isEmpty()) return;
 
+    const bool isRepeated = !draft().changes.empty() && draft().changes.back() == change;
+    if (isRepeated && !std::holds_alternative<api::change::AddBrokers>(change)) return;
+
     PlanDraft next = draft();
     const bool isRefused = previewer_.isCurrent() && preview()->refusal;
 
