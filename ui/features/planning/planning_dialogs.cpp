@@ -130,6 +130,7 @@ ReplaceBrokerDialog::ReplaceBrokerDialog(ClusterContext& cluster, std::optional<
 
     connect(broker_, &Choice::changed, this, &ReplaceBrokerDialog::listAzs);
     listAzs();
+    if (broker) az_->setFocus();
     addRule([this] { return newBrokersProblem(cluster_, {az_->text()}); });
 }
 
