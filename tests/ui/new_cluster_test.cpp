@@ -256,6 +256,14 @@ private slots:
         draft.addBroker(1);
         QCOMPARE(draft.layout().azs, layout.azs);
     }
+    void a_stopped_layout_does_not_fill_gaps_in_the_broker_ids() {
+        api::ClusterLayout layout = api::preset("ha").value();
+        layout.azs[0].brokers[0].id = 7;
+        ui::LayoutDraft draft(layout, {layout.azs, {}, 3});
+
+        draft.addBroker(1);
+        QCOMPARE(draft.layout().azs[1].brokers.back().id, 8);
+    }
     void the_summary_describes_the_new_cluster() {
         NewClusterWizardFixture w;
         w.dialog->findChild<QSpinBox*>(u"storage"_s)->setValue(20);

@@ -1,6 +1,7 @@
 #include "ui/shell/new_cluster/layout_draft.h"
 
 #include "api/analysis/layout_edit.h"
+#include "api/planner/placement.h"
 #include "ui/core/style/format.h"
 
 #include <QScopedValueRollback>
@@ -229,20 +230,23 @@ void LayoutDraft::removeSurplusBroker(api::ClusterLayout& layout) const {
     eraseDraftBroker(layout, std::get<int>(best));
 }
 
-/// It has the lowest free ID, so a stored broker that was removed by mistake comes back.
+/// A stored broker that was removed by mistake comes back first. Other gaps among the stored IDs stay,
+/// because the metrics and the last plan may still refer to those brokers.
 api::BrokerLayout LayoutDraft::newBroker(const api::ClusterLayout& layout) const {
     std::set<int> used;
     for (const api::AzLayout& az : layout.azs)
         for (const api::BrokerLayout& broker : az.brokers) used.insert(broker.id);
 
-    int id = 1;
-    while (used.contains(id)) ++id;
-
     // A volume with replicas cannot shrink, so a broker that comes back must not grow by accident.
+    const api::BrokerLayout* removed = nullptr;
     for (const api::AzLayout& az : stored_.azs) {
-        const auto original = std::ranges::find(az.brokers, id, &api::BrokerLayout::id);
-        if (original != az.brokers.end()) return *original;
+        for (const api::BrokerLayout& broker : az.brokers)
+            if (!used.contains(broker.id) && (!removed || broker.id < removed->id)) removed = &broker;
     }
+    if (removed) return *removed;
+
+    int id = isNew() ? 1 : api::next_broker_id(layout);
+    while (used.contains(id)) ++id;
     return {id, storageGib() * gib};
 }
 
