@@ -102,6 +102,13 @@ private slots:
         f.setIsr(changelog, {1, 2, 3});
         QCOMPARE(f.column(u"partitions"_s, u"Partitions"_s, 0), u"orders-0"_s);
     }
+    void changes_of_the_throttled_replicas_are_internal_events() {
+        api::TopicConfigChanged change{"orders", "leader.replication.throttled.replicas", "0:1"};
+        QVERIFY(ui::isEventHidden({.body = change}));
+
+        change.key = "retention.ms";
+        QVERIFY(!ui::isEventHidden({.body = change}));
+    }
     void only_failures_of_internal_items_are_events() {
         QVERIFY(ui::isEventHidden({.body = api::TopicCreated{changelog, 1, 3}}));
         QVERIFY(!ui::isEventHidden({.body = api::TopicCreated{"orders", 1, 3}}));

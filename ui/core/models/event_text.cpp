@@ -448,6 +448,11 @@ const style::StateColors& colorsOf(EventSeverity meaning) {
 }
 
 bool isEventHidden(const api::Event& event) {
+    // A plan rewrites these lists for every move.
+    const auto* config = std::get_if<api::TopicConfigChanged>(&event.body);
+    if (config && config->key.ends_with(".replication.throttled.replicas"))
+        return !InternalItems::instance().areShown();
+
     const auto isAboutHiddenItem = [](const auto& body) {
         if constexpr (requires { std::string_view(body.topic); })
             return isTopicHidden(body.topic);
