@@ -143,6 +143,18 @@ private slots:
         VERIFY_CONTAINS(chart.eventGroups().front().lines(1).front(), u"killed");
     }
 
+    void the_newest_events_get_their_own_marker_only_if_it_has_room() {
+        ui::TimeChart chart(u"Lag"_s, {[](double value) { return QString::number(value); }});
+        ui::TimeChart::Content content{.timeseries = {{u"a"_s, 0, std::vector<double>(301, 0.5)}}};
+        for (int i = 0; i < 300; ++i) content.events.push_back({i + 0.5, {}, u"moved"_s});
+
+        for (int width = 400; width < 440; ++width) {
+            chart.resize(width, 300);
+            chart.setContent(content);
+            QCOMPARE_GT(chart.eventGroups().back().count(), 5);
+        }
+    }
+
     void small_charts_fill_the_space_beside_a_tall_one() {
         const std::vector<QRect> expected{{0, 0, 8, 20}, {8, 0, 4, 10}, {8, 10, 4, 10}, {0, 20, 12, 8}};
         QCOMPARE(ui::packCharts({{8, 20}, {4, 10}, {4, 10}, {12, 8}}), expected);

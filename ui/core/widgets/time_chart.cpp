@@ -154,6 +154,19 @@ void TimeChart::redraw() {
         static_cast<double>(until() - content_.from) / std::max(1.0, plot().width());
     eventGroups_ = mergeChartEvents(content_.events, (eventMarkerWidth() + 3) * secondsPerPixel);
 
+    // The newest group joins the one before it until there is room for its own marker.
+    if (eventGroups_.size() > 1) {
+        const ChartEventGroup& newest = eventGroups_.back();
+        ChartEventGroup& previous = eventGroups_[eventGroups_.size() - 2];
+
+        if (eventMarker(previous).intersects(eventMarker(newest))) {
+            previous.until = newest.until;
+            previous.events.insert(previous.events.end(), newest.events.begin(), newest.events.end());
+            std::ranges::stable_sort(previous.events, std::greater(), &ChartEvent::severity);
+            eventGroups_.pop_back();
+        }
+    }
+
     background_ = {};
     update();
 }
