@@ -53,8 +53,8 @@ const char* refusal_format(const PlanRefusal& refusal) {
     case partition_moving:
         return "{partition} is already being reassigned. Wait for that, or cancel it.";
     case broker_offline:
-        return "{partition} cannot use broker {broker}, which is offline. Start it, or choose another "
-               "broker.";
+        return "{partition} cannot use broker {broker}, which is offline. Start it, or plan again without "
+               "it.";
     case replica_offline:
         return "{partition} has a replica on broker {broker}, which is offline. Start or drain that broker "
                "first.";
