@@ -80,7 +80,7 @@ class StatusCheck(unittest.TestCase):
 
         for where in self.local, self.external:
             until_equal(lambda: [(it['severity'], it['groups']) for it in self.check(where)['application_problems']],
-                        [('warning', ['mailer']), ('info', ['forgotten'])])
+                        [('bad', ['mailer']), ('info', ['forgotten'])])
             self.assertRegex(run_cli('topic', 'list', *where).stdout, r'idle +1 +3 +healthy +job\n')
         self.assertIn('Group mailer (lag 3) has stalled', run_cli('status', '--check', *self.local, code=1).stdout)
 
