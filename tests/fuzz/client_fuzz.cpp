@@ -176,6 +176,7 @@ private:
         } else if (key == wire::ListOffsetsRequest::api.key) {
             const auto request = call.body<wire::ListOffsetsRequest>();
             auto& topic = static_cast<wire::ListOffsetsResponse&>(response).topics.emplace_back();
+            topic.name = request.topics.at(0).name;
 
             for (const auto& wanted : request.topics.at(0).partitions) {
                 auto& entry = topic.partitions.emplace_back();
@@ -255,6 +256,8 @@ bool scan_succeeds(client::WaitingClient& client, client::ScanQuery::Start start
 }
 
 bool run_admin_operation(client::WaitingClient& client, int operation) {
+    client::PartitionErrors unchecked;
+
     switch (operation) {
     case 0:
         return client.wait(client->describe_topic_config("t")).has_value();
@@ -279,9 +282,9 @@ bool run_admin_operation(client::WaitingClient& client, int operation) {
     case 10:
         return client.wait(client::list_transactions(*client)).has_value();
     case 11:
-        return client.wait(client::unstable_partitions(*client)).has_value();
+        return client.wait(client::unstable_partitions(*client, unchecked)).has_value();
     default:
-        return client.wait(client::open_producers(*client, {{"t", 0}})).has_value();
+        return client.wait(client::open_producers(*client, {{"t", 0}}, unchecked)).has_value();
     }
 }
 
@@ -310,7 +313,7 @@ bool run_client_operation(client::WaitingClient& client, int operation) {
     case 7:
         return client.wait(client::count_by_time(*client, "t", {}, 3)).has_value();
     case 8:
-        return client.wait(client::record_time(*client, "t", 1, 2)).has_value();
+        return !client.wait(client::read_timestamps(*client, {client::RecordPlace({"t", 1}, 2)})).empty();
     case 9:
         record.key.emplace(1);
         [[fallthrough]];
