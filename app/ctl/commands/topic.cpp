@@ -174,7 +174,7 @@ std::string state_of(const api::TopicMetadata& topic, const TopicHealthFacts& fa
         return fmt::format("{} under-replicated{}", behind, under_min_isr ? "" : " (min ISR not known)");
     if (const auto moving = count_partitions(topic, is_reassigning))
         return fmt::format("{} being reassigned", moving);
-    return "healthy";
+    return "in sync"; // Not "healthy": only `status` checks whether the topic is at risk.
 }
 
 std::int64_t replicas_of(const api::TopicMetadata& topic) {

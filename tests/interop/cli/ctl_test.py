@@ -41,7 +41,7 @@ class Ctl(unittest.TestCase):
             response = {topic['name']: topic for topic in json.loads(self.text('topic', 'list', '-o', 'json', where=where))}
             self.assertEqual([(response[name]['partitions'], response[name]['replicas']) for name in ('one', 'two')], [(2, 2)] * 2)
             self.assertRegex(self.text('topic', 'list', where=where),
-                             r'TOPIC +PARTITIONS +REPLICAS +STATE +CONSUMER GROUPS\n(.*\n)*one +2 +2 +healthy +none\n')
+                             r'TOPIC +PARTITIONS +REPLICAS +STATE +CONSUMER GROUPS\n(.*\n)*one +2 +2 +in sync +none\n')
             self.assertEqual(self.text('topic', 'list', '--names').split(), sorted(response))
             self.ctl('topic', 'alter', 'two', '--partitions', '4', '--delete-config', 'retention.ms', '--config', 'cleanup.policy=compact', where=where)
             two = json.loads(self.text('topic', 'describe', 'two', '-o', 'json', where=where))[0]
@@ -54,7 +54,7 @@ class Ctl(unittest.TestCase):
         self.ctl('topic', 'create', 'shaped:5:2')
         self.addCleanup(self.ctl, 'topic', 'delete', 'shaped')
         shown = self.text('topic', 'describe', 'shaped')
-        self.assertIn('shaped: 5 partitions, 2 replicas each, at most 0 records, healthy', shown)
+        self.assertIn('shaped: 5 partitions, 2 replicas each, at most 0 records, in sync', shown)
         self.assertEqual(len(re.findall(r'(?m)^ +\d +\d +\d,\d +\d,\d +0 +0$', shown)), 5, shown)
 
     def test_errors_name_the_cause_and_the_fix(self):

@@ -20,7 +20,7 @@ class ExternalCluster(ClientCommands, GroupTasks, unittest.TestCase):
 
     def test_topics_records_and_settings(self):
         self.ctl('topic', 'create', 'orders:3', '--config', 'retention.ms=99999999')
-        self.assertRegex(self.ctl('topic', 'list'), r'orders +3 +1 +healthy')
+        self.assertRegex(self.ctl('topic', 'list'), r'orders +3 +1 +in sync')
 
         lines = ''.join(f'{number}:value {number}\n' for number in range(1000))
         self.ctl('produce', 'orders', '--key-separator', ':', '--compression', 'zstd', stdin=lines)

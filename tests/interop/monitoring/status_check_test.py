@@ -81,7 +81,7 @@ class StatusCheck(unittest.TestCase):
         for where in self.local, self.external:
             until_equal(lambda: [(it['severity'], it['groups']) for it in self.check(where)['application_problems']],
                         [('bad', ['mailer']), ('info', ['forgotten'])])
-            self.assertRegex(run_cli('topic', 'list', *where).stdout, r'idle +1 +3 +healthy +job\n')
+            self.assertRegex(run_cli('topic', 'list', *where).stdout, r'idle +1 +3 +in sync +job\n')
         self.assertIn('Group mailer (lag 3) has stalled', run_cli('status', '--check', *self.local, code=1).stdout)
 
         self.commit('mailer', 'orders', 5)

@@ -77,7 +77,7 @@ class Compaction(unittest.TestCase):
         until(lambda: ctl('produce', 'away', '--key', 'other', stdin='y') or self.server.stderr().count('away-0: compaction') > 10, 'rounds')
 
         ctl('heal')
-        until(lambda: 'healthy' in ctl('topic', 'describe', 'away'), 'broker 3 is in sync')
+        until(lambda: ', in sync' in ctl('topic', 'describe', 'away'), 'broker 3 is in sync')
         ctl('reassign', 'away', '0', '3,1')
         records = map(json.loads, ctl('consume', 'away', '-o', 'json').splitlines())
         self.assertEqual(table((item['key'], item['value']) for item in records), {'other': 'y'})
