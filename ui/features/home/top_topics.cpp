@@ -97,6 +97,11 @@ TopTopics::TopTopics(ClusterContext& cluster, QWidget* parent)
     refresh();
 }
 
+void TopTopics::leaveEvent(QEvent* event) {
+    Card::leaveEvent(event);
+    refresh();
+}
+
 void TopTopics::refresh() {
     std::vector<const api::TopicRow*> rows;
     for (const auto& [key, row] : cluster_.bridge().topics())
@@ -110,6 +115,15 @@ void TopTopics::refresh() {
                               });
 
     const double largest = rows.empty() ? 0 : rows.front()->records_in_rate;
+
+    // Under the pointer, each line keeps its topic, so that a click opens the intended one.
+    if (underMouse()) {
+        for (std::size_t i = 0; i < shown && !lines_[i]->isHidden(); ++i) {
+            const auto held = std::ranges::find(rows, lines_[i]->name().toStdString(), &api::TopicRow::name);
+            if (held != rows.end()) std::swap(rows[i], *held);
+        }
+    }
+
     for (std::size_t i = 0; i < lines_.size(); ++i) {
         lines_[i]->setVisible(i < shown);
         if (i < shown) {

@@ -15,6 +15,9 @@ class TopTopics : public Card {
 public:
     TopTopics(ClusterContext& cluster, QWidget* parent = nullptr);
 
+protected:
+    void leaveEvent(QEvent* event) override;
+
 private:
     class Line;
     void refresh();
