@@ -158,7 +158,7 @@ void showHealthTotals(StatStrip& strip, const Replay& moment, const std::vector<
     const bool hasOfflineBrokers = isRunning && summary.brokers_online < summary.brokers;
 
     // The health of clients is not recorded.
-    const QString scope = moment.isLive() ? QString() : ClusterTotals::tr("nodes only");
+    const QString scope = moment.isLive() ? QString() : ClusterTotals::tr("(nodes only)");
     QStringList why;
     for (const api::Problem& it : problems) why << textOf(it, rows, moment.timeMs()).title;
     if (isMetadataStale(rows.cluster, moment.timeMs()))
