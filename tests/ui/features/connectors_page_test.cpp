@@ -364,7 +364,7 @@ private slots:
     }
     void a_new_cluster_keeps_connect_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);
-        for (const QString& name : {u"preset.dev"_s, u"kafkaConnect"_s, u"undo"_s, u"preset.dev"_s})
+        for (const QString& name : {u"preset.dev"_s, u"kafkaConnect"_s, u"preset.ha"_s, u"preset.dev"_s})
             dialog.findChild<QAbstractButton*>(name)->click();
         QCOMPARE(dialog.clusterLayout().features.count(api::connect_workers_setting), 1);
     }

@@ -204,7 +204,7 @@ private slots:
     void a_new_cluster_keeps_its_registry_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);
         for (const QString& name :
-             {u"preset.dev"_s, u"schemaRegistry"_s, u"undo"_s, u"preset.dev"_s, u"preset.ha"_s})
+             {u"preset.dev"_s, u"schemaRegistry"_s, u"preset.ha"_s, u"preset.dev"_s, u"preset.ha"_s})
             dialog.findChild<QAbstractButton*>(name)->click();
         QVERIFY(dialog.clusterLayout().features.is_enabled(api::schema_registry_setting));
     }

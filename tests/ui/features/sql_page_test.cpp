@@ -355,7 +355,7 @@ private slots:
     }
     void a_new_cluster_keeps_sql_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);
-        for (const QString& name : {u"preset.dev"_s, u"streamingSql"_s, u"undo"_s, u"preset.dev"_s})
+        for (const QString& name : {u"preset.dev"_s, u"streamingSql"_s, u"preset.ha"_s, u"preset.dev"_s})
             dialog.findChild<QAbstractButton*>(name)->click();
         QCOMPARE(dialog.clusterLayout().features.count(api::sql_servers_setting), 1);
     }
