@@ -200,7 +200,7 @@ private slots:
         QCOMPARE(saved.size.height, 12);
         QCOMPARE(ui::customDashboards().size(), 0U);
 
-        f.find<QAbstractButton>("boardMenu")->click();
+        f.boards().findChild<QAbstractButton*>(u"boardMenu"_s)->click();
         f.chooseInMenu(u"Reset layout"_s);
         QCOMPARE(f.charts()[0]->title(), u"Bytes in"_s);
         QTRY_COMPARE(f.charts()[0]->geometry(), before);

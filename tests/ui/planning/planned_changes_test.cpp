@@ -637,7 +637,7 @@ private slots:
         for (const api::PlanState state : {api::PlanState::interrupted, api::PlanState::running}) {
             f.reportPlan(state);
             for (const QString& id : {u"context.edit"_s, u"context.remove"_s}) {
-                f.run(id);
+                f.cluster.run(id);
                 const auto* warning = f.dialog()->findChild<QLabel*>(u"unfinishedPlans"_s);
                 QVERIFY(warning);
                 VERIFY_CONTAINS(warning->text(), u"throttle"_s);
