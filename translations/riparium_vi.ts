@@ -4443,8 +4443,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Khi phát lại không có số bản ghi.</translation>
     </message>
     <message>
-        <source>nodes only</source>
-        <translation>chỉ node</translation>
+        <source>(nodes only)</source>
+        <translation>(chỉ node)</translation>
     </message>
 </context>
 <context>
@@ -10164,6 +10164,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>%1 group</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, stalled</source>
+        <translation>%1, bị kẹt</translation>
     </message>
 </context>
 <context>
