@@ -9950,6 +9950,14 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>chậm %1 bản ghi</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1, stalled</source>
+        <translation>%1, bị kẹt</translation>
+    </message>
+    <message>
+        <source>Records are waiting, but the group does not commit them. See Problems.</source>
+        <translation>Có bản ghi đang chờ, nhưng group không commit chúng. Xem Vấn đề.</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPanes</name>
@@ -10164,10 +10172,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>%1 group</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, stalled</source>
-        <translation>%1, bị kẹt</translation>
     </message>
 </context>
 <context>

@@ -4,7 +4,9 @@
 
 #include "api/commands/config_commands.h"
 #include "api/commands/metric_commands.h"
+#include "api/commands/wire_commands.h"
 #include "support/test_program.h"
+#include "ui/core/bridge/health.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
@@ -12,6 +14,7 @@
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/groups/group_page.h"
+#include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/groups_page.h"
 #include "ui/features/groups/rebalance_diagram.h"
 #include "ui/features/groups/rebalances_tab.h"
@@ -69,6 +72,21 @@ class GroupPagesTest : public QObject {
     Q_OBJECT
 
 private slots:
+    void a_stable_group_that_has_stalled_says_so() {
+        GroupPagesFixture rig;
+        ui::SessionBridge& bridge = rig.cluster->bridge();
+        ui::Health::of(bridge).pollClients();
+        QCOMPARE(ui::groupStateCell(bridge, busyGroup()).text, u"Stable"_s);
+
+        api::ClientsResponse response;
+        api::Client& member = response.clients.emplace_back();
+        member.health.group = "billing";
+        member.health.cause = api::ClientCause::lag_stalled;
+        rig.answer(rig.sent<api::DescribeClients>().back().first, response);
+
+        QCOMPARE(ui::groupStateCell(bridge, busyGroup()).text, u"Stable, stalled"_s);
+    }
+
     void groups_are_polled_while_the_page_is_visible_and_their_lag_is_summed() {
         GroupPagesFixture rig;
         ui::GroupsPage page(*rig.cluster);

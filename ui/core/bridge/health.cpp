@@ -113,6 +113,16 @@ void Health::setClients(std::vector<api::Client> clients) {
     emit clientsChanged();
 }
 
+bool Health::isGroupStalled(const std::string& id) const {
+    const auto isStalledGroup = [&](const api::StalledGroup& it) { return it.id == id && !it.is_abandoned; };
+    const auto isStalledMember = [&](const api::Client& it) {
+        return it.health.group == id && it.health.cause == api::ClientCause::lag_stalled;
+    };
+
+    return std::ranges::any_of(stalledGroups_, isStalledGroup) ||
+           std::ranges::any_of(clients_, isStalledMember);
+}
+
 void Health::watchGroups() {
     if (bridge_.cluster().state != api::ClusterState::running) return;
 

@@ -27,6 +27,8 @@ public:
     const std::vector<api::Client>& clients() const { return clients_; }
     /// The least healthy client with this client ID, or null if none is degraded or failing.
     const api::Client* unhealthyClient(const std::string& id) const;
+    /// Also true for the groups that a problem counts without naming them.
+    bool isGroupStalled(const std::string& id) const;
     /// Recomputes immediately instead of within 250 ms.
     void refresh();
     /// Requests clients() now instead of within two seconds.

@@ -18,7 +18,8 @@ QString findingMessage(const api::Finding& finding);
 enum class EventSeverity { good, news, plain, warning, bad };
 EventSeverity severityOf(const api::Event& event);
 const style::StateColors& colorsOf(EventSeverity meaning);
-/// Whether the event is about a hidden topic or group (internal_items.h). A failure is never hidden.
+/// Whether the event is about a hidden topic or group (internal_items.h), or a list of throttled replicas. A
+/// failure is never hidden.
 bool isEventHidden(const api::Event& event);
 /// The log level of an event: info, warn or error.
 /// "Broker 2", "Controller 101".

@@ -54,8 +54,7 @@ void ConsumersTab::refresh() {
 
         Line line(qt(group.id));
         line[TopicConsumerColumn::group] = {qt(group.id)};
-        line[TopicConsumerColumn::state] =
-            pillCell(groupStateText(group.state), groupStateColors(group.state), groupStateHelp(group.state));
+        line[TopicConsumerColumn::state] = groupStateCell(cluster_.bridge(), group);
         line[TopicConsumerColumn::members] =
             countCell(std::ssize(members), tr("Members that are assigned partitions of this topic"));
         line[TopicConsumerColumn::partitions] =

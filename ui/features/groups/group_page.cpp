@@ -111,7 +111,10 @@ void GroupPage::refresh() {
 
 void GroupPage::showFacts() {
     const api::Group* it = group();
-    state_->set(it ? groupStateText(it->state) : QString(), groupStateColors(it ? it->state : ""));
+    const LineCell state =
+        it ? groupStateCell(cluster_.bridge(), *it) : LineCell{.pill = &style::colors().neutral};
+    state_->set(state.text, *state.pill);
+    state_->setToolTip(state.toolTip);
     if (!it) return summaryLabel_->clear();
 
     const api::LagSum lag = api::lag_of(cluster_.bridge().rows(), *it);
@@ -127,7 +130,6 @@ void GroupPage::showFacts() {
     if (!it->assignor.empty()) summaryParts << tr("assignor %1").arg(qt(it->assignor));
 
     summaryLabel_->setText(summaryParts.join(u" · "_s));
-    state_->setToolTip(groupStateHelp(it->state));
 }
 
 void GroupPage::refreshActions(const api::Group* group) {

@@ -1,6 +1,7 @@
 #include "ui/features/groups/group_page_text.h"
 
 #include "ui/core/bridge/data_status.h"
+#include "ui/core/bridge/health.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 
@@ -13,8 +14,6 @@ namespace {
 struct GroupPageText {
     Q_DECLARE_TR_FUNCTIONS(ui::GroupPageText)
 };
-
-} // namespace
 
 QString groupStateText(const std::string& state) {
     if (state == "Stable") return GroupPageText::tr("Stable");
@@ -46,6 +45,19 @@ QString groupStateHelp(const std::string& state) {
     if (state == "CompletingRebalance")
         return GroupPageText::tr("Members are waiting for their assignments.");
     return {};
+}
+
+} // namespace
+
+LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group) {
+    const QString state = groupStateText(group.state);
+    const Health* health = Health::find(bridge);
+    if (!health || !health->isGroupStalled(group.id))
+        return pillCell(state, groupStateColors(group.state), groupStateHelp(group.state));
+
+    return pillCell(
+        GroupPageText::tr("%1, stalled").arg(state), style::colors().warning,
+        GroupPageText::tr("Records are waiting, but the group does not commit them. See Problems."));
 }
 
 QString memberCount(std::size_t members) {

@@ -10,11 +10,9 @@
 
 namespace ui {
 
-/// "Rebalancing" for what Kafka calls PreparingRebalance.
-QString groupStateText(const std::string& state);
-const style::StateColors& groupStateColors(const std::string& state);
-/// A one-sentence explanation of the state.
-QString groupStateHelp(const std::string& state);
+/// A pill with an explanation, such as "Rebalancing" for Kafka's PreparingRebalance. It also says if the
+/// group has stalled, because Kafka calls a group stable even if its members consume nothing.
+LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group);
 
 /// "2 members"
 QString memberCount(std::size_t members);

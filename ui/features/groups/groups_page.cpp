@@ -5,7 +5,6 @@
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/models/problem_text.h"
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/trend_delegate.h"
 
@@ -23,30 +22,6 @@ enum class GroupColumn { group, state, type, protocol, members, lag, trend };
 bool problemNamesGroup(const api::Problem& problem, const std::string& id) {
     if (problem.client) return problem.client->health.group == id;
     return std::ranges::count(problem.groups, id, &api::StalledGroup::id) > 0;
-}
-
-/// Null unless Problems lists the group as stalled.
-const api::Problem* findGroupStall(const SessionBridge& bridge, const std::string& id) {
-    const Health* judged = Health::find(bridge);
-    if (!judged) return nullptr;
-
-    for (const api::Problem& it : judged->problems()) {
-        const bool isStall = it.kind == api::ProblemKind::group_stalled ||
-                             (it.client && it.client->health.cause == api::ClientCause::lag_stalled);
-        if (isStall && problemNamesGroup(it, id)) return &it;
-    }
-    return nullptr;
-}
-
-/// Kafka calls a group stable even if its members consume nothing.
-LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group) {
-    const QString state = groupStateText(group.state);
-    const api::Problem* stall = findGroupStall(bridge, group.id);
-    if (!stall) return pillCell(state, groupStateColors(group.state), groupStateHelp(group.state));
-
-    return pillCell(GroupsPage::tr("%1, stalled").arg(state),
-                    stall->severity == api::Severity::bad ? style::colors().bad : style::colors().warning,
-                    textOf(*stall, bridge.rows(), QDateTime::currentMSecsSinceEpoch()).title);
 }
 
 } // namespace
