@@ -19267,7 +19267,7 @@ phút vừa qua</translation>
     </message>
     <message>
         <source>Prefixed with the source&apos;s alias</source>
-        <translation>Thêm tiền tố là bí danh của cluster nguồn</translation>
+        <translation>Tiền tố là bí danh cluster nguồn</translation>
     </message>
     <message>
         <source>Identical</source>

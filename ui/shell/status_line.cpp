@@ -10,6 +10,7 @@
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/elided_label.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/problems/problems_dock.h"
@@ -88,7 +89,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     bar.addWidget(health_);
     bar.addWidget(plan_ = new PlanStatusButton(&bar));
 
-    summary_ = new QLabel(&bar);
+    summary_ = new ElidedLabel(&bar);
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     clock_ = new QLabel(&bar);
     summary_->setFont(style::font(style::Text::caption));

@@ -140,7 +140,10 @@ int DataTable::leastWidth(int column) const {
     // With a style sheet, the hint is a few pixels short for a bold title.
     const int title =
         leftOutTitleWidths_.value(column, horizontalHeader()->sectionSizeHint(column)) + digit / 2;
-    return std::max({title, it.minimum, std::min(it.content, kept)});
+
+    // Painted content, such as replica chips, cannot be elided, so the optional columns give way to it.
+    const bool isKeptWhole = !optionalColumns_.empty() && itemDelegateForColumn(column);
+    return std::max({title, it.minimum, isKeptWhole ? it.content : std::min(it.content, kept)});
 }
 
 void DataTable::leaveOutOptionalColumns() {
