@@ -1,6 +1,7 @@
 #include "ui/features/home/canvas_actions.h"
 
 #include "ui/core/bridge/replay.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/canvas/az_canvas.h"
