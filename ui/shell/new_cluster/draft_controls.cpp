@@ -4,6 +4,7 @@
 #include "ui/core/panes/reasons.h"
 
 #include <QButtonGroup>
+#include <QCoreApplication>
 #include <QKeyEvent>
 
 namespace ui {

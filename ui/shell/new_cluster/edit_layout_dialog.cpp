@@ -9,6 +9,8 @@
 #include "ui/shell/new_cluster/draft_controls.h"
 #include "ui/shell/open_clusters.h"
 
+#include <QCoreApplication>
+
 namespace ui {
 
 using namespace Qt::StringLiterals;

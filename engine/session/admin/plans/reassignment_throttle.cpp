@@ -7,6 +7,7 @@
 #include "session/admin/awaitables.h"
 #include "session/admin/plans/plan_execution.h"
 
+#include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
