@@ -32,9 +32,14 @@ void PillDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     rest.setLeft(rest.left() + pill_margin);
     painter->setFont(style::font(style::Text::caption));
     painter->setPen(style::colors().textMuted);
-    painter->drawText(rest, Qt::AlignVCenter,
-                      painter->fontMetrics().elidedText(index.data(pillNoteRole).toString(), Qt::ElideRight,
-                                                        qRound(std::ceil(rest.width()))));
+
+    // A stub such as "1 …" would be misread as a number.
+    constexpr qsizetype min_elided_length = 7;
+    const QString note = index.data(pillNoteRole).toString();
+    const QString shown =
+        painter->fontMetrics().elidedText(note, Qt::ElideRight, qRound(std::ceil(rest.width())));
+    if (shown == note || shown.size() >= min_elided_length) painter->drawText(rest, Qt::AlignVCenter, shown);
+
     painter->restore();
 }
 
