@@ -95,6 +95,47 @@ private slots:
         QCOMPARE(check_best_practices(input).findings.at(0).fix, PracticeFix::set_replication_factor);
     }
 
+    void an_az_may_have_two_replicas_if_the_others_reach_min_isr() {
+        VERIFY_EMPTY(check_best_practices(practice_cluster("abcabc", {1, 4, 2}, 1)).findings);
+    }
+
+    void a_production_cluster_without_tls_is_reported() {
+        PracticeInput input = practice_cluster("abc", {1, 2, 3}, 2);
+        input.is_unencrypted_production = true;
+        QCOMPARE(check_best_practices(input).findings.at(0).practice, Practice::encryption);
+    }
+
+    void an_external_cluster_should_have_three_azs_unless_it_is_a_single_broker() {
+        const auto check_external = [](PracticeInput input) {
+            input.placement.is_local = false;
+            return check_best_practices(input).findings;
+        };
+
+        QCOMPARE(check_external(practice_cluster("ab", {1, 2}, 1)).at(0).practice, Practice::az_count);
+        VERIFY_EMPTY(check_external(practice_cluster("abc", {1, 2, 3}, 2)));
+        VERIFY_EMPTY(check_external(practice_cluster("a", {1}, 1)));
+    }
+
+    void a_crowded_broker_beside_an_empty_one_needs_no_new_brokers() {
+        const PracticeReport report = check_best_practices(practice_cluster("abcabc", {1, 2, 3}, 2, 1001));
+        QCOMPARE(report.findings.at(0).practice, Practice::partitions_per_broker);
+        QCOMPARE(report.findings.at(0).fix, PracticeFix::balance);
+    }
+
+    void partitions_that_fit_the_smallest_broker_need_no_known_size() {
+        PracticeInput input = practice_cluster("a", {1}, 1, 300);
+        input.recommended_partitions.reset();
+        QCOMPARE(check_best_practices(input), PracticeReport());
+    }
+
+    void the_balance_is_not_judged_during_a_move() {
+        for (const auto list : {&Placement::Partition::adding, &Placement::Partition::removing}) {
+            PracticeInput input = practice_cluster("abc", {1, 2, 3}, 2);
+            input.placement.partitions[0].*list = {3};
+            QCOMPARE(check_best_practices(input).unchecked, std::vector{Practice::replica_balance});
+        }
+    }
+
     void a_skew_that_no_plan_can_reduce_is_not_reported() {
         PracticeInput input = practice_cluster("abcabc", {1, 2, 3}, 2);
         input.placement.partitions[0].size = 1LL << 35;
