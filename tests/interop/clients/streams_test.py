@@ -78,7 +78,7 @@ class Streams(unittest.TestCase):
         self.assertRegex(app.ctl('describe', 'pair'), rf'pair-lines +0 +7 +{5 * LINES} +{5 * LINES - 7}')
         app.tool('--delete', '--delete-all-internal-topics')
         self.assertIsNone(app.summary())
-        until(lambda: 'pair-totals' not in ripariumctl('--data-dir', self.data_dir, 'topic', 'list'), 'the internal topics are deleted')
+        until(lambda: 'pair-totals' not in ripariumctl('--data-dir', self.data_dir, 'topic', 'list', '--names'), 'the internal topics are deleted')
 
 
 if __name__ == '__main__':

@@ -62,7 +62,7 @@ class PluginsWithOwnClients:
         self.server.rest('POST', '/connectors/mysql-cdc/tasks/0/restart')  # The task reads its schema history again.
         mysql.sql("UPDATE customers SET name = 'Bình'", 'DELETE FROM customers')
         self.eventually(changes, {(1, 'Ann', 'false'), (1, 'Bình', 'false'), (1, 'Bình', 'true')})
-        self.assertNotIn('ignored', self.server.ctl('topic', 'list'))
+        self.assertNotIn('ignored', self.server.ctl('topic', 'list', '--names'))
         self.assertIn('database.server.name is from Debezium 1.x', self.server.rest('GET', '/connectors/mysql-cdc/config')['riparium.notices'])
 
     def test_mirrormaker_copies_a_topic(self):

@@ -397,7 +397,7 @@ class CopyTest(unittest.TestCase):
 
         masks = ['--mask', 'email', '--mask', '@key']
         self.assertIn("the mask 'emial'", self.copy('people', '--mask', 'emial', '--mask', '@key', code=1)['error'])
-        self.assertNotIn('people', ctl_output(self.folders[1], 'topic', 'list'))
+        self.assertNotIn('people', ctl_output(self.folders[1], 'topic', 'list', '--names'))
 
         self.assertEqual([(topic['records'], topic['skipped'], topic['verification']) for topic in self.copy('people', *masks)['topics']],
                          [(2, 1, 'matches')])
@@ -436,7 +436,7 @@ class CopyTest(unittest.TestCase):
         bounced = b'{"email": "ann@shop.vn", "why": "ann@shop.vn bounced"}'
         self.write(self.source, topic, [bounced], key='1')
         self.assertRegex(self.copy(topic, '--mask', 'email', code=1)['error'], "Every record would be left out.*'why'")
-        self.assertNotIn(topic, ctl_output(self.folders[1], 'topic', 'list'))
+        self.assertNotIn(topic, ctl_output(self.folders[1], 'topic', 'list', '--names'))
 
         self.write(self.source, topic, [b'{"email": "ann@shop.vn"}', bounced], key='1')
         self.assertIn('an older value of that key is now current', str(self.copy(topic, '--mask', 'email')['warnings']))

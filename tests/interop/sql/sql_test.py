@@ -31,7 +31,7 @@ class StreamingSql(unittest.TestCase):
 
             self.assertIn(f'streaming SQL  {cluster.url}  running', cluster.ctl('status'))
             self.assertIn('SQL server is ready', cluster.ctl('sql', 'logs', '--tail', '2000'))
-            self.assertNotIn('_confluent-ksql', cluster.ctl('topic', 'list'))
+            self.assertNotIn('_confluent-ksql', cluster.ctl('topic', 'list', '--names'))
             folder = cluster.server_folder()
             self.assertTrue(list(folder.glob('tmp/librocksdb*')))
         self.assertFalse(folder.exists())
