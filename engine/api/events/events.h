@@ -115,7 +115,7 @@ struct ReassignmentChanged {
     std::string topic;
     std::int32_t partition;
     ReassignmentStep step;
-    std::vector<std::int32_t> replicas; ///< The target assignment.
+    std::vector<std::int32_t> replicas; ///< The target assignment, or the kept one after a cancellation.
 };
 struct BrokerConfigChanged {
     std::optional<std::int32_t> broker; ///< Unset for the cluster-wide default.
