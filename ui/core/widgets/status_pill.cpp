@@ -33,7 +33,7 @@ void PillDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->setFont(style::font(style::Text::caption));
     painter->setPen(style::colors().textMuted);
 
-    // A stub such as "1 …" would be misread as a number.
+    // A fragment such as "1 …" would be misread as a number.
     constexpr qsizetype min_elided_length = 7;
     const QString note = index.data(pillNoteRole).toString();
     const QString shown =
