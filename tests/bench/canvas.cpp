@@ -1,7 +1,7 @@
 // Measures the window's event-loop gap on the canvas with 30 brokers and 5,000 partitions, while dragging a
 // replica and while replaying AZ outages. The window is real, and the session is scripted.
 //   packaging/build riparium_canvas_bench
-//   xvfb-run -a -s '-screen 0 1440x900x24' build/release/bin/riparium_canvas_bench
+//   xvfb-run -a -s '-screen 0 1440x900x24' build/quick/bin/riparium_canvas_bench
 
 #include "bench/event_loop_gap.h"
 #include "support/canvas_scenes.h"

@@ -2,7 +2,7 @@
 // real, and the session is scripted. Every poll changes all rates and one edge, so the graph is also laid out
 // again.
 //   packaging/build riparium_flow_bench
-//   xvfb-run -a -s '-screen 0 1440x900x24' build/release/bin/riparium_flow_bench
+//   xvfb-run -a -s '-screen 0 1440x900x24' build/quick/bin/riparium_flow_bench
 
 #include "bench/event_loop_gap.h"
 #include "support/flow_scenes.h"

@@ -1,7 +1,7 @@
 // Measures the window with eight tabs, two of which stand side by side and tail 20,000 records a second each.
 // Another process serves the cluster and runs the producers, so the memory is the window's own.
 //   packaging/build riparium_workspace_bench
-//   xvfb-run -a -s '-screen 0 1440x900x24' build/release/bin/riparium_workspace_bench
+//   xvfb-run -a -s '-screen 0 1440x900x24' build/quick/bin/riparium_workspace_bench
 
 #include "api/commands/load_generator_commands.h"
 #include "api/commands/topic_commands.h"

@@ -99,7 +99,7 @@ class Build(TinyProject):
 
     def test_a_built_program_starts_quietly_on_a_full_disk(self):
         self.project('add_custom_target(ripariumctl)')
-        self.write('build/release/bin/ripariumctl', '#!/bin/sh\necho started\n').chmod(0o755)
+        self.write('build/quick/bin/ripariumctl', '#!/bin/sh\necho started\n').chmod(0o755)
         self.fake('df', 'echo 1')
         self.assertEqual(self.call('app/run', '--version'), 'started\n')
 
@@ -109,18 +109,18 @@ class Build(TinyProject):
                         add_library(tiny ${sources})''', 'CXX')
         self.write('a.cpp', '')
         self.assertRegex(self.on_terminal('packaging/build'), r'^.*Building: 0%.*Built in .*\n$')
-        self.assertIn('pool = compilers', self.read('build/release/build.ninja'))
+        self.assertIn('pool = compilers', self.read('build/quick/build.ninja'))
 
         self.write('b.cpp', 'int f() {}\n')
         self.assertIn('1 compiler warning: see', self.call('packaging/build'))
 
         self.call('packaging/build')
-        self.assertIn('warning: ', self.read('build/release/logs/all.log'))
-        self.assertIn('warning: ', self.read('build/release/logs/all.warnings'))
+        self.assertIn('warning: ', self.read('build/quick/logs/all.log'))
+        self.assertIn('warning: ', self.read('build/quick/logs/all.warnings'))
 
         self.write('c.cpp', '#warning noise\n' * 30 + '#error first\n' + '#error more\n' * 30)
         shown = self.call('packaging/build', code=1)
-        self.assertRegex(shown, '(?s)error first.*build/release/logs/all.log')
+        self.assertRegex(shown, '(?s)error first.*build/quick/logs/all.log')
         self.assertLess(shown.count('\n'), 30)
 
     def test_an_error_of_cmake_is_shown(self):
@@ -136,7 +136,7 @@ class Build(TinyProject):
 
     def test_ctrl_c_stops_the_whole_command(self):
         # The fake waits until its output is in the log, so that packaging/progress is running.
-        self.fake('cmake', 'echo ready; tail -F build/release/logs/all.log | { grep -q ready; kill -INT 0; }')
+        self.fake('cmake', 'echo ready; tail -F build/quick/logs/all.log | { grep -q ready; kill -INT 0; }')
         shown = self.call('setsid', 'env', '--default-signal=INT', 'tests/run', code=-signal.SIGINT)
         self.assertEqual(shown, 'The build was interrupted. The same command continues it.\n')
 

@@ -13,7 +13,7 @@ BUILD = pathlib.Path(sys.argv.pop(1)).resolve()
 Group = collections.namedtuple('Group', 'name preset targets selection')
 GROUPS = [Group(*line.split(maxsplit=3)) for line in (ROOT / 'tests/groups.txt').read_text().splitlines() if line[:1].isalpha()]
 # The tests that the groups of each preset divide among themselves.
-COVERED = {'release': '-LE ^bench$', 'asan': '-L ^(unit|core|ui)$', 'tsan': '-L ^(unit|core)$'}
+COVERED = {'quick': '-LE ^bench$', 'asan': '-L ^(unit|core|ui)$', 'tsan': '-L ^(unit|core)$'}
 
 
 def selected(selection):

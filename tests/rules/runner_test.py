@@ -12,9 +12,9 @@ foreach(label {' '.join(LABELS)})
 endforeach()
 """
 GROUPS = """# A comment.
-default  release  all          -LE ^(slow|bench)$
+default  quick    all          -LE ^(slow|bench)$
 
-long     release  build.ninja  -R ^s.*w$
+long     quick    build.ninja  -R ^s.*w$
 asan     asan     all          -L unit
 """
 
@@ -50,7 +50,7 @@ class Runner(TinyProject):
     def test_a_warning_fails_only_in_ci_with_the_reference_compiler(self):
         self.project(PROJECT + 'add_custom_target(step ALL echo a.cpp:1:1: warning: unused)')
         for version, ci, failures in (12, '', 0), (13, 'true', 0), (12, 'true', 1):
-            self.write('build/release/CMakeFiles/0/CMakeCXXCompiler.cmake', f'set(CMAKE_CXX_COMPILER_VERSION "{version}.2.0")')
+            self.write('build/quick/CMakeFiles/0/CMakeCXXCompiler.cmake', f'set(CMAKE_CXX_COMPILER_VERSION "{version}.2.0")')
             self.assertEqual(self.run_tests(ci=ci, code=failures)[0], f'2 passed, {failures} failed')
 
     def test_a_failed_build_stops_only_the_groups_that_need_it(self):

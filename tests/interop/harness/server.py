@@ -18,7 +18,7 @@ import time
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-BIN = pathlib.Path(os.environ.get('RIPARIUM_BIN', ROOT / 'build/release/bin'))
+BIN = pathlib.Path(os.environ.get('RIPARIUM_BIN', ROOT / 'build/quick/bin'))
 CTL = str(BIN / 'ripariumctl')
 READY_SECONDS = 60
 RLIMIT_LOCKS, HELPER_MARKS = 10, {'connect': 101, 'sql': 102, 'function': 103}
