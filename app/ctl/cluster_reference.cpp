@@ -8,7 +8,7 @@
 #include "session/local/topology/node_list.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

@@ -7,7 +7,7 @@
 #include "app/ctl/quantities.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <ranges>
 
 namespace ctl {

@@ -8,6 +8,7 @@
 
 #include <boost/json/serialize.hpp>
 #include <set>
+#include <fmt/ranges.h>
 
 namespace metrics {
 

@@ -12,7 +12,7 @@
 
 #include <algorithm>
 #include <charconv>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde {
 namespace {

@@ -75,7 +75,7 @@ function(riparium_precompile name)
     target_link_libraries(${target} PRIVATE fmt::fmt Boost::headers ${ARG_LINKS})
 
     target_precompile_headers(${target} PRIVATE <algorithm> <charconv> <chrono> <deque> <filesystem> <functional> <map> <memory> <mutex>
-                              <optional> <ranges> <set> <span> <unordered_map> <variant> <fmt/format.h> ${ARG_HEADERS})
+                              <optional> <ranges> <set> <span> <unordered_map> <variant> <fmt/ranges.h> ${ARG_HEADERS})
     if(RIPARIUM_UNITY)
         target_precompile_headers(${target} PRIVATE <base/bytes.h> <base/clock.h> <base/result.h> <base/uuid.h> ${ARG_OWN_HEADERS})
     endif()

@@ -4,7 +4,7 @@
 #include "engine/planner/seeded_clusters.h"
 
 #include <chrono>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <fstream>
 
 namespace {

@@ -14,6 +14,7 @@
 #include <atomic>
 #include <csignal>
 #include <iostream>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

@@ -16,7 +16,7 @@
 #include <boost/json.hpp>
 #include <charconv>
 #include <filesystem>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <fstream>
 #include <iostream>
 

@@ -15,7 +15,7 @@
 
 #include <boost/json.hpp>
 #include <filesystem>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace ctl {
@@ -42,7 +42,7 @@ std::vector<ListenerChoice> candidate_listeners(const Invocation& call) {
 std::string address_of(const api::SecurityRow& security, std::string_view listener) {
     boost::json::object addresses;
     local::add_listeners_json(addresses, security);
-    boost::json::error_code error;
+    boost::system::error_code error;
     const auto* found =
         addresses[api::has_published_ports(security) ? "public_listeners" : "listeners"].find_pointer(
             fmt::format("/{}", listener), error);

@@ -11,7 +11,7 @@
 #include "session/admin/config_admin.h"
 
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace ctl {

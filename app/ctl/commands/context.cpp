@@ -13,7 +13,7 @@
 #include "session/contexts/service_check.h"
 
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

@@ -17,7 +17,7 @@
 #include "session/contexts/service_check.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace ctl {

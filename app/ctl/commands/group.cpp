@@ -9,7 +9,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 namespace ctl {

@@ -10,6 +10,7 @@
 
 #include <boost/json/serialize.hpp>
 #include <filesystem>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

@@ -29,6 +29,7 @@
 #include <boost/json/serialize.hpp>
 #include <cmath>
 #include <set>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

@@ -14,7 +14,7 @@
 #include "app/ctl/reassignment_text.h"
 #include "app/ctl/table.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace ctl {

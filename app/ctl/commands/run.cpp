@@ -277,7 +277,7 @@ public:
         while (!exit_code_ && line_.empty()) poll_once(platform::standard_input, false);
         if (exit_code_) return *exit_code_;
 
-        boost::json::error_code error;
+        boost::system::error_code error;
         const auto response = boost::json::parse(line_, error);
         if (error || !response.is_object())
             return report_failure("The cluster process sent an invalid response.");

@@ -22,7 +22,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <ranges>
 
 namespace ctl {

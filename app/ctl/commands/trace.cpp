@@ -14,7 +14,7 @@
 #include "serde/filter.h"
 
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 namespace {

@@ -7,7 +7,7 @@
 #include "app/ctl/table.h"
 
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace ctl {

@@ -7,6 +7,7 @@
 #include "kafka/wire/api_table.h"
 
 #include <algorithm>
+#include <fmt/ranges.h>
 
 namespace ctl::kafka_tools {
 namespace {

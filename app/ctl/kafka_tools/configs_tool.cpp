@@ -10,6 +10,7 @@
 #include "kafka/client/admin/users.h"
 
 #include <algorithm>
+#include <fmt/ranges.h>
 
 namespace ctl::kafka_tools {
 namespace {

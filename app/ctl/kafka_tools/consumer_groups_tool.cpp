@@ -10,6 +10,7 @@
 #include "kafka/metadata/configs/config_definition.h"
 
 #include <algorithm>
+#include <fmt/ranges.h>
 
 namespace ctl::kafka_tools {
 namespace {

@@ -3,7 +3,7 @@
 #include <bit>
 #include <charconv>
 #include <cmath>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl::kafka_tools {
 

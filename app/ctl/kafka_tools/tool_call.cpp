@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <thread>
+#include <fmt/ranges.h>
 
 namespace ctl::kafka_tools {
 namespace {

@@ -7,7 +7,7 @@
 #include "base/text.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl::kafka_tools {
 namespace {

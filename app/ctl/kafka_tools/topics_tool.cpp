@@ -8,6 +8,7 @@
 #include "kafka/client/admin/topics.h"
 
 #include <algorithm>
+#include <fmt/ranges.h>
 
 namespace ctl::kafka_tools {
 namespace {

@@ -6,7 +6,7 @@
 #include "api/rows/schema_registry_row.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 namespace api {

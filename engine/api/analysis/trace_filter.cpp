@@ -6,7 +6,7 @@
 #include "serde/record_fields.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <map>
 
 namespace api {

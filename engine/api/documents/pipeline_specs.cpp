@@ -1,7 +1,7 @@
 #include "api/documents/pipeline_specs.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace api {
 namespace {

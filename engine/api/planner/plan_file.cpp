@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <boost/json/parser.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <limits>
 #include <set>
 
@@ -43,7 +43,7 @@ base::Result<base::Json> parse_plan_json(std::string_view text) {
         return malformed_plan("This is the whole output of Kafka's tool. Keep only the line of JSON to run.");
 
     boost::json::parser parser;
-    boost::json::error_code error;
+    boost::system::error_code error;
     const std::size_t read = parser.write(text, error);
     if (!error) return parser.release();
 

@@ -9,7 +9,7 @@
 #include "io/net/peer_user.h"
 
 #include <charconv>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 namespace gateway {

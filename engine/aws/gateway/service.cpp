@@ -3,7 +3,7 @@
 #include "base/assert.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "aws/gateway/wire_format.h"
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway {
 namespace {

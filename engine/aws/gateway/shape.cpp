@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <boost/json/parse.hpp>
 #include <cmath>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <utility>
 
 namespace gateway {
@@ -136,7 +136,7 @@ private:
                 is_time && given.is_string() ? base::parse_timestamp(given.get_string()) : std::nullopt)
             return *at;
 
-        boost::json::error_code error;
+        boost::system::error_code error;
         Json value = given.is_string() ? boost::json::parse(given.get_string(), error) : given;
         if (shape.type == Shape::Type::boolean) {
             if (!value.is_bool()) fail(shape, "must be true or false");

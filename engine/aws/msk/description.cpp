@@ -1,7 +1,7 @@
 #include "aws/msk/description.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace msk {
 

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 #include <boost/json/parse.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace msk {
 namespace {
@@ -169,7 +169,7 @@ private:
         }
 
         skip(code.size());
-        boost::json::error_code error;
+        boost::system::error_code error;
         Json literal = boost::json::parse(code, error);
         return error ? Json(fmt::format("${{{}}}", code)) : literal;
     }

@@ -8,7 +8,7 @@
 #include "aws/msk/yaml.h"
 #include "base/text.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace msk {
 namespace {

@@ -30,7 +30,7 @@ base::Result<> convert_template(const serde::DocumentNode& node, base::Json& val
         value = node.text.starts_with('t') || node.text.starts_with('T');
     } else {
         // Other numbers stay text, because they are versions such as 3.10.
-        boost::json::error_code ignored;
+        boost::system::error_code ignored;
         value = node.kind == string ? base::Json() : boost::json::parse(node.text, ignored);
         if (!value.is_int64()) value = node.text;
     }

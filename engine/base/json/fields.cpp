@@ -1,7 +1,7 @@
 #include "base/json/fields.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace base {
 namespace {
@@ -87,7 +87,7 @@ void JsonFields::decode(const Json& json, std::set<std::string>& value, const Lo
 
 std::int64_t JsonFields::decode_integer(const Json& json, std::int64_t min, std::int64_t max,
                                         const Location& at) {
-    boost::json::error_code error;
+    boost::system::error_code error;
     const auto number = json.to_number<std::int64_t>(error);
     if (!error && number >= min && number <= max) return number;
     at.require(false, fmt::format("an integer from {} to {}", min, max));

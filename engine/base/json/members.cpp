@@ -20,7 +20,7 @@ std::string text_at(const JsonObject& object, std::string_view path, std::string
 
 std::int64_t number_at(const JsonObject& object, std::string_view path, std::int64_t otherwise) {
     const Json* value = value_at(object, path);
-    boost::json::error_code error;
+    boost::system::error_code error;
     const std::int64_t number = value ? value->to_number<std::int64_t>(error) : otherwise;
     return error ? otherwise : number;
 }
@@ -96,7 +96,7 @@ JsonArray array_of(const std::vector<std::string>& texts) {
 }
 
 std::optional<JsonObject> parse_object(std::string_view text) {
-    boost::json::error_code error;
+    boost::system::error_code error;
     Json value = boost::json::parse(text, error);
     if (error || !value.is_object()) return std::nullopt;
     return std::move(value.get_object());

@@ -73,7 +73,7 @@ json::value JsonReader::parse(std::string_view text) {
     }
 
     json::parser parser;
-    json::error_code failed;
+    boost::system::error_code failed;
     const std::size_t read = parser.write(text, failed);
     if (!failed) return parser.release();
 

@@ -11,6 +11,7 @@
 #include "session/local/topology/metadata_scan.h"
 
 #include <set>
+#include <fmt/ranges.h>
 
 namespace kafka_connect {
 namespace {

@@ -13,7 +13,7 @@
 #include "services/components/child_process.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace pipelines {
 namespace {

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 #include <boost/asio/ip/network_v4.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace net {
 namespace {

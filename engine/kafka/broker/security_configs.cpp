@@ -8,7 +8,7 @@
 
 #include <algorithm>
 #include <cctype>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace broker {
 namespace {

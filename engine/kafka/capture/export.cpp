@@ -8,7 +8,7 @@
 #include "platform/addresses.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <map>
 
 namespace capture {

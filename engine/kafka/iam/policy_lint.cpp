@@ -4,7 +4,7 @@
 #include "kafka/iam/cluster_access.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace iam {
 namespace {

@@ -235,7 +235,7 @@ int line_at(std::string_view text, std::size_t offset) {
 
 base::Result<DocumentNode, SyntaxError> parse_json_tree(std::string_view text) {
     boost::json::parser parser; // It limits the depth to 32.
-    boost::json::error_code failed;
+    boost::system::error_code failed;
     const std::size_t read = parser.write(text, failed);
     if (failed)
         return SyntaxError{line_at(text, read), fmt::format("this is not valid JSON: {}.", failed.message())};

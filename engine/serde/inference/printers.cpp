@@ -3,7 +3,7 @@
 #include "serde/json_schema/model.h"
 #include "serde/schema/definition.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde::inference {
 namespace {

@@ -1,6 +1,6 @@
 #include "serde/json_schema/keywords.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde::json_schema {
 namespace {

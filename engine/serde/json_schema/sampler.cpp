@@ -4,7 +4,7 @@
 #include "serde/schema/sample_values.h"
 
 #include <cmath>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde::json_schema {
 namespace {

@@ -3,7 +3,7 @@
 #include "base/text.h"
 
 #include <charconv>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde::json_schema {
 namespace {

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <google/protobuf/io/tokenizer.h>
+#include <google/protobuf/stubs/common.h>
 #include <set>
 
 namespace serde::protobuf {

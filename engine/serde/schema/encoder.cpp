@@ -4,7 +4,7 @@
 #include "serde/schema/registered_schema.h"
 #include "serde/schema/utf8_json.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde {
 

@@ -2,7 +2,7 @@
 
 #include "base/spelling.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde {
 

@@ -3,7 +3,7 @@
 #include "serde/editing/editable_payload.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde {
 namespace {

@@ -6,7 +6,7 @@
 #include "serde/schema/schema.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace serde {
 namespace {

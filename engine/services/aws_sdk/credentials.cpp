@@ -6,7 +6,7 @@
 #include "services/aws_sdk/service_call.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace aws_sdk {
 namespace {

@@ -5,6 +5,8 @@
 #include "metrics/documents.h"
 #include "platform/private_files.h"
 
+#include <fmt/ranges.h>
+
 namespace monitoring {
 
 namespace fs = std::filesystem;

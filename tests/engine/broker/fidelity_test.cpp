@@ -7,7 +7,7 @@
 #include "support/test_program.h"
 
 #include <QFile>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace {
 

@@ -4,7 +4,7 @@
 #include "aws/gateway/cloudwatch/metric_history.h"
 #include "support/test_program.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #ifndef Q_MOC_RUN
 namespace {

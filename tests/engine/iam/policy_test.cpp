@@ -5,7 +5,7 @@
 #include "support/test_program.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace {
 

@@ -69,7 +69,7 @@ private slots:
                 exchange.response = exchange.request;
                 capture::fill_summary(exchange, id_as_name);
 
-                boost::json::error_code error;
+                boost::system::error_code error;
                 boost::json::parse(capture::json_line(exchange), error);
                 QVERIFY2(!error, name.data());
             }

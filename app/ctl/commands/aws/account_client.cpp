@@ -7,7 +7,7 @@
 #include "aws/gateway/wire_format.h"
 #include "session/local/security/account_file.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

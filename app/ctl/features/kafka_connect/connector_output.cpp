@@ -3,7 +3,7 @@
 #include "app/ctl/output.h"
 
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 namespace {

@@ -12,7 +12,7 @@
 #include "serde/schema/guid.h"
 
 #include <boost/json.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <fstream>
 #include <iostream>
 

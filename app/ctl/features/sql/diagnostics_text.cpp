@@ -4,7 +4,7 @@
 #include "app/ctl/quantities.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 

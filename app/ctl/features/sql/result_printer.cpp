@@ -5,7 +5,7 @@
 #include "features/sql/api/sql_script.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 namespace {

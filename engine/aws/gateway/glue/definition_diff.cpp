@@ -13,7 +13,7 @@ base::Json diff_document(std::string_view definition) {
     boost::json::parse_options options;
     options.max_depth = 512;
     options.allow_comments = true;
-    boost::json::error_code error;
+    boost::system::error_code error;
     base::Json document = boost::json::parse(definition, error, {}, options);
     if (error) document = base::array_of(base::split(definition, '\n'));
     return document;

@@ -6,7 +6,7 @@
 #include "aws/gateway/service_sessions.h"
 #include "session/local/security/secrets.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway::msk_connect {
 

@@ -12,7 +12,7 @@
 #include "base/times.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway::msk_connect {
 namespace {

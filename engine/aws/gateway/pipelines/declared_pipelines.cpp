@@ -10,7 +10,7 @@
 #include "base/times.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway {
 namespace {

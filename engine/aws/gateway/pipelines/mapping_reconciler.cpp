@@ -12,7 +12,7 @@
 #include "kafka/iam/cluster_access.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway {
 namespace {

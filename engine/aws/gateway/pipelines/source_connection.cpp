@@ -8,7 +8,7 @@
 #include "services/aws_sdk/msk_client.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway {
 namespace {

@@ -6,7 +6,7 @@
 #include "aws/msk/catalogue.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <ranges>
 #include <set>
 

@@ -13,7 +13,7 @@
 #include "session/local/security/approval_scan.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway {
 namespace {

@@ -9,7 +9,7 @@
 #include "session/local/security/approval_scan.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 namespace gateway {

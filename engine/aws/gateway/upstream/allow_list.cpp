@@ -6,7 +6,7 @@
 #include "kafka/iam/policy.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace gateway {
 namespace {

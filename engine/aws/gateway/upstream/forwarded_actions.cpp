@@ -11,7 +11,7 @@
 
 #include <algorithm>
 #include <boost/json/parse.hpp>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 namespace gateway {
@@ -38,7 +38,7 @@ JsonObject forwarded_input(const http::Request& request) {
 
     boost::json::parse_options options;
     options.max_depth = 80; // Each of the 32 levels of a DynamoDB item takes two.
-    boost::json::error_code error;
+    boost::system::error_code error;
     Json input = boost::json::parse(request.body, error, {}, options);
     if (error || !input.is_object()) reject_ambiguous("its body is not a JSON object");
     return std::move(input.get_object());

@@ -6,7 +6,7 @@
 #include "kafka/iam/sigv4.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 namespace gateway {

@@ -2,7 +2,7 @@
 
 #include "io/crypto/digest.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace kafka_connect {
 namespace {

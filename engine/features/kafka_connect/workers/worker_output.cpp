@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace kafka_connect {
 namespace {

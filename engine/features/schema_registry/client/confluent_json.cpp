@@ -56,7 +56,7 @@ base::Result<base::Json> parse_response(const http::ClientResponse& response) {
     // A parsed value takes far more memory than "0," does.
     if (std::ranges::count_if(response.body, [](char c) { return c == ',' || c == '['; }) > 4'000'000)
         return unexpected_response();
-    boost::json::error_code error;
+    boost::system::error_code error;
     base::Json json = boost::json::parse(response.body, error);
     if (response.status / 100 != 2) return error_of(response.status, members_of(json));
     if (error && response.status != 204) return unexpected_response();

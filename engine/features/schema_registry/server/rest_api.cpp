@@ -6,7 +6,7 @@
 #include "serde/avro/avro_schema.h"
 #include "serde/protobuf/protobuf_schema.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace schema_registry {
 namespace {

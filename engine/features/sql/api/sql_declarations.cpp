@@ -4,7 +4,7 @@
 #include "features/sql/api/sql_settings.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace api {
 namespace {

@@ -24,7 +24,7 @@ base::Result<RestResponse> parse_response(int status, std::string_view body) {
     }
     if (std::ranges::count(body, ',') > max_values) return unexpected_response();
 
-    boost::json::error_code malformed;
+    boost::system::error_code malformed;
     boost::json::parse_options options;
     options.max_depth = 256;
     RestResponse response{status, boost::json::parse(body, malformed, {}, options)};

@@ -3,7 +3,7 @@
 #include "base/secrets/secrets.h"
 #include "base/text.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace sql {
 

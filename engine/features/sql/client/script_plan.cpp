@@ -5,7 +5,7 @@
 #include "kafka/iam/sigv4.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace sql {
 namespace {

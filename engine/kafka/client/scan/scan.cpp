@@ -4,7 +4,7 @@
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace client {
 namespace {

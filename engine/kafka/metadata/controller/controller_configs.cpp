@@ -7,7 +7,7 @@
 #include "kafka/wire/visitor.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unordered_set>
 
 namespace metadata {

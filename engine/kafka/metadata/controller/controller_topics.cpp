@@ -9,7 +9,7 @@
 #include "kafka/metadata/topic_names.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace metadata {
 namespace {

@@ -12,7 +12,7 @@
 #include "session/local/topology/node_list.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace local {
 

@@ -86,7 +86,7 @@ private:
         const auto state = state_.lock();
         if (!state) return;
 
-        boost::json::error_code error;
+        boost::system::error_code error;
         const boost::json::value request = boost::json::parse(line_, error);
         const boost::json::value* command = request.find_pointer("/command", error);
         const boost::json::value* rows = request.find_pointer("/args/rows", error);

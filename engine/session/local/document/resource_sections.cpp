@@ -13,7 +13,7 @@
 #include "serde/templates/template_section.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 namespace local {

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 #include <condition_variable>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <mutex>
 #include <set>
 

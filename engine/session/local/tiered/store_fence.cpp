@@ -8,7 +8,7 @@
 #include "session/local/security/approval_store.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <future>
 
 namespace local {

@@ -6,7 +6,7 @@
 #include "session/local/tiered/offline_store.h"
 #include "session/local/topology/address_registry.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace local {
 

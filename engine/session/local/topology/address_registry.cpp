@@ -135,7 +135,7 @@ AddressRegistry::Entries AddressRegistry::read() const {
     Entries entries;
     if (!disk.exists(file_)) return entries;
     const auto content = platform::read_file(disk, file_, max_address_registry_bytes);
-    json::error_code failed;
+    boost::system::error_code failed;
     const json::value parsed = content ? json::parse(base::as_text(*content), failed) : json::value();
     if (!content || failed || !parsed.is_object()) {
         base::log::warn("cluster", "{} cannot be read and will be recreated", file_.string());

@@ -3,7 +3,7 @@
 #include "kafka/node/listeners.h"
 
 #include <algorithm>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <thread>
 
 namespace local {

@@ -99,7 +99,7 @@ base::Result<RestResponse> RestEndpoint::call_worker(const Worker& worker, const
     if (response->status / 100 != 2) return error_of(*response, request.secrets);
 
     RestResponse parsed;
-    boost::json::error_code malformed;
+    boost::system::error_code malformed;
     if (!response->body.empty()) parsed.json = boost::json::parse(response->body, malformed);
     if (malformed) return unexpected_response();
 

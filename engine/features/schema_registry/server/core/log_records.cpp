@@ -7,7 +7,7 @@
 
 #include <algorithm>
 #include <charconv>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <utility>
 
 namespace schema_registry {

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 #include <deque>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <limits>
 
 namespace schema_registry {
