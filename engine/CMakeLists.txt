@@ -18,7 +18,7 @@ pkg_check_modules(PROTOBUF REQUIRED IMPORTED_TARGET protobuf>=3.21)
 set_property(TARGET PkgConfig::PROTOBUF PROPERTY INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(CBOR REQUIRED IMPORTED_TARGET GLOBAL libcbor)
 pkg_check_modules(PUGIXML REQUIRED IMPORTED_TARGET pugixml)
-find_library(CCTZ_LIBRARY cctz REQUIRED)
+find_package(absl REQUIRED)
 find_package(Snappy REQUIRED)
 find_package(CURL 7.87 REQUIRED)
 set(RIPARIUM_ENGINE_LIBRARIES "Boost|${Boost_VERSION}|BSL-1.0" "OpenSSL|${OPENSSL_VERSION}|Apache-2.0" "spdlog|${spdlog_VERSION}|MIT"
@@ -26,7 +26,7 @@ set(RIPARIUM_ENGINE_LIBRARIES "Boost|${Boost_VERSION}|BSL-1.0" "OpenSSL|${OPENSS
     "ISA-L|${ISAL_VERSION}|BSD-3-Clause" "zlib|${ZLIB_VERSION_STRING}|Zlib" "LZ4|${LZ4_VERSION}|BSD-2-Clause"
     "Snappy|${Snappy_VERSION}|BSD-3-Clause" "Zstandard|${ZSTD_VERSION}|BSD-3-Clause" "yaml-cpp|${YAML_VERSION}|MIT"
     "RE2|${RE2_VERSION}|BSD-3-Clause" "libcurl|${CURL_VERSION_STRING}|curl" "libarchive|${ARCHIVE_VERSION}|BSD-2-Clause"
-    "libcbor|${CBOR_VERSION}|MIT" "pugixml|${PUGIXML_VERSION}|MIT" "CCTZ||Apache-2.0"
+    "libcbor|${CBOR_VERSION}|MIT" "pugixml|${PUGIXML_VERSION}|MIT" "Abseil|${absl_VERSION}|Apache-2.0"
     "Protocol Buffers|${PROTOBUF_VERSION}|BSD-3-Clause" "GNU Readline|${READLINE_VERSION}|GPL-3.0-or-later" PARENT_SCOPE)
 
 # The target lazy_NAME has only the headers of a library that base::LazyLibrary loads. The programs do not name such a library

@@ -11,7 +11,7 @@ base::Result<TimeZone> TimeZone::load(const std::string& name) {
     TimeZone loaded;
     if (name.empty() || name == "UTC") return loaded;
 
-    // cctz would open any path, and it caches every name that it is given.
+    // Abseil would open any path, and it caches every name that it is given.
     auto file = std::filesystem::path("/usr/share/zoneinfo/" + name).lexically_normal();
     std::error_code ignored;
     if (!exists(file, ignored)) {
@@ -20,7 +20,7 @@ base::Result<TimeZone> TimeZone::load(const std::string& name) {
     }
 
     if (name.find('.') == name.npos && is_regular_file(file, ignored) &&
-        cctz::load_time_zone(file.c_str(), &loaded.zone_))
+        absl::LoadTimeZone(file.c_str(), &loaded.zone_))
         return loaded;
     return base::Error(base::ErrorCategory::invalid_argument,
                        fmt::format("The time zone {} is not known. Use a name such as Asia/Tokyo, and check "
@@ -29,7 +29,7 @@ base::Result<TimeZone> TimeZone::load(const std::string& name) {
 }
 
 std::int64_t TimeZone::offset_at(base::TimestampMs time) const {
-    return zone_.lookup(cctz::time_point<cctz::seconds>(cctz::seconds(time / 1000))).offset;
+    return zone_.At(absl::FromUnixMillis(time)).offset;
 }
 
 } // namespace pipelines

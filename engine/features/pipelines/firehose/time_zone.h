@@ -5,7 +5,7 @@
 #include "base/clock.h"
 #include "base/result.h"
 
-#include <cctz/time_zone.h>
+#include <absl/time/time.h>
 
 namespace pipelines {
 
@@ -18,7 +18,7 @@ public:
     std::int64_t offset_at(base::TimestampMs time) const;
 
 private:
-    cctz::time_zone zone_;
+    absl::TimeZone zone_;
 };
 
 } // namespace pipelines
