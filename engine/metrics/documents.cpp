@@ -7,8 +7,8 @@
 #include "metrics/catalogue.h"
 
 #include <boost/json/serialize.hpp>
-#include <set>
 #include <fmt/ranges.h>
+#include <set>
 
 namespace metrics {
 

@@ -13,8 +13,8 @@
 
 #include <atomic>
 #include <csignal>
-#include <iostream>
 #include <fmt/ranges.h>
+#include <iostream>
 
 namespace ctl {
 

@@ -28,8 +28,8 @@
 
 #include <boost/json/serialize.hpp>
 #include <cmath>
-#include <set>
 #include <fmt/ranges.h>
+#include <set>
 
 namespace ctl {
 

@@ -12,8 +12,8 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <thread>
 #include <fmt/ranges.h>
+#include <thread>
 
 namespace ctl::kafka_tools {
 namespace {

@@ -10,8 +10,8 @@
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/metadata_scan.h"
 
-#include <set>
 #include <fmt/ranges.h>
+#include <set>
 
 namespace kafka_connect {
 namespace {
