@@ -166,7 +166,7 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
     bool block_by_security_groups(boost::asio::ip::tcp::socket& socket, const Endpoint& local,
                                   const Endpoint& remote);
     void release_blocked();
-    /// Reports the connection attempts that the socket filter drops, for as long as the port is closed.
+    /// Reports the connection attempts that the blackhole drops, for as long as the port is closed.
     void report_dropped_attempts(std::uint32_t dropped_before);
     /// Counts the rejection, logs it at debug level and notifies the handler.
     void report_refusal(const Refusal& refusal);
@@ -177,7 +177,7 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
     void remove(const Channel& channel);
     void watch_links();
     void on_links_changed();
-    /// Updates `cut_off` and the socket filter from the link table and the security groups.
+    /// Updates `cut_off` and the blackhole from the link table and the security groups.
     void update_link_state();
 
     Loop& loop;
@@ -195,7 +195,6 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
     Az az = outside;
     bool cut_off = false;     ///< External clients cannot reach this listener.
     bool port_closed = false; ///< No inbound rule of the security groups has this port.
-    bool blackholed = false;  ///< A socket filter drops external connection attempts.
     std::unique_ptr<Links::Watch> link_watch;
     std::shared_ptr<HandshakePool> handshakes; ///< Acquired for the first external TLS client.
 };

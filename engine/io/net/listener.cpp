@@ -145,6 +145,7 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
 
     retry_delay = {};
     platform::close_on_exec(socket.native_handle());
+    platform::set_blackhole(socket.native_handle(), false);
     accept();
 
     boost::system::error_code gone;
@@ -162,7 +163,6 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
     if (!peer_is_in_cluster && block_by_security_groups(socket, endpoint_of(local), endpoint_of(remote)))
         return;
     if (!admit_connection(endpoint_of(remote), peer_is_in_cluster)) return;
-    if (blackholed) platform::disable_blackhole(socket.native_handle());
     socket.set_option(tcp::no_delay(true), gone);
     if (config.send_buffer > 0)
         socket.set_option(boost::asio::socket_base::send_buffer_size(config.send_buffer), gone);
@@ -250,7 +250,7 @@ void Listener::State::release_blocked() {
 void Listener::State::report_dropped_attempts(std::uint32_t dropped_before) {
     if (closed || !port_closed) return drop_check.cancel();
     const std::uint32_t dropped = platform::dropped_packets(acceptor.native_handle());
-    // The kernel does not tell who connected, but only local programs can reach a filtered socket.
+    // The kernel does not tell who connected, but only local programs can reach this socket.
     if (dropped != dropped_before && !cut_off && !paused) {
         if (std::string missing =
                 config.rules->security_groups.missing_local_rule(config.security_group_port);

@@ -2,6 +2,7 @@
 #include "io/net/completion_token.h"
 #include "io/net/peer_user.h"
 #include "kafka/client/connection_state.h"
+#include "platform/blackhole.h"
 #include "platform/peers.h"
 
 #include <boost/asio/io_context.hpp>
@@ -75,6 +76,8 @@ Connection::State::~State() {
 // ---- connecting
 
 void Connection::State::bind_source() {
+    if (links) platform::bypass_blackholes(socket.native_handle());
+
     const std::string host =
         options.from.host.empty() && options.observed_links ? "127.0.0.1" : options.from.host;
     if (host.empty()) return;

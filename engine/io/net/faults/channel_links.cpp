@@ -31,13 +31,9 @@ void Listener::State::update_link_state() {
     port_closed = config.rules && !config.serves_own_clients &&
                   config.rules->security_groups.is_closed(config.security_group_port);
 
-    const bool drops = cut_off || port_closed;
-    if (drops == blackholed) return;
-    if (drops)
-        blackholed = platform::enable_blackhole(acceptor.native_handle(), config.endpoint.host);
-    else
-        platform::disable_blackhole(acceptor.native_handle());
-    blackholed = blackholed && drops;
+    // A public listener accepts a connection to a closed port, so that it can report the source.
+    const bool is_local = config.endpoint.host.starts_with("127.");
+    platform::set_blackhole(acceptor.native_handle(), is_local && (cut_off || port_closed));
 }
 
 void Listener::State::on_links_changed() {
