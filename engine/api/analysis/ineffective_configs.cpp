@@ -36,8 +36,6 @@ constexpr IneffectiveConfigs ineffective_configs[] = {
      "sasl.oauthbearer.client.* sasl.oauthbearer.scope* sasl.oauthbearer.token.endpoint.url"},
     {"Limit connections with max.connections.per.ip or with network rules.",
      "max.connection.creation.rate max.connections.per.ip.overrides"},
-    {"A log is flushed about 100 ms after a write. To flush each write, set flush.messages=1.",
-     "flush.ms log.flush.interval.ms log.flush.scheduler.interval.ms"},
     {"Set it for all groups, in the broker config with the prefix 'group.'.",
      "consumer.assignment.interval.ms share.assignment.interval.ms"},
     {"Classic, consumer, share and streams groups are always on.", "group.coordinator.rebalance.protocols"},

@@ -36,9 +36,9 @@ struct ThawNode {
     static constexpr Effect effect = Effect::changes;
     NodeRef node;
 };
-/// The maximum time for which acknowledged data stays unsynced. Kafka also leaves syncing to the operating
+/// The maximum time for which acknowledged data stays unsynced. Kafka leaves syncing to the operating
 /// system unless flush.messages or flush.ms is set.
-inline constexpr std::int32_t synced_within_ms = 100;
+inline constexpr std::int32_t synced_within_ms = 1000;
 
 /// Crashes every node of the AZ (of the whole cluster if `az` is empty) and discards unsynced data. If all
 /// in-sync replicas lose power, records acknowledged with acks=all can be lost.

@@ -13,11 +13,11 @@ class IneffectiveConfigs(unittest.TestCase):
                 return subprocess.run([CTL, *command.split(), '--data-dir', server.ready['data_dir']], capture_output=True, text=True,
                                       timeout=60, check=True).stderr
 
-            self.assertIn('flush.ms has no effect', warnings('topic create t -c flush.ms=5'))
+            self.assertIn('file.delete.delay.ms has no effect', warnings('topic create t -c file.delete.delay.ms=5'))
             self.assertIn('as a dynamic config', warnings('config set cluster max.connections=500'))
             self.assertNotIn('no effect', warnings('config set topic t retention.ms=5000'))
             for output in server.stderr, lambda: server.ctl('events'):
-                for key in 'ssl.key.password', 'flush.ms', 'max.connections':
+                for key in 'ssl.key.password', 'file.delete.delay.ms', 'max.connections':
                     until(lambda: f'{key} has no effect' in output(), output)
                 self.assertNotIn('hunter2', output())
 

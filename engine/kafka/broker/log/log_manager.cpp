@@ -12,7 +12,6 @@
 namespace broker {
 namespace {
 
-constexpr base::Duration flush_delay = std::chrono::milliseconds(api::synced_within_ms);
 constexpr base::Duration checkpoint_interval =
     std::chrono::seconds(5); // replica.high.watermark.checkpoint.interval.ms
 /// With this many dirty logs one sync of the whole file system is cheaper, even with other programs' writes.
@@ -30,8 +29,9 @@ LogManager::LogManager(node::Services& services, storage::LogDir& dir, ForEachLo
                        std::function<void(const base::Error&)> failed,
                        std::function<void(Partition&)> on_segments_deleted)
     : services_(services), dir_(dir), for_each_log_(std::move(each)), on_disk_error_(std::move(failed)),
-      on_segments_deleted_(std::move(on_segments_deleted)), flush_timer_(services.loop),
-      checkpoint_timer_(services.loop), retention_timer_(services.loop), producers_timer_(services.loop) {}
+      on_segments_deleted_(std::move(on_segments_deleted)), ordinary_batch_(services.loop),
+      early_batch_(services.loop), checkpoint_timer_(services.loop), retention_timer_(services.loop),
+      producers_timer_(services.loop) {}
 
 void LogManager::start(base::Duration retention_interval) {
     retention_interval_ = retention_interval;
@@ -60,14 +60,15 @@ void LogManager::expire_producers(Partition& partition) {
 void LogManager::on_appended(Partition& partition) {
     if (expiry_due_.erase(&partition) > 0) expire_producers(partition);
     if (retention_due_.erase(&partition) > 0) apply_retention(partition);
-    dirty_.insert(&partition);
-    if (!syncing_all_) flush_later();
+    schedule_flush(partition);
     if (!checkpoint_timer_.armed())
         checkpoint_timer_.set_after(checkpoint_interval, [this] { checkpoint(); });
 }
 
 void LogManager::forget(Partition& partition) {
-    dirty_.erase(&partition);
+    ordinary_batch_.partitions.erase(&partition);
+    early_batch_.partitions.erase(&partition);
+    flush_due_.erase(&partition);
     flushing_.erase(&partition);
     retention_due_.erase(&partition);
     expiry_due_.erase(&partition);
@@ -95,26 +96,36 @@ void LogManager::serve_flush_waiters() {
     }
 }
 
-void LogManager::flush() {
-    if (syncing_all_) return; // The running sync schedules the next flush.
-    if (dirty_.size() >= sync_all_threshold) return flush_all();
+void LogManager::schedule_flush(Partition& partition) {
+    const auto delay_ms = std::min<std::int64_t>(partition.config().flush_ms, api::synced_within_ms);
+    FlushBatch& batch = delay_ms < api::synced_within_ms ? early_batch_ : ordinary_batch_;
+    batch.partitions.insert(&partition);
 
-    for (auto it = dirty_.begin(); it != dirty_.end() && flushing_.size() < max_concurrent_flushes;) {
+    const base::Instant deadline = services_.loop.turn_time() + std::chrono::milliseconds(delay_ms);
+    if (batch.timer.armed() && batch.deadline <= deadline) return;
+
+    batch.deadline = deadline;
+    batch.timer.set(deadline, [this, &batch] {
+        flush_due_.merge(std::exchange(batch.partitions, {}));
+        start_due_flushes();
+    });
+}
+
+/// Each sync calls this again when it ends.
+void LogManager::start_due_flushes() {
+    if (syncing_all_ || dir_.offline()) return;
+    if (flush_due_.size() >= sync_all_threshold + flushing_.size()) return flush_all();
+
+    for (auto it = flush_due_.begin(); it != flush_due_.end() && flushing_.size() < max_concurrent_flushes;) {
         Partition* partition = *it;
         if (!partition->log() || flushing_.contains(partition)) {
             ++it; // Its previous flush is still running.
             continue;
         }
 
-        it = dirty_.erase(it);
+        it = flush_due_.erase(it);
         flush_one(partition);
     }
-
-    flush_later();
-}
-
-void LogManager::flush_later() {
-    if (!dirty_.empty() && !flush_timer_.armed()) flush_timer_.set_after(flush_delay, [this] { flush(); });
 }
 
 void LogManager::flush_one(Partition* partition) {
@@ -126,12 +137,14 @@ void LogManager::flush_one(Partition* partition) {
         [this, partition, job = std::move(job), alive = std::weak_ptr(alive_), &loop = services_.loop] {
             auto result = job.run();
             loop.post([this, partition, mark = job.mark, result = std::move(result), alive] {
-                if (alive.expired() || flushing_.erase(partition) == 0) return;
-                if (result)
-                    partition->log()->flushed(mark);
-                else
-                    on_disk_error_(result.error());
+                if (alive.expired()) return;
+
+                const bool still_exists = flushing_.erase(partition) > 0;
+                if (still_exists && result) partition->log()->flushed(mark);
+                if (still_exists && !result) on_disk_error_(result.error());
+
                 serve_flush_waiters();
+                start_due_flushes();
             });
         });
 }
@@ -141,9 +154,10 @@ void LogManager::flush_all() {
     syncing_all_ = true;
 
     std::vector<std::pair<Partition*, storage::FlushJob::Mark>> marks;
-    for (Partition* partition : std::exchange(dirty_, {})) {
-        if (!partition->log() || flushing_.contains(partition)) {
-            dirty_.insert(partition);
+    for (Partition* partition : std::exchange(flush_due_, {})) {
+        if (!partition->log()) continue;
+        if (flushing_.contains(partition)) {
+            flush_due_.insert(partition);
             continue;
         }
         marks.emplace_back(partition, partition->log()->flush_mark());
@@ -161,7 +175,7 @@ void LogManager::flush_all() {
                 if (flushing_.erase(partition) > 0 && result) partition->log()->flushed(mark);
 
             if (result)
-                flush_later();
+                start_due_flushes();
             else
                 on_disk_error_(result.error());
             serve_flush_waiters();

@@ -1,6 +1,7 @@
 #pragma once
-// Maintains a broker's logs: syncs appends in the background (within 100 ms), applies retention, expires idle
-// producers and writes recovery checkpoints. Thread: the node's loop; blocking work runs on the disk pool.
+// Maintains a broker's logs: syncs appends in the background (within a second or flush.ms), applies
+// retention, expires idle producers and writes recovery checkpoints. Thread: the node's loop; blocking work
+// runs on the disk pool.
 
 #include "base/result.h"
 #include "kafka/node/node.h"
@@ -60,12 +61,21 @@ private:
         std::function<void(bool durable)> done;
     };
 
+    /// Logs with unsynced data that are synced together, so that they share the file system's journal commit.
+    struct FlushBatch {
+        explicit FlushBatch(net::Loop& loop) : timer(loop) {}
+
+        std::unordered_set<Partition*> partitions;
+        base::Instant deadline{}; ///< The earliest of the partitions' deadlines, while the timer is armed.
+        net::Timer timer;
+    };
+
     void serve_flush_waiters();
     void apply_local_retention(Partition& partition);
     void on_deleted(Partition& partition, storage::RetentionResult deleted);
     void expire_producers(Partition& partition);
-    void flush();
-    void flush_later();
+    void schedule_flush(Partition& partition);
+    void start_due_flushes();
     void flush_one(Partition* partition);
     void flush_all();
     void checkpoint();
@@ -77,7 +87,9 @@ private:
     ForEachLog for_each_log_;
     std::function<void(const base::Error&)> on_disk_error_;
     std::function<void(Partition&)> on_segments_deleted_;
-    std::unordered_set<Partition*> dirty_;
+    /// Logs with a short flush.ms have their own batch, so that the others are not synced as often.
+    FlushBatch ordinary_batch_, early_batch_;
+    std::unordered_set<Partition*> flush_due_; ///< They wait only for running syncs.
     std::unordered_set<Partition*> flushing_;
     /// Work deferred while batches are staged, as they always are on a busy log. It runs right after the
     /// write.
@@ -89,7 +101,6 @@ private:
     std::vector<std::function<void()>> after_next_checkpoint_;
     base::Duration retention_interval_{};
     std::int64_t producers_max_age_ms_ = 0;
-    net::Timer flush_timer_;
     net::Timer checkpoint_timer_;
     net::Timer retention_timer_;
     net::Timer producers_timer_;
