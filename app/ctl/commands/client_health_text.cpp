@@ -71,8 +71,8 @@ std::string health_cause_text(const api::ClientHealth& health) {
                            kafka::message(health.error));
     case no_response:
         if (health.topic.empty()) {
-            return fmt::format("sends requests to broker {}, which {}. Lower its request timeout so that it "
-                               "finds the new leaders sooner.",
+            return fmt::format("sends requests to broker {}, which {}. To find the new leaders sooner, "
+                               "lower request.timeout.ms, or socket.timeout.ms in librdkafka.",
                                health.broker,
                                health.az.empty() ? "is unreachable"
                                                  : fmt::format("is cut off with AZ {}", health.az));

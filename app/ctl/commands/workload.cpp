@@ -8,10 +8,13 @@
 #include "app/ctl/records/template_options.h"
 #include "app/ctl/table.h"
 #include "platform/descriptor.h"
+#include "platform/posix_disk.h"
 #include "platform/shutdown.h"
 #include "platform/signals.h"
 #include "services/workload/load_generators.h"
 #include "session/contexts/librdkafka_settings.h"
+#include "session/local/topology/node_list.h"
+#include "session/local/topology/timings.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -177,6 +180,10 @@ base::Result<workload::TargetCluster> generator_target(const BrokerAccess& acces
         if (access.owner) target.security = access.owner->settings;
         if (target.security.empty()) options->connection.tls = nullptr;
         update_local_bootstrap(access, target);
+
+        platform::PosixDisk disk;
+        const auto nodes = local::load_node_list(disk, access.data_dir);
+        if (nodes && nodes->layout) target.request_timeout = local::client_request_timeout(*nodes->layout);
     }
 
     // The check must not time out on a slow link before librdkafka does (api.version.request.timeout.ms).

@@ -11,6 +11,7 @@ std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kaf
     Connection connection;
     connection.bootstrap_servers = target.bootstrap;
     connection.verification = [shared = context.target] { return shared->get().verification; };
+    connection.request_timeout = target.request_timeout;
     connection.acts_as_owner = true;
     connection.properties = {{"client.id", context.report.row.name},
                              {"allow.auto.create.topics", type == RD_KAFKA_PRODUCER ? "true" : "false"}};

@@ -24,6 +24,7 @@ struct Connection {
     std::string cluster_id{}; ///< Empty if the user has named only the bootstrap servers.
     /// If set, each connection is used only after its cluster ID was checked with these options.
     client::SocketVerifier::OptionsSource verification{};
+    std::optional<std::chrono::milliseconds> request_timeout{}; ///< Unset for librdkafka's defaults.
 
     bool operator==(const Connection& other) const {
         return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&

@@ -32,6 +32,14 @@ int await_own_server(int socket) {
     return platform::reaches_own_server(socket) ? 0 : ECONNREFUSED;
 }
 
+std::map<std::string, std::string> timeout_properties(std::chrono::milliseconds request_timeout) {
+    // The broker applies request.timeout.ms, and its answer must arrive before the client gives up.
+    const auto socket_timeout = request_timeout + std::chrono::seconds(1);
+    return {{"request.timeout.ms", std::to_string(request_timeout.count())},
+            {"socket.timeout.ms", std::to_string(socket_timeout.count())},
+            {"socket.connection.setup.timeout.ms", std::to_string(socket_timeout.count())}};
+}
+
 } // namespace
 
 KafkaPtr<rd_kafka_topic_partition_list_t> partition_list(const Offsets& offsets) {
@@ -67,6 +75,8 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
     properties.insert({{"bootstrap.servers", state_->connection.bootstrap_servers},
                        {"reconnect.backoff.max.ms", "1000"},
                        {"allow.auto.create.topics", "false"}});
+    if (const auto timeout = state_->connection.request_timeout)
+        properties.merge(timeout_properties(*timeout));
 
     KafkaPtr<rd_kafka_conf_t> conf(rd_kafka_conf_new());
     std::array<char, 512> reason{};

@@ -18,6 +18,7 @@ struct TargetCluster {
     std::vector<std::pair<std::string, std::string>> security;
     /// The cluster's ID, and how to ask a broker for it. While it is null, no new connection is used.
     std::shared_ptr<const client::ConnectionOptions> verification;
+    std::optional<std::chrono::milliseconds> request_timeout{}; ///< Unset for librdkafka's defaults.
 };
 
 class SharedTargetCluster {

@@ -6,6 +6,7 @@
 #include "aws/gateway/published_clusters.h"
 #include "base/text.h"
 #include "services/aws_sdk/msk_client.h"
+#include "session/local/topology/timings.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
@@ -77,6 +78,7 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
 
     pipelines::SourceConnection connection{.bootstrap_servers = listener->bootstrap, .is_admitted = true};
     connection.cluster_id = reconciler->rows().cluster.cluster_id;
+    connection.request_timeout = local::client_request_timeout(*reconciler->rows().cluster.layout);
     connection.requires_own_server = kind == api::ListenerKind::plaintext;
     if (kind == api::ListenerKind::plaintext) return connection;
 

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "session/local/services/local_admin_service.h"
+#include "session/local/topology/timings.h"
 #include "session/router/schema_fetcher.h"
 
 namespace local {
@@ -37,6 +38,7 @@ void WorkloadService::update_client_config() {
 
     workload::TargetCluster target;
     target.bootstrap = cluster_.row.bootstrap;
+    target.request_timeout = client_request_timeout(cluster_.layout);
     target.verification = std::make_shared<client::ConnectionOptions>(trusted_connection_options(cluster_));
     if (!cluster_.layout.listeners.plaintext) {
         target.bootstrap = bootstrap_of(cluster_.plan.brokers, node::nodes_listener);

@@ -1,7 +1,9 @@
 #include "session/local/topology/timings.h"
 
 #include "kafka/metadata/configs/configs.h"
+#include "session/local/topology/node_plan.h"
 
+#include <algorithm>
 #include <string>
 
 namespace local {
@@ -43,6 +45,11 @@ void use_timings(Timings timings, api::ClusterLayout& layout) {
 
     for (const TimingSetting& setting : fast_timings()) apply(setting.key);
     apply("connection.failed.authentication.delay.ms");
+}
+
+std::chrono::milliseconds client_request_timeout(const api::ClusterLayout& layout) {
+    const auto session_ms = metadata::parse_integer(node_settings(layout).at("broker.session.timeout.ms"));
+    return 2 * std::chrono::milliseconds(std::clamp<std::int64_t>(session_ms.value_or(0), 1'500, 15'000));
 }
 
 } // namespace local

@@ -4,6 +4,7 @@
 
 #include "api/rows/layout.h"
 
+#include <chrono>
 #include <span>
 #include <string_view>
 
@@ -23,5 +24,9 @@ enum class Timings { fast, kafka };
 /// delay after a failed login, which stops growing once it is set. `fast` removes those defaults again and
 /// keeps any other value.
 void use_timings(Timings timings, api::ClusterLayout& layout);
+
+/// How long Riparium's own clients wait for a response. An isolated broker sends nothing, so they find its
+/// successor only by this timeout. It outlasts a failover, and is at most Kafka's default of 30 s.
+std::chrono::milliseconds client_request_timeout(const api::ClusterLayout& layout);
 
 } // namespace local
