@@ -87,16 +87,13 @@ private slots:
         f.settle();
         const auto started = f.sent<api::StartLoadGenerators>();
         QCOMPARE(started.size(), std::size_t{2});
-        const auto& writes = std::get<api::ProducerPlan>(started[0].plan);
-        const auto& reads = std::get<api::ConsumerPlan>(started[1].plan);
-        QCOMPARE_GT(reads.delay_ms * writes.rate, 1000); // The consumer cannot keep up.
+        QCOMPARE(std::get<api::ConsumerPlan>(started[1].plan).delay_ms, 0);
 
         QTRY_COMPARE(f.window().findChildren<ui::ClientChip*>().size(), 2);
         QVERIFY(f.window().findChild<ui::ClientChip*>()->isVisible());
 
         const ui::ActionInfo* sample = f.window().registry().action(u"application.sample"_s);
         QCOMPARE(sample->disabledReason(&f.cluster), u"The sample is already running."_s);
-        VERIFY_CONTAINS(f.find<ui::Banner>("notice")->message(), u"on purpose"_s);
     }
     void the_sample_can_be_loaded_again_and_leaves_the_topic_of_the_user_alone() {
         LoadGeneratorFixture f;

@@ -5,7 +5,6 @@
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
 #include "ui/features/faults/fault_actions.h"
 
 #include <QCoreApplication>
@@ -37,7 +36,7 @@ std::string sampleTopicName(const ClusterContext& cluster) {
 std::vector<api::Command> sampleCommands(const ClusterContext& cluster, const std::string& topic) {
     const api::StartLoadGenerators generators[] = {
         {"order-service", api::ProducerPlan{.topic = topic, .rate = 50, .keys = 200}},
-        {"slow-reports", api::ConsumerPlan{.group = "slow-reports", .topics = {topic}, .delay_ms = 30}}};
+        {"sample-billing", api::ConsumerPlan{.group = "sample-billing", .topics = {topic}}}};
 
     std::vector<api::Command> commands;
     const auto& rows = cluster.bridge().applications();
@@ -61,12 +60,6 @@ std::vector<api::Command> sampleCommands(const ClusterContext& cluster, const st
 void startSample(ClusterContext& cluster, const std::string& topic, QWidget* window) {
     for (api::Command& command : sampleCommands(cluster, topic))
         submitOrReport(cluster, std::move(command), window);
-    const QString message =
-        Sample::tr("The sample writes 50 records a second to %1. Its consumer group slow-reports "
-                   "handles only about 30, on purpose, so that you can watch its lag grow.")
-            .arg(qt(topic));
-    // The window belongs to ui/shell, which this folder must not include.
-    QMetaObject::invokeMethod(window, "showMessage", Q_ARG(QString, message));
 }
 
 void createAndStartSample(ClusterContext& cluster, const std::string& topic, QWidget* window) {

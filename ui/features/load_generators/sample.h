@@ -1,6 +1,5 @@
 #pragma once
-// A sample workload for an empty cluster: an orders topic, a steady producer, and a consumer group that
-// cannot keep up. UI thread.
+// A sample workload for an empty cluster: an orders topic, a steady producer and a consumer. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 
