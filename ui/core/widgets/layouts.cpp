@@ -3,6 +3,18 @@
 namespace ui {
 namespace {
 
+/// Qt moves the focus on when its widget is hidden or disabled. Unlike Tab, that must not scroll the page.
+class PageScrollArea : public QScrollArea {
+public:
+    using QScrollArea::QScrollArea;
+
+    bool focusNextPrevChild(bool next) override {
+        const QWidget* focused = focusWidget();
+        const bool isForced = focused && !(focused->isVisible() && focused->isEnabled());
+        return isForced ? QWidget::focusNextPrevChild(next) : QScrollArea::focusNextPrevChild(next);
+    }
+};
+
 void setScrolledContent(QScrollArea* area, QWidget* content) {
     content->setProperty("ground", QStringLiteral("none"));
     area->setWidgetResizable(true);
@@ -67,7 +79,7 @@ QVBoxLayout* beginTab(QWidget* tab, QLayout* tools) {
 }
 
 QScrollArea* makeScrollArea(QWidget* content, QWidget* parent) {
-    auto* area = new QScrollArea(parent);
+    auto* area = new PageScrollArea(parent);
     setScrolledContent(area, content);
     return area;
 }
