@@ -5,7 +5,6 @@
 #include "base/json/members.h"
 #include "base/text.h"
 #include "platform/descriptor.h"
-#include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
 #include "session/local/topology/reconcile.h"
 
@@ -84,7 +83,7 @@ std::string ClusterRunner::ready_line() const {
                              {"data_dir", row_.data_dir},
                              {"brokers", std::move(brokers)}};
     if (row_.security.plan != api::ListenerPlan()) local::add_listeners_json(line, row_.security);
-    if (row_.default_port.listening) line["default_port"] = local::default_kafka_address;
+    if (row_.default_port.listening) line["default_port"] = row_.default_port.address();
 
     for (const api::ServiceStatus& service : row_.features.statuses()) {
         if (service.state ? service.state == api::ServiceState::running : !service.url.empty())

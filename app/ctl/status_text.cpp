@@ -9,7 +9,6 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/reassignment_text.h"
 #include "kafka/capture/rules.h"
-#include "session/local/control/default_port.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/control/security_json.h"
 
@@ -386,7 +385,7 @@ std::string endpoints_text(const api::ClusterRow& cluster) {
         }
     }
 
-    if (cluster.default_port.listening) out += fmt::format("  also at {}\n", local::default_kafka_address);
+    if (cluster.default_port.listening) out += fmt::format("  also at {}\n", cluster.default_port.address());
     if (!cluster.default_port.problem.empty()) out += fmt::format("  {}\n", cluster.default_port.problem);
     for (const api::ServiceStatus& service : cluster.features.statuses()) out += service_text(service);
 

@@ -33,7 +33,7 @@ std::vector<std::pair<std::string, std::string>> own_addresses(const ClusterRow&
         for (const std::string& addresses : {listener.bootstrap, listener.public_bootstrap})
             add(servers + suffixes.at(static_cast<std::size_t>(listener.kind)), addresses);
     }
-    if (cluster.default_port.listening) add(servers, "localhost:9092");
+    add(servers, cluster.default_port.address());
     return all;
 }
 

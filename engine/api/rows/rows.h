@@ -56,6 +56,9 @@ struct DefaultPortRow {
     bool chosen = false; ///< It is the one local cluster that the port is assigned to.
     bool listening = false;
     std::string problem; ///< If it is chosen and running but not listening: the cause and the next step.
+
+    /// The address to show, copy or export. It is empty unless it leads to this cluster now.
+    std::string address() const { return listening ? "localhost:9092" : ""; }
     bool operator==(const DefaultPortRow&) const = default;
 };
 

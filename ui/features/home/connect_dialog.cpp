@@ -301,7 +301,7 @@ api::ListenerKind ConnectDialog::listener() const {
 QString ConnectDialog::bootstrap() const {
     const api::ClusterRow& row = cluster_.bridge().cluster();
     for (const api::ListenerRow& it : row.security.listeners) {
-        if (it.kind == listener() && !it.bootstrap.empty()) {
+        if (it.kind == listener()) {
             return qt(fromOutside_->isChecked() && !it.public_bootstrap.empty() ? it.public_bootstrap
                                                                                 : it.bootstrap);
         }

@@ -20,9 +20,7 @@ struct DefaultPort {
 QString defaultPortText(const api::DefaultPortRow& port) {
     if (!port.problem.empty())
         return DefaultPort::tr("This cluster cannot answer on localhost:9092. %1").arg(qt(port.problem));
-    return port.listening
-               ? DefaultPort::tr("This cluster also answers on localhost:9092, the default of most clients.")
-               : DefaultPort::tr("This cluster also answers on localhost:9092 while it is running.");
+    return DefaultPort::tr("This cluster also answers on localhost:9092, the default of most clients.");
 }
 
 } // namespace
@@ -36,7 +34,7 @@ QWidget* makeDefaultPortLabel(ClusterContext& cluster, QWidget* parent) {
 
     const auto refresh = [label, &cluster] {
         const api::DefaultPortRow& port = cluster.bridge().cluster().default_port;
-        label->setVisible(port.chosen);
+        label->setVisible(port.listening || !port.problem.empty());
         label->setText(defaultPortText(port));
         style::setTone(label, port.problem.empty() ? style::Tone::muted : style::Tone::warning);
     };

@@ -101,7 +101,9 @@ void ListenerForm::showListener(const api::ListenerRow& listener, const api::Lis
     const QString local = qt(listener.bootstrap), outside = qt(listener.public_bootstrap);
 
     row.open->setChecked(open);
-    row.port->setText(listener.port == 0 ? QString(format::none) : format::id(listener.port));
+    const bool hasOtherPorts = !local.isEmpty() && !local.endsWith(u':' + QString::number(listener.port));
+    row.port->setText(listener.port == 0 || hasOtherPorts ? QString(format::none)
+                                                          : format::id(listener.port));
     row.requirements->setText(listenerRequirements(listener.kind, plan_.certificate));
     for (QLabel* label : {row.port, row.requirements})
         style::setTone(label, open ? style::Tone::normal : style::Tone::muted);

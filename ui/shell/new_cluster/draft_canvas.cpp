@@ -35,8 +35,8 @@ DraftCard::DraftCard(LayoutDraft& draft, int az, int place, bool isCompact, QWid
     const int id = id_ = broker.id;
 
     const QString replicas = tr("%n replica(s)", nullptr, static_cast<int>(draft.replicasOn(id)));
-    details_ = u"%1 · %2 GiB"_s.arg(draft.isNew() ? draft.address(az, place) : replicas)
-                   .arg(broker.storage_bytes >> 30);
+    const QString storage = u"%1 GiB"_s.arg(broker.storage_bytes >> 30);
+    details_ = draft.isNew() ? storage : u"%1 · %2"_s.arg(replicas, storage);
 
     setObjectName(u"broker%1"_s.arg(id));
     setFocusPolicy(Qt::StrongFocus);

@@ -102,23 +102,9 @@ int LayoutDraft::azOf(int id) const {
     return -1;
 }
 
-QString LayoutDraft::address(int az, int place) const {
-    return u"127.%1.%2.%3"_s.arg(layout().address_range).arg(az + 1).arg(place + 1);
-}
-
 QString LayoutDraft::subnet(int az) const {
     if (layout().address_range == 0) return {};
     return u"127.%1.%2.0/24"_s.arg(layout().address_range).arg(az + 1);
-}
-
-QString LayoutDraft::bootstrap() const {
-    QStringList servers;
-    const int port = layout().listeners.plaintext ? layout().plaintext_port : 9094; // MSK's TLS port.
-    for (std::size_t a = 0; a < layout().azs.size(); ++a) {
-        for (std::size_t b = 0; b < layout().azs[a].brokers.size(); ++b)
-            servers << u"%1:%2"_s.arg(address(static_cast<int>(a), static_cast<int>(b))).arg(port);
-    }
-    return servers.join(u',');
 }
 
 // ---- Settings

@@ -62,11 +62,8 @@ public:
     void undo() { restore(undoSteps_, redoSteps_); }
     void redo() { restore(redoSteps_, undoSteps_); }
 
-    /// The address of a new cluster's broker at index `place` in AZ `az`, both zero-based: "127.10.1.1".
-    QString address(int az, int place) const;
     /// "127.10.1.0/24", or empty if the range is not chosen yet.
     QString subnet(int az) const;
-    QString bootstrap() const;
 
 signals:
     /// Edits are ignored while it is emitted, so that fields can be updated without echoing.

@@ -1,6 +1,5 @@
 #include "ui/shell/new_cluster/layout_panels.h"
 
-#include "ui/core/editors/copy_field.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/core/widgets/layouts.h"
@@ -146,22 +145,11 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout, bool
             : tr("New topics have one replica: a failed broker's partitions are offline until it returns."));
 }
 
-ClientsCard::ClientsCard(QWidget* parent) : Card(tr("Clients connect to"), parent) {
-    servers_ = new CopyField(tr("bootstrap servers"), CopyField::Lines::one, this);
-    body()->addWidget(servers_);
-
+ClientsCard::ClientsCard(QWidget* parent) : Card(tr("Clients"), parent) {
     auto* form = new FormLayout;
     body()->addLayout(form);
     form->addRow(tr("Security"), security_ = makeNote({}, this));
     form->addRow(u"Kafka"_s, makeNote(tr("the 4.x protocol, with MSK's defaults"), this));
-
-    body()->addWidget(makeNote(
-        tr("If these addresses are taken, the next free ones are used. The Overview page shows them."), this,
-        style::Text::caption));
-}
-
-void ClientsCard::setBootstrap(const QString& bootstrap) {
-    servers_->setText(bootstrap);
 }
 
 void ClientsCard::setSecure(bool secure) {

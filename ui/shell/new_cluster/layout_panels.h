@@ -9,8 +9,6 @@ class QVBoxLayout;
 
 namespace ui {
 
-class CopyField;
-
 /// Summarizes which failures the layout tolerates.
 class FaultToleranceCard : public Card {
     Q_OBJECT
@@ -31,11 +29,9 @@ class ClientsCard : public Card {
     Q_OBJECT
 public:
     explicit ClientsCard(QWidget* parent = nullptr);
-    void setBootstrap(const QString& bootstrap);
     void setSecure(bool secure);
 
 private:
-    CopyField* servers_ = nullptr;
     QLabel* security_ = nullptr;
 };
 

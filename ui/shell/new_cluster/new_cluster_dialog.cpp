@@ -259,7 +259,6 @@ void NewClusterDialog::refresh() {
     const auto isAboutAzs = [](const api::LayoutProblem& problem) { return problem.path.starts_with("azs"); };
     faultTolerance_->setClusterLayout(layout, std::ranges::none_of(draft_.problems(), isAboutAzs));
     clients_->setSecure(!layout.listeners.plaintext);
-    clients_->setBootstrap(draft_.bootstrap());
 
     const auto brokers = static_cast<int>(layout.broker_count());
     faultTolerance_->setSubtitle(tr("%1, %2, %3 × %4 GiB")

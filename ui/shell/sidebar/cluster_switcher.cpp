@@ -30,7 +30,7 @@ QString switcherState(ClusterContext& cluster) {
 QString switcherTag(const ClusterContext& cluster) {
     if (cluster.isProduction()) return ClusterSwitcher::tr("production");
     if (cluster.isExternal()) return ClusterSwitcher::tr("external");
-    return cluster.bridge().cluster().default_port.chosen ? u"localhost:9092"_s : QString();
+    return qt(cluster.bridge().cluster().default_port.address());
 }
 
 QString switcherPlace(const ClusterContext& cluster) {

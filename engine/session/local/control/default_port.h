@@ -10,7 +10,6 @@
 namespace local {
 
 inline constexpr std::uint16_t default_kafka_port = 9092;
-inline constexpr const char* default_kafka_address = "localhost:9092";
 
 struct DefaultPortOwner {
     std::filesystem::path data_dir; ///< Canonical. Empty if the user has chosen that no cluster has the port.

@@ -9,7 +9,6 @@
 #include "kafka/capture/rules.h"
 #include "metrics/catalogue.h"
 #include "metrics/documents.h"
-#include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
 #include "session/local/tiered/remote_store_factory.h"
 #include "session/local/topology/reconcile.h"
@@ -153,7 +152,7 @@ void add_service_json(json::object& object, const api::ServiceStatus& service) {
 
 void add_derived(json::object& object, const api::ClusterRow& row) {
     add_if_set(object, "address_note", row.address_note);
-    if (row.default_port.listening) object["default_port"] = default_kafka_address;
+    add_if_set(object, "default_port", row.default_port.address());
     add_if_set(object, "default_port_problem", row.default_port.problem);
 
     for (const api::ServiceStatus& service : row.features.statuses()) add_service_json(object, service);

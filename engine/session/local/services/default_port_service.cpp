@@ -108,9 +108,7 @@ std::string DefaultPortService::listen() {
                "or connect to the brokers' own addresses.";
     }
 
-    // On a machine without the 127/8 addresses, a broker itself may have the port.
-    const net::Endpoint own("127.0.0.1", default_kafka_port);
-    if (forwarder_ || std::ranges::count(cluster_.plan.brokers, own, &node::Config::endpoint) > 0) {
+    if (forwarder_) {
         attempts_left_ = 0;
         return {};
     }
@@ -152,9 +150,9 @@ void DefaultPortService::publish(const api::DefaultPortRow& row) {
     if (!row.problem.empty())
         base::log::warn("cluster", "{}", row.problem);
     else if (row.listening)
-        base::log::info("cluster", "{} also answers on {}", cluster_.row.name, default_kafka_address);
+        base::log::info("cluster", "{} also answers on {}", cluster_.row.name, row.address());
     else if (before.listening && !row.chosen)
-        base::log::info("cluster", "{} no longer answers on {}", cluster_.row.name, default_kafka_address);
+        base::log::info("cluster", "{} no longer answers on {}", cluster_.row.name, before.address());
 }
 
 } // namespace local
