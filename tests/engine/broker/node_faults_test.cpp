@@ -515,7 +515,7 @@ private slots:
         QVERIFY(rig.produce());
 
         const auto log = rig.broker_config.folder / "orders-0" / "00000000000000000000.log";
-        // The first record is synced within 100 ms. Later records may still be unsynced when the power fails.
+        // The records may still be unsynced when the power fails.
         QVERIFY(rig.real.exists(log));
         for (int i = 0; i < 20; ++i) QVERIFY(rig.produce());
 

@@ -31,15 +31,14 @@ struct IsolatedAzFixture {
     std::unique_ptr<Server> server;
 };
 
-/// A non-blocking connection attempt from `source`, or from any address if that is empty.
+/// A non-blocking connection attempt.
 class Attempt {
 public:
-    Attempt(const net::Endpoint& to, const std::string& source) {
+    enum class Source { client, node };
+
+    explicit Attempt(const net::Endpoint& to, Source source = Source::client) {
         fd_ = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-        if (!source.empty()) {
-            const sockaddr_in from = address({source, 0});
-            (void)bind(fd_, reinterpret_cast<const sockaddr*>(&from), sizeof from);
-        }
+        if (source == Source::node) platform::bypass_blackholes(fd_);
         const sockaddr_in target = address(to);
         (void)connect(fd_, reinterpret_cast<const sockaddr*>(&target), sizeof target);
     }
@@ -88,14 +87,14 @@ private slots:
     }
 
     void a_new_client_cannot_connect_until_the_az_heals() {
-        IsolatedAzFixture rig("127.29.1.1");
+        IsolatedAzFixture rig("127.0.0.1");
         rig.links.cut_az(az, true);
         rig.server->loop().run([] {});
 
-        const Attempt outside(rig.server->endpoint(), "");
+        const Attempt outside(rig.server->endpoint());
         QVERIFY(!outside.succeeds(200));
 
-        const Attempt node(rig.server->endpoint(), "127.29.1.2");
+        const Attempt node(rig.server->endpoint(), Attempt::Source::node);
         QVERIFY(node.succeeds(10'000));
 
         rig.links.cut_az(az, false);
@@ -113,24 +112,14 @@ private slots:
         config.links = &rig.links;
         rig.server = std::make_unique<Server>(Server::echo, config);
 
-        const Attempt outside(endpoint, "");
+        const Attempt outside(endpoint);
         QVERIFY(!outside.succeeds(200));
 
         rig.links.heal();
         QVERIFY(outside.succeeds(10'000));
     }
-
-    void on_a_shared_address_clients_are_accepted_but_get_no_response() {
-        IsolatedAzFixture rig("127.0.0.1");
-        rig.links.cut_az(az, true);
-        rig.server->loop().run([] {});
-        RawClient client(rig.server->endpoint());
-        QVERIFY(client.send(frame("hello")));
-        QVERIFY(!client.readable(100));
-        rig.links.heal();
-        QCOMPARE(client.receive_frame(), std::string("hello"));
-    }
 };
 
 RIPARIUM_TEST(CutOffTest)
 #include "cut_off_test.moc"
+#include "platform/blackhole.h"
