@@ -113,12 +113,11 @@ bool names_only_removed_brokers(const std::string& servers, const std::string& d
     const std::vector<net::Endpoint> brokers = local::load_broker_endpoints(data_dir, false);
     if (!named || brokers.empty()) return false;
 
-    const auto own = net::address_parts_of(brokers.front());
-    return own && std::ranges::all_of(*named, [&](const net::Endpoint& server) {
-               const auto place = net::address_parts_of(server);
-               const bool is_broker = std::ranges::count(brokers, server.host, &net::Endpoint::host) > 0;
-               return place && place->range == own->range && !is_broker;
-           });
+    return std::ranges::all_of(*named, [&](const net::Endpoint& server) {
+        const bool is_own = server.host.starts_with("127.") &&
+                            net::reservation_of(server) == net::reservation_of(brokers.front());
+        return is_own && std::ranges::none_of(brokers, std::bind_front(net::is_same_node, server));
+    });
 }
 
 bool uses_bootstrap(const Invocation& call) {

@@ -378,13 +378,17 @@ std::string host_of(const api::BrokerRow& broker) {
     return broker.address.substr(0, broker.address.rfind(':'));
 }
 
+std::uint16_t exporter_port(const api::BrokerRow& broker, std::uint16_t standard_port) {
+    return broker.exporter_ports.at(standard_port == jmx_port ? 0 : 1);
+}
+
 std::string scrape_config(const std::vector<api::BrokerRow>& brokers) {
     std::string out = "global:\n  scrape_interval: 5s\nscrape_configs:\n";
     for (const auto& [job, port] : {std::pair("jmx", jmx_port), {"node", node_port}}) {
         out += fmt::format("  - job_name: {}\n    static_configs:\n", job);
         for (const api::BrokerRow& broker : brokers) {
             out += fmt::format("      - targets: [\"{}:{}\"]\n        labels: {{broker: \"{}\", az: {}}}\n",
-                               host_of(broker), port, broker.id,
+                               host_of(broker), exporter_port(broker, port), broker.id,
                                boost::json::serialize(boost::json::value(broker.az)));
         }
     }

@@ -17,6 +17,8 @@ std::string node_exposition(const MetricsAggregator& aggregator, const api::Brok
 
 /// Returns the broker's IP address, such as "127.10.1.1".
 std::string host_of(const api::BrokerRow& broker);
+/// Returns the port on which the broker serves the exporter of `jmx_port` or `node_port`.
+std::uint16_t exporter_port(const api::BrokerRow& broker, std::uint16_t standard_port);
 /// Returns the contents of prometheus.yml.
 std::string scrape_config(const std::vector<api::BrokerRow>& brokers);
 /// A dashboard for Grafana's Dashboards > New > Import.

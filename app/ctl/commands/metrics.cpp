@@ -336,8 +336,7 @@ int metrics_history(const Invocation& call) {
 int metrics_switch(const Invocation& call) {
     const bool opens = call.command_name.ends_with("open");
     return BlockingSession(call).execute(
-        api::SetOpenMonitoring{opens},
-        fmt::format("{} the Prometheus ports 11001 and 11002.", opens ? "Opened" : "Closed"));
+        api::SetOpenMonitoring{opens}, fmt::format("{} the Prometheus ports.", opens ? "Opened" : "Closed"));
 }
 
 int metrics_export(const Invocation& call) {

@@ -170,6 +170,7 @@ struct BrokerRow {
     StateReason state_reason = StateReason::unknown;
     std::int32_t session_ms = 0; ///< For session_expired: the time without a heartbeat.
     bool volume_full = false;    ///< The disk is full because of ClusterLayout::enforce_volume_size.
+    std::vector<std::uint16_t> exporter_ports{11001, 11002}; ///< Of the JMX exporter and the node exporter.
 };
 
 enum class QuorumRole { unknown, unattached, prospective, candidate, voted, follower, leader, resigned };

@@ -222,8 +222,7 @@ api::WorkerGroupSpec ConnectWorkerService::default_spec(const base::JsonObject& 
 
 PoolPlan ConnectWorkerService::make_plan() {
     PoolPlan plan;
-    plan.zones =
-        worker_zones(cluster_.layout, std::max(cluster_.addresses.plan.range, 0), cluster_.faults.all());
+    plan.zones = worker_zones(cluster_.layout, cluster_.addresses.plan, cluster_.faults.all());
     const base::JsonObject account = base::parse_object(account_.document()).value_or(base::JsonObject());
     const auto safe = cluster_.public_host.empty()
                           ? base::Result<>()

@@ -180,16 +180,15 @@ void SchemaRegistryService::open_listeners() {
     listener_problem_.clear();
     localhost_attempts_ = 0;
 
-    const std::int32_t range = cluster_.addresses.plan.range;
-    const std::string host = fmt::format("127.{}.0.1", std::max(range, 0)); // It belongs to no AZ.
-    if (const auto configured = configure_access(host); !configured) {
+    const net::Endpoint wanted = cluster_.addresses.plan.service_endpoint(default_port);
+    if (const auto configured = configure_access(wanted.host); !configured) {
         listener_problem_ = "The schema registry has no certificate: " + configured.error().detail;
         return;
     }
 
-    if (const auto opened = listen({host, default_port}); !opened) {
+    if (const auto opened = listen(wanted); !opened) {
         listener_problem_ = opened.error().detail;
-        if (!listen({host, 0})) return;
+        if (!listen({wanted.host, 0})) return;
         listener_problem_ += " The schema registry uses another port until that one is free at a start.";
     }
 
@@ -242,7 +241,7 @@ void SchemaRegistryService::follow_default_port() {
     const net::Endpoint localhost("127.0.0.1", default_port);
     const auto open = std::ranges::find(listeners_, localhost, &Listener::requested);
     if (!cluster_.options.published.empty()) return;
-    if (open == listeners_.begin()) return; // There is no listener, or this is the main one.
+    if (listeners_.empty()) return;
 
     if (cluster_.row.default_port.listening && !access_.tls) {
         if (open != listeners_.end() || localhost_attempts_ == max_attempts) return;

@@ -161,14 +161,14 @@ base::Result<PoolPlan> LocalSqlService::make_plan() {
     if (!access) return access.error();
 
     PoolPlan plan{make_config(*access), {}};
-    const auto zones = kafka_connect::worker_zones(
-        cluster_.layout, std::max(cluster_.addresses.plan.range, 0), cluster_.faults.all());
+    const auto zones =
+        kafka_connect::worker_zones(cluster_.layout, cluster_.addresses.plan, cluster_.faults.all());
 
     constexpr std::size_t first_host = 181; // Connect's workers follow from 201.
     for (std::size_t i = 0; std::cmp_less(i, cluster_.layout.features.count(api::sql_servers_setting)); ++i) {
         const kafka_connect::WorkerZone& zone = zones[i % zones.size()];
-        const std::string host = zone.address_prefix + std::to_string(first_host + i / zones.size());
-        plan.servers.push_back({{host, rest_port}, zone.name, zone.down});
+        const auto host = static_cast<std::int32_t>(first_host + i);
+        plan.servers.push_back({zone.endpoint(host, rest_port), zone.name, zone.down});
     }
 
     return plan;

@@ -10,9 +10,23 @@ namespace net {
 namespace {
 
 constexpr std::int32_t last_range = 254;
-constexpr std::uint16_t block_size = 10; // The ports per node in the 127.0.0.1 fallback.
-constexpr std::uint32_t first_block = 19090;
-constexpr std::uint32_t last_block = 60000;
+constexpr int ports_per_node = 10, ports_per_cluster = 1000;
+constexpr int first_shared_port = 19'000, last_shared_port = 60'000;
+// These count from the first port of a cluster.
+constexpr int first_node_offset = 90, last_node_offset = 770, worker_offset = 600;
+
+Endpoint shared_endpoint(int port) {
+    return {"127.0.0.1", static_cast<std::uint16_t>(port)};
+}
+
+/// A listener keeps the last digit of its standard port, so opening one does not move the others.
+int position_in_block(std::uint16_t standard_port) {
+    constexpr int jmx_exporter_port = 11001, node_exporter_port = 11002, plaintext_position = 2;
+    if (standard_port == jmx_exporter_port || standard_port == node_exporter_port)
+        return standard_port - jmx_exporter_port;
+    return standard_port > 9092 && standard_port <= 9099 ? standard_port % ports_per_node
+                                                         : plaintext_position;
+}
 
 base::Error invalid_address(std::string_view text, std::string_view why) {
     return {base::ErrorCategory::invalid_argument, fmt::format("\"{}\" is not an address: {}", text, why)};
@@ -24,20 +38,19 @@ std::string_view trimmed(std::string_view text) {
     return text;
 }
 
-AddressPlan plan_port_blocks(const std::vector<AddressRequest>& requests, std::uint32_t first_port) {
+AddressPlan plan_port_blocks(const std::vector<AddressRequest>& requests, int first_port) {
     AddressPlan plan;
-    std::uint32_t block = first_port;
+    int block = first_port + first_node_offset;
     for (const AddressRequest& request : requests) {
         auto& node = plan.endpoints.emplace_back();
-        for (std::size_t i = 0; i < request.ports.size(); ++i)
-            node.emplace_back("127.0.0.1", static_cast<std::uint16_t>(block + i));
-        block += block_size;
+        for (const std::uint16_t port : request.ports)
+            node.push_back(node_endpoint(shared_endpoint(block), port));
+        block += ports_per_node;
     }
 
-    plan.note =
-        fmt::format("Addresses of the form 127.10.1.1 are not available on this machine: every node listens "
-                    "on 127.0.0.1, with its own block of {} ports from {} on.",
-                    block_size, first_port);
+    plan.note = fmt::format(
+        "Kafka's standard ports are not available, so all nodes share 127.0.0.1, with ports from {} on.",
+        first_port + first_node_offset);
     return plan;
 }
 
@@ -82,6 +95,37 @@ base::Result<std::vector<Endpoint>> parse_bootstrap(std::string_view text) {
     return endpoints;
 }
 
+Endpoint AddressPlan::worker_endpoint(std::int32_t az, std::int32_t host, std::uint16_t port) const {
+    if (range > 0) return {fmt::format("127.{}.{}.{}", range, az, host), port};
+    return shared_endpoint(reservation_of(endpoints.at(0).at(0)) + worker_offset + host);
+}
+
+Endpoint AddressPlan::service_endpoint(std::uint16_t port) const {
+    if (range > 0) return {fmt::format("127.{}.0.1", range), port};
+    return shared_endpoint(reservation_of(endpoints.at(0).at(0)) + port % 100);
+}
+
+Endpoint node_endpoint(const Endpoint& node, std::uint16_t standard_port) {
+    if (address_parts_of(node)) return {node.host, standard_port};
+    return shared_endpoint(node.port - node.port % ports_per_node + position_in_block(standard_port));
+}
+
+std::vector<Endpoint> port_blocks_of(const Endpoint& node) {
+    std::vector<Endpoint> blocks;
+    for (int offset = first_node_offset; offset <= last_node_offset; offset += ports_per_node)
+        blocks.push_back(shared_endpoint(reservation_of(node) + offset));
+    return blocks;
+}
+
+std::int32_t reservation_of(const Endpoint& node) {
+    const auto parts = address_parts_of(node);
+    return parts ? parts->range : node.port - node.port % ports_per_cluster;
+}
+
+bool is_same_node(const Endpoint& one, const Endpoint& other) {
+    return node_endpoint(one, 0) == node_endpoint(other, 0);
+}
+
 AddressPlan plan_in_range(const std::vector<AddressRequest>& requests, std::int32_t range) {
     AddressPlan plan;
     plan.range = range;
@@ -121,8 +165,7 @@ base::Result<AddressPlan> plan_addresses(const std::vector<AddressRequest>& requ
         if (!first_endpoint_in_use(plan, can_bind_there)) return plan;
     }
 
-    const auto span = static_cast<std::uint32_t>(requests.size()) * block_size;
-    for (std::uint32_t first = first_block; first + span < last_block; first += 1000) {
+    for (int first = first_shared_port; first < last_shared_port; first += ports_per_cluster) {
         AddressPlan plan = plan_port_blocks(requests, first);
         if (!first_endpoint_in_use(plan, can_bind_there)) return plan;
     }

@@ -1,6 +1,10 @@
 #pragma once
 // Listener addresses and the address plan that imitates MSK: cluster k uses 127.(10+k).0.0/16, AZ a is the
-// subnet 127.(10+k).a.0/24, and every broker uses the standard ports on its own address. Any thread.
+// subnet 127.(10+k).a.0/24, and every broker uses the standard ports on its own address.
+//
+// If another program has such a port on all addresses, or the machine has only 127.0.0.1, the nodes share
+// that address. The cluster then owns a thousand ports, such as 19000 to 19999: its REST APIs are below
+// 19090, a block of ten for each node follows, and its JVMs are above 19780. Any thread.
 
 #include "base/result.h"
 
@@ -43,7 +47,21 @@ struct AddressPlan {
     std::vector<std::vector<Endpoint>> endpoints; ///< Per request, in the order of its ports.
     std::int32_t range = -1;                      ///< The N of 127.N.0.0/16, or -1 for the fallback.
     std::string note;                             ///< A message for the user if the fallback is used.
+
+    /// Returns 127.N.`az`.`host`:`port`, or its substitute on 127.0.0.1. REQUIRES: `host` is above 180.
+    Endpoint worker_endpoint(std::int32_t az, std::int32_t host, std::uint16_t port) const;
+    /// Returns the address of a REST API, which belongs to no AZ: 127.N.0.1:`port`, or its substitute.
+    Endpoint service_endpoint(std::uint16_t port) const;
 };
+
+/// Returns where the node that listens at `node` serves `standard_port`: a listener's, 11001 or 11002.
+Endpoint node_endpoint(const Endpoint& node, std::uint16_t standard_port);
+/// Whether two listeners of a local cluster belong to one node.
+bool is_same_node(const Endpoint& one, const Endpoint& other);
+/// Returns the first port of every block that a node of the same cluster as `node` can have on 127.0.0.1.
+std::vector<Endpoint> port_blocks_of(const Endpoint& node);
+/// Identifies the addresses of the node's cluster: the N of 127.N.0.0/16, or the first of its shared ports.
+std::int32_t reservation_of(const Endpoint& node);
 
 /// Picks the first range, starting at `first_range`, in which every endpoint can be bound. Falls back to
 /// 127.0.0.1 with one block of ports per node, and fails if those are in use too. If another process takes a

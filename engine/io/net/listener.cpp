@@ -198,12 +198,13 @@ void Listener::State::poll_deferred() {
 }
 
 bool Listener::State::admit_connection(const Endpoint& remote, bool peer_is_in_cluster) {
-    if (!peer_is_in_cluster && config.rules && !config.rules->admit(remote.host, config.endpoint.port)) {
+    const std::uint16_t port = config.firewall_port > 0 ? config.firewall_port : config.endpoint.port;
+    if (!peer_is_in_cluster && config.rules && !config.rules->admit(remote.host, port)) {
         report_refusal({remote,
                         config.name,
                         RefusalKind::network_rule,
                         {},
-                        fmt::format("no network rule allows this address on port {}", config.endpoint.port)});
+                        fmt::format("no network rule allows this address on port {}", port)});
     } else if (!peer_is_in_cluster && channels.size() >= config.max_connections) {
         report_refusal({remote,
                         config.name,

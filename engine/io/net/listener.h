@@ -38,6 +38,7 @@ struct ListenerConfig {
     base::Duration login_timeout = std::chrono::seconds(30);
     /// Firewall rules for external clients; cluster nodes are exempt. Null allows all.
     std::shared_ptr<NetworkRules> rules;
+    std::uint16_t firewall_port = 0;       ///< The port that network rules name; 0 for that of `endpoint`.
     std::uint16_t security_group_port = 0; ///< This listener's port on MSK, which inbound rules name.
     /// Riparium's own clients need this listener, so it completes the TCP handshake even if no rule has its
     /// port.

@@ -56,6 +56,7 @@ base::Result<> Listeners::open(const Config& config, const Services& services, n
 
         // The inter-broker listener needs no firewall: it admits only nodes and the owner, by certificate.
         if (configured.name != nodes_listener) listening.rules = config.network_rules;
+        listening.firewall_port = configured.firewall_port();
         listening.security_group_port =
             is_controller(config) ? configured.endpoint.port : configured.security_group_port;
         listening.serves_own_clients = is_controller(config) || configured.name == config.in_cluster_listener;

@@ -67,6 +67,10 @@ struct Listener {
     bool advertises_local_address = false; ///< Each client is told the address that it has connected to.
 
     bool is_public() const { return name.find(public_suffix) != name.npos; }
+    /// The port that network rules name. They stay valid if the nodes have to share 127.0.0.1.
+    std::uint16_t firewall_port() const {
+        return is_public() || security_group_port == 0 ? endpoint.port : security_group_port;
+    }
     const net::Endpoint& client_endpoint() const { return advertised ? *advertised : endpoint; }
 };
 

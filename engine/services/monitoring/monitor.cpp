@@ -118,10 +118,10 @@ void Monitor::update_exporters(const std::vector<api::BrokerRow>& brokers) {
         for (const std::uint16_t port : {metrics::jmx_port, metrics::node_port}) {
             if (!recorder_.is_running() || !recorder_.open_monitoring()) continue;
 
-            const net::Endpoint at(metrics::host_of(broker), port);
+            const net::Endpoint at(metrics::host_of(broker), metrics::exporter_port(broker, port));
             if (servers_.insert(before.extract(at)).inserted) continue;
 
-            auto server = open_exporter(at);
+            auto server = open_exporter(at, port);
             if (server) {
                 servers_[at] = std::move(*server);
             } else {
@@ -134,15 +134,17 @@ void Monitor::update_exporters(const std::vector<api::BrokerRow>& brokers) {
     recorder_.set_error("ports", error);
 }
 
-base::Result<std::unique_ptr<http::Server>> Monitor::open_exporter(const net::Endpoint& at) {
+base::Result<std::unique_ptr<http::Server>> Monitor::open_exporter(const net::Endpoint& at,
+                                                                   std::uint16_t standard_port) {
     http::Router router;
     for (const char* path : {"/metrics", "/"}) {
-        router.add("GET", path, [this, at](const http::Request&, const http::Responder& respond) {
-            respond(metrics_page(at));
-        });
+        router.add("GET", path,
+                   [this, at, standard_port](const http::Request&, const http::Responder& respond) {
+                       respond(metrics_page(at, standard_port));
+                   });
     }
 
-    const auto admit = [rules = cluster_.network_rules, port = at.port](const http::Request& request) {
+    const auto admit = [rules = cluster_.network_rules, port = standard_port](const http::Request& request) {
         return !rules || (rules->admit(net::source_address(request.remote), port) &&
                           rules->security_groups.missing_rule(request.local, request.remote, port).empty());
     };
@@ -150,7 +152,8 @@ base::Result<std::unique_ptr<http::Server>> Monitor::open_exporter(const net::En
     return http::Server::open(loop_, at, std::move(router), {.admit = admit, .local_hosts_only = true});
 }
 
-std::optional<http::Response> Monitor::metrics_page(const net::Endpoint& at) const {
+std::optional<http::Response> Monitor::metrics_page(const net::Endpoint& at,
+                                                    std::uint16_t standard_port) const {
     const metrics::ClusterSnapshot& snapshot = aggregator_.snapshot();
     if (snapshot.brokers.empty())
         return http::Response{503, "text/plain", "No metrics have been collected yet.\n"};
@@ -162,9 +165,9 @@ std::optional<http::Response> Monitor::metrics_page(const net::Endpoint& at) con
             broker.frozen || std::ranges::count(snapshot.cut_azs, broker.az) > 0)
             continue;
 
-        if (metrics::host_of(broker) == at.host) {
+        if (metrics::host_of(broker) == at.host && metrics::exporter_port(broker, standard_port) == at.port) {
             return http::Response{200, "text/plain; version=0.0.4; charset=utf-8",
-                                  at.port == metrics::jmx_port
+                                  standard_port == metrics::jmx_port
                                       ? metrics::jmx_exposition(aggregator_, broker, first)
                                       : metrics::node_exposition(aggregator_, broker)};
         }

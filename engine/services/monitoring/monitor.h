@@ -53,9 +53,10 @@ private:
     void schedule_tick();
     void tick();
     void update_exporters(const std::vector<api::BrokerRow>& brokers);
-    base::Result<std::unique_ptr<http::Server>> open_exporter(const net::Endpoint& at);
+    base::Result<std::unique_ptr<http::Server>> open_exporter(const net::Endpoint& at,
+                                                              std::uint16_t standard_port);
     /// Returns nothing if the broker at this address is down.
-    std::optional<http::Response> metrics_page(const net::Endpoint& at) const;
+    std::optional<http::Response> metrics_page(const net::Endpoint& at, std::uint16_t standard_port) const;
 
     api::ResponseBody handle_command(const api::ReadLatest& request);
     api::ResponseBody handle_command(const api::StartCapture& command);

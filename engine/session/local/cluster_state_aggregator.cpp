@@ -70,6 +70,7 @@ void ClusterStateAggregator::mark_all_offline() {
         row.id = broker.row.id;
         row.az = broker.row.az;
         row.address = broker.row.address;
+        row.exporter_ports = broker.row.exporter_ports;
         row.disk_size = broker.row.disk_size;
         row.disk_used = broker.row.disk_used;
 

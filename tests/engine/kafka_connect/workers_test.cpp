@@ -69,14 +69,14 @@ private slots:
             faults[i++].node = api::NodeRef{api::NodeKind::broker, broker};
         }
 
-        const auto zones = worker_zones(*api::preset("ha6"), 12, faults);
+        const auto zones = worker_zones(*api::preset("ha6"), {.range = 12}, faults);
         QVERIFY(zones[0].down);
         QVERIFY(!zones[1].down);
         QVERIFY(zones[2].down);
     }
 
     void workers_take_the_azs_in_turn_and_avoid_used_ports() {
-        const auto zones = worker_zones(*api::preset("ha"), 12, {});
+        const auto zones = worker_zones(*api::preset("ha"), {.range = 12}, {});
         QCOMPARE(zone_of_worker(4, {}, zones).name, "b");
         QCOMPARE(zone_of_worker(4, {"c", "a"}, zones).name, "c");
         const auto is_free = [](const net::Endpoint& it) {

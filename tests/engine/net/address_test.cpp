@@ -92,13 +92,13 @@ private slots:
     }
     void with_one_loopback_address_each_node_gets_a_port_block_and_the_plan_has_a_note() {
         const auto plan = net::plan_addresses(
-            three_azs_, [](const Endpoint& e) { return e.host == "127.0.0.1" && e.port != 19110; });
+            three_azs_, [](const Endpoint& e) { return e.host == "127.0.0.1" && e.port != 19112; });
         QVERIFY(plan);
         QCOMPARE(plan->range, -1);
         QVERIFY(!plan->note.empty());
-        QCOMPARE(plan->endpoints[0][0], Endpoint("127.0.0.1", 20090));
-        QCOMPARE(plan->endpoints[0][1], Endpoint("127.0.0.1", 20091));
-        QCOMPARE(plan->endpoints[1][0], Endpoint("127.0.0.1", 20100));
+        QCOMPARE(plan->endpoints[0][0], Endpoint("127.0.0.1", 20092));
+        QCOMPARE(plan->endpoints[0][1], Endpoint("127.0.0.1", 20094));
+        QCOMPARE(plan->endpoints[1][0], Endpoint("127.0.0.1", 20102));
     }
     void planning_fails_when_no_address_is_free() {
         const auto plan = net::plan_addresses(three_azs_, [](const Endpoint&) { return false; });

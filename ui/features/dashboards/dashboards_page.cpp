@@ -420,8 +420,9 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
     const auto setOpen = [this](bool on) {
         submitOrShowError(cluster_, api::SetOpenMonitoring{on}, banner_, [this, on] {
             if (on) {
-                banner_->showMessage(Banner::Kind::info,
-                                     tr("Each running broker serves /metrics on ports 11001 and 11002."));
+                banner_->showMessage(
+                    Banner::Kind::info,
+                    tr("Each running broker serves /metrics. The scrape file has the addresses."));
             }
         });
     };

@@ -210,7 +210,9 @@ JsonObject bootstrap_brokers(Call& call, const aws::kafka::GetBootstrapBrokers& 
     const api::RowStore& rows = running_reconciler(call, cluster).rows();
     const auto is_online = [&rows, reach = api::Reach(rows)](const std::string& address) {
         return std::ranges::none_of(rows.brokers, [&](const auto& it) {
-            return host_of(it.second.address) == host_of(address) && !reach.online(it.second.id);
+            const auto own = net::Endpoint::parse(it.second.address), listed = net::Endpoint::parse(address);
+            return own && listed && own->host == listed->host && net::is_same_node(*own, *listed) &&
+                   !reach.online(it.second.id);
         });
     };
 

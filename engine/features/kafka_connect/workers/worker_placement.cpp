@@ -7,7 +7,7 @@
 
 namespace kafka_connect {
 
-std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, std::int32_t range,
+std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, const net::AddressPlan& addresses,
                                      const std::vector<api::FaultRow>& faults) {
     std::vector<WorkerZone> zones;
     for (const api::AzLayout& az : layout.azs) {
@@ -23,7 +23,9 @@ std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, std::int3
             }
         }
 
-        zones.push_back({az.name, fmt::format("127.{}.{}.", range, zones.size() + 1), down});
+        const auto number = static_cast<std::int32_t>(zones.size() + 1);
+        zones.push_back(
+            {az.name, std::bind_front(&net::AddressPlan::worker_endpoint, addresses, number), down});
     }
     return zones;
 }
@@ -39,8 +41,7 @@ base::Result<net::Endpoint> choose_worker_endpoint(const WorkerZone& zone,
                                                    const std::function<bool(const net::Endpoint&)>& is_free) {
     for (const std::uint16_t port : {rest_port, fallback_rest_port}) {
         for (int host = 201; host < 255; ++host) {
-            if (net::Endpoint endpoint(zone.address_prefix + std::to_string(host), port); is_free(endpoint))
-                return endpoint;
+            if (net::Endpoint endpoint = zone.endpoint(host, port); is_free(endpoint)) return endpoint;
         }
     }
     return base::Error(

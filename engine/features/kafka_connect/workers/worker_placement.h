@@ -9,12 +9,12 @@ namespace kafka_connect {
 
 struct WorkerZone {
     std::string name;
-    std::string address_prefix; ///< Such as "127.10.2.".
-    bool down = false;          ///< It is isolated, or all of its brokers have lost power.
+    /// Returns the address of a host number in this AZ; see net::AddressPlan::worker_endpoint().
+    std::function<net::Endpoint(std::int32_t host, std::uint16_t port)> endpoint;
+    bool down = false; ///< It is isolated, or all of its brokers have lost power.
 };
 
-/// `range` is the N of the cluster's 127.N.0.0/16.
-std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, std::int32_t range,
+std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, const net::AddressPlan& addresses,
                                      const std::vector<api::FaultRow>& faults);
 
 /// The `wanted` AZs, or all if there are none, get a group's workers in turn. REQUIRES: `zones` is not empty.

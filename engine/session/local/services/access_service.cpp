@@ -27,8 +27,8 @@ void add_bound_listener(std::vector<api::BoundListener>& all, const node::Listen
                known.certificate == bound.certificate;
     });
     if (same == all.end()) same = all.insert(same, bound);
-    if (std::ranges::count(same->ports, listener.endpoint.port) == 0)
-        same->ports.push_back(listener.endpoint.port);
+    if (std::ranges::count(same->ports, listener.firewall_port()) == 0)
+        same->ports.push_back(listener.firewall_port());
 }
 
 /// It looks at the address that the broker registers, so it does not matter which setting chose it.

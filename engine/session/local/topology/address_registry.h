@@ -23,9 +23,9 @@ public:
     /// With an empty path, nothing is read or stored.
     explicit AddressRegistry(std::filesystem::path file) : file_(std::move(file)) {}
 
-    /// Calls `choose` with the ranges (N of 127.N.0.0/16) of all other clusters and records the range that it
-    /// returns; 0 means none. `folder` is the data folder, or empty for a temporary cluster, whose range is
-    /// not recorded.
+    /// Calls `choose` with the ranges (see net::reservation_of) of all other clusters and records the range
+    /// that it returns; 0 means none. `folder` is the data folder, or empty for a temporary cluster, whose
+    /// range is not recorded.
     std::int32_t
     reserve_range(const std::filesystem::path& folder,
                   const std::function<std::int32_t(const std::set<std::int32_t>& others)>& choose) const;

@@ -68,12 +68,11 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
 
         found.newly_chosen = true;
         plan = plan_new_addresses(requests, recent, [&](const Endpoint& endpoint) {
-            const auto place = net::address_parts_of(endpoint);
-            const bool owned =
-                place && (others.contains(place->range) || std::ranges::count(own, place->range) > 0);
+            const std::int32_t reservation = net::reservation_of(endpoint);
+            const bool owned = others.contains(reservation) || std::ranges::count(own, reservation) > 0;
             return !owned && can_bind(endpoint);
         });
-        return plan ? std::max(plan->range, 0) : 0;
+        return plan ? net::reservation_of(plan->endpoints.at(0).at(0)) : 0;
     });
 
     if (!plan) return plan.error();

@@ -14,12 +14,6 @@ using base::Error;
 using base::Result;
 using kafka::ErrorCode;
 
-namespace {
-
-constexpr std::uint16_t last_port = 65'000;
-
-} // namespace
-
 // ---- steps
 
 AsyncStep Membership::execute(const admin::Operation& operation) {
@@ -46,31 +40,22 @@ Result<node::Config> Membership::new_broker_config(const std::string& az, net::A
     node.rack = az;
     node.storage_bytes = wanted.storage_bytes;
 
-    const auto taken = [&](const net::Endpoint& endpoint) {
-        return std::ranges::any_of(cluster_.plan.brokers, [&](const node::Config& other) {
-            return std::ranges::count(other.listeners, endpoint, &node::Listener::endpoint) > 0;
-        });
-    };
+    std::vector<net::Endpoint> candidates;
+    if (cluster_.range < 0) candidates = net::port_blocks_of(node.endpoint);
+    for (int host = 1; cluster_.range >= 0 && host <= 100; ++host)
+        candidates.emplace_back(fmt::format("127.{}.{}.{}", cluster_.range, number, host), 0);
 
-    const auto settles_at = [&](const net::Endpoint& endpoint) {
-        move_to(node, endpoint);
-        return std::ranges::none_of(node.listeners, [&](const node::Listener& entry) {
-            return taken(entry.endpoint) || !net::can_bind(entry.endpoint);
-        });
-    };
+    for (const auto* nodes : {&cluster_.plan.brokers, &cluster_.plan.controllers}) {
+        for (const node::Config& other : *nodes)
+            std::erase_if(candidates, std::bind_front(net::is_same_node, other.endpoint));
+    }
 
-    const auto equipped = [&]() -> Result<node::Config> {
+    for (const net::Endpoint& candidate : candidates) {
+        move_to(node, candidate);
+        if (!std::ranges::all_of(node.listeners, net::can_bind, &node::Listener::endpoint)) continue;
+
         if (const auto done = cluster_.configure_tls(node); !done) return done.error();
         return node;
-    };
-
-    net::Endpoint there = node.endpoint;
-    for (; cluster_.range < 0 && there.port < last_port; ++there.port)
-        if (settles_at(there)) return equipped();
-
-    for (int host = 1; cluster_.range >= 0 && host <= 100; ++host) {
-        there.host = fmt::format("127.{}.{}.{}", cluster_.range, number, host);
-        if (settles_at(there)) return equipped();
     }
 
     return Error(base::ErrorCategory::network, fmt::format("No address is free for a broker in AZ {}.", az));

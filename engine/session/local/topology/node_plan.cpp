@@ -175,15 +175,9 @@ bool is_in_cluster_tls(const api::ClusterLayout& layout) {
 void move_to(node::Config& node, const net::Endpoint& endpoint) {
     drop_public_listeners(node);
 
-    // If all nodes share one address, each has a block of consecutive ports.
-    const bool own_address = net::address_parts_of(endpoint).has_value();
-    std::uint16_t port = endpoint.port;
-    for (node::Listener& entry : node.listeners) {
-        entry.endpoint.host = endpoint.host;
-        if (!own_address) entry.endpoint.port = port++;
-    }
-
-    node.endpoint = endpoint;
+    for (node::Listener& entry : node.listeners)
+        entry.endpoint = net::node_endpoint(endpoint, entry.security_group_port);
+    node.endpoint = node.listeners.front().endpoint;
 }
 
 void configure_listeners(node::Config& node, const api::ClusterLayout& layout) {
@@ -200,9 +194,7 @@ void configure_listeners(node::Config& node, const api::ClusterLayout& layout) {
     }
 
     node.listeners = listeners_of(layout);
-    net::Endpoint first = node.endpoint;
-    if (net::address_parts_of(first)) first.port = node.listeners.front().endpoint.port;
-    move_to(node, first);
+    move_to(node, node.endpoint);
 }
 
 base::Result<std::string> public_host(api::ListenerReach reach) {
@@ -220,9 +212,9 @@ base::Result<std::string> public_host(api::ListenerReach reach) {
 }
 
 int first_public_port(const net::Endpoint& endpoint) {
-    // Ports 10000 to 29999 are below the kernel's ephemeral range.
+    // Ports 10000 to 29999 are below the kernel's ephemeral range. Nodes on 127.0.0.1 use those from 19000.
     const auto place = net::address_parts_of(endpoint);
-    return 10'000 + (place ? (place->range + 10) % 20 : 0) * 1000;
+    return 10'000 + (place ? (place->range + 10) % 20 : (endpoint.port / 1000 - 1) % 9) * 1000;
 }
 
 void add_public_listeners(node::Config& node, const api::ListenerPlan& plan, const std::string& host) {
@@ -300,29 +292,25 @@ std::vector<net::AddressRequest> address_requests(const api::ClusterLayout& layo
 
 std::optional<net::AddressPlan> previous_port_plan(const api::ClusterLayout& layout, std::size_t controllers,
                                                    const KnownAddresses& known) {
-    constexpr std::uint16_t block = 10;
+    if (known.empty() || net::address_parts_of(known.begin()->second)) return {};
 
-    std::uint16_t last = 0;
-    for (const auto& [node, endpoint] : known) {
-        if (net::address_parts_of(endpoint)) return {};
-        last = std::max(last, endpoint.port);
-    }
-    if (known.empty()) return {};
+    std::vector<net::Endpoint> free_blocks = net::port_blocks_of(known.begin()->second);
+    for (const auto& entry : known)
+        std::erase_if(free_blocks, std::bind_front(net::is_same_node, entry.second));
+    if (free_blocks.size() < layout.broker_count() + controllers) return {};
 
     net::AddressPlan plan;
-    const auto place = [&](api::NodeRef node, std::size_t listeners) {
-        const auto found = known.find(node);
-        if (found == known.end()) last = static_cast<std::uint16_t>(last + block);
-        net::Endpoint next = found == known.end() ? net::Endpoint("127.0.0.1", last) : found->second;
-
+    auto next_block = free_blocks.begin();
+    const auto place = [&](api::NodeRef node, const std::vector<std::uint16_t>& ports) {
+        const net::Endpoint& block = known.contains(node) ? known.at(node) : *next_block++;
         auto& endpoints = plan.endpoints.emplace_back();
-        for (; endpoints.size() < listeners; ++next.port) endpoints.push_back(next);
+        for (const std::uint16_t port : ports) endpoints.push_back(net::node_endpoint(block, port));
     };
 
-    const std::size_t listeners = ports_of(layout).size();
     for (const api::AzLayout& az : layout.azs)
-        for (const api::BrokerLayout& broker : az.brokers) place(broker_ref(broker), listeners);
-    for (std::size_t i = 0; i < controllers; ++i) place({api::NodeKind::controller, controller_id(i)}, 1);
+        for (const api::BrokerLayout& broker : az.brokers) place(broker_ref(broker), ports_of(layout));
+    for (std::size_t i = 0; i < controllers; ++i)
+        place({api::NodeKind::controller, controller_id(i)}, {controller_port});
     return plan;
 }
 
@@ -456,6 +444,7 @@ api::BrokerRow broker_row(const node::Config& broker) {
     row.id = broker.id.value;
     row.az = broker.rack;
     row.address = broker.endpoint.text();
+    for (std::uint16_t& port : row.exporter_ports) port = net::node_endpoint(broker.endpoint, port).port;
     row.disk_size = broker.storage_bytes;
     return row;
 }

@@ -34,7 +34,7 @@ using KnownAddresses = std::map<api::NodeRef, net::Endpoint>;
 /// number, and a new one takes the lowest free number in its AZ.
 std::vector<net::AddressRequest> address_requests(const api::ClusterLayout& layout, std::size_t controllers,
                                                   const KnownAddresses& known = {});
-/// For a cluster whose nodes shared 127.0.0.1, keeps their ports and appends new nodes after them. Returns
+/// For a cluster whose nodes shared 127.0.0.1, keeps their ports and gives new nodes free blocks. Returns
 /// nullopt for any other cluster.
 std::optional<net::AddressPlan> previous_port_plan(const api::ClusterLayout& layout, std::size_t controllers,
                                                    const KnownAddresses& known);
