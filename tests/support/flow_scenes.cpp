@@ -2,6 +2,7 @@
 
 #include "support/pipeline_scenes.h"
 #include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/monotonic_time.h"
 #include "ui/features/dataflow/flow_view.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 
@@ -32,7 +33,7 @@ void denyFlow(api::TopicTraffic& traffic) {
 /// Gives each group with members three past commits at 655 records/s. The others stand still.
 void addFlowCommits(ui::SessionBridge& bridge) {
     api::CommitRates& rates = ui::GroupLags::of(bridge).commitRates() = {};
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = ui::monotonicMs();
     for (const std::int64_t ago : {180, 120, 60, 0}) {
         auto groups = bridge.groups();
         for (auto& [key, group] : groups)

@@ -5,8 +5,6 @@
 #include "ui/features/groups/lag_csv.h"
 #include "ui/features/groups/trend_delegate.h"
 
-#include <QDateTime>
-
 class GroupLagsTest : public QObject {
     Q_OBJECT
 
@@ -54,7 +52,7 @@ private slots:
     void lag_is_unchanged_without_a_new_report() {
         rig::Cluster cluster;
         lags(cluster);
-        const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000; // Later than any timer sample.
+        const qint64 start = ui::monotonicMs() + 3'600'000; // Later than any timer sample.
 
         report(cluster, 1'000, 900);
         lags(cluster).update(start);
@@ -68,7 +66,7 @@ private slots:
     }
     void slowly_growing_lag_shows_a_trend_but_a_first_commit_does_not() {
         rig::Cluster cluster;
-        const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+        const qint64 start = ui::monotonicMs() + 3'600'000;
 
         for (int step = 0; step < 20; ++step) {
             report(cluster, 100'000 + 10 * step, 0);
@@ -84,7 +82,7 @@ private slots:
     }
     void a_partition_that_goes_offline_does_not_look_like_falling_lag() {
         rig::Cluster cluster;
-        const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+        const qint64 start = ui::monotonicMs() + 3'600'000;
 
         api::PartitionRow second;
         second.key = {"gone", 3};
@@ -106,7 +104,7 @@ private slots:
     void history_is_limited_to_its_window_and_removed_with_its_group() {
         rig::Cluster cluster;
         lags(cluster);
-        const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+        const qint64 start = ui::monotonicMs() + 3'600'000;
 
         report(cluster, 10, 0);
         lags(cluster).update(start);
@@ -125,3 +123,4 @@ private slots:
 
 RIPARIUM_TEST(GroupLagsTest)
 #include "group_lags_test.moc"
+#include "ui/core/bridge/monotonic_time.h"

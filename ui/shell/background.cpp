@@ -98,7 +98,7 @@ void Background::notifyAboutAlarms(ClusterContext& cluster) {
             QStringList messages;
             for (const api::Event& event : events) {
                 if (const auto* alarm = std::get_if<api::AlarmChanged>(&event.body);
-                    alarm && alarm->notify && event.time_ms >= since)
+                    alarm && alarm->notify && (!cluster.bridge().isFullBatch() || event.time_ms >= since))
                     messages << alarmMessage(*alarm);
             }
             if (messages.isEmpty()) return;

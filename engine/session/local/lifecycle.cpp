@@ -248,6 +248,7 @@ void Lifecycle::finish_start() {
 
 void Lifecycle::tick() {
     for (ClusterService* service : cluster_.services) service->tick();
+    cluster_.faults.correct_start_times();
     tick_timer_.set_after(std::chrono::seconds(1), [this] { tick(); });
 }
 

@@ -80,6 +80,23 @@ struct ReplayRig : rig::Cluster {
 class ReplayTest : public QObject {
     Q_OBJECT
 private slots:
+    void the_recording_starts_again_when_the_clock_is_set_back() {
+        ReplayRig it(3);
+        it.killAndRecover();
+        it.replay.seek(0);
+
+        ui::History& history = ui::History::of(*it.bridge);
+        const qint64 earlierMs = QDateTime::currentMSecsSinceEpoch() - 7'200'000;
+        history.followClock(earlierMs);
+        QVERIFY(it.replay.isLive());
+        QCOMPARE(history.start() / ui::moments_per_ms, earlierMs);
+        QVERIFY(!it.replay.canShowEvent(0));
+
+        it.killAndRecover();
+        it.replay.seek(0);
+        QCOMPARE(it.stepForward(), u"Broker 2 was killed"_s);
+    }
+
     void each_step_within_one_drain_shows_the_state_of_its_sentence() {
         ReplayRig it;
         it.killAndRecover();

@@ -1,8 +1,8 @@
 #include "ui/core/bridge/group_lags.h"
 
 #include "api/analysis/progress.h"
+#include "ui/core/bridge/monotonic_time.h"
 
-#include <QDateTime>
 #include <algorithm>
 #include <numeric>
 #include <utility>
@@ -20,7 +20,7 @@ GroupLags& GroupLags::of(SessionBridge& bridge) {
 
 GroupLags::GroupLags(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     timer_.setSingleShot(true);
-    connect(&timer_, &QTimer::timeout, this, [this] { update(QDateTime::currentMSecsSinceEpoch()); });
+    connect(&timer_, &QTimer::timeout, this, [this] { update(monotonicMs()); });
 
     connect(&bridge, &SessionBridge::reset, this, [this] {
         seriesByGroup_.clear();
@@ -29,7 +29,7 @@ GroupLags::GroupLags(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) 
     });
 
     connect(&bridge, &SessionBridge::groupsChanged, this, [this] {
-        commitRates_.sample(bridge_.groups(), QDateTime::currentMSecsSinceEpoch());
+        commitRates_.sample(bridge_.groups(), monotonicMs());
         updateSoon();
     });
     connect(&bridge, &SessionBridge::partitionsChanged, this, &GroupLags::updateSoon);
@@ -38,12 +38,12 @@ GroupLags::GroupLags(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) 
 /// Throttles updates, because changes arrive far more often than a trend needs.
 void GroupLags::updateSoon() {
     if (timer_.isActive() || (bridge_.groups().empty() && seriesByGroup_.empty())) return;
-    const qint64 due = lastUpdateMs_ + interval_ms - QDateTime::currentMSecsSinceEpoch();
+    const qint64 due = lastUpdateMs_ + interval_ms - monotonicMs();
     timer_.start(static_cast<int>(std::clamp<qint64>(due, 0, interval_ms)));
 }
 
 void GroupLags::update(qint64 nowMs) {
-    if (nowMs < lastUpdateMs_ + interval_ms && nowMs >= lastUpdateMs_) return;
+    if (nowMs < lastUpdateMs_ + interval_ms) return;
     lastUpdateMs_ = nowMs;
     const auto& groups = bridge_.groups();
     const auto gone = [&](const auto& it) { return !groups.contains({it.first}); };

@@ -61,9 +61,29 @@ History::History(SessionBridge& bridge)
     connect(&bridge_, &SessionBridge::eventsArrived, this, &History::onEvents);
     connect(&bridge_, &SessionBridge::drained, this, &History::onDrained);
 
-    rows_.recordAll(bridge_.rows(), nextMoment(openedMs_));
-    checkpoints_.push_back({latest_, rows_.added()});
+    startRecording(openedMs_);
+}
+
+void History::startRecording(qint64 nowMs) {
+    rows_.recordAll(bridge_.rows(), nextMoment(nowMs));
+    checkpoints_ = {{latest_, rows_.added()}};
     hasRows_ = !bridge_.brokers().empty();
+}
+
+void History::followClock(qint64 nowMs) {
+    constexpr qint64 tolerance_ms = 1000;
+    if (nowMs + tolerance_ms >= latest_ / moments_per_ms) return;
+
+    // Moment 1 is before every recording, and 0 would mark the event as one of an earlier run.
+    for (EventPosition& position : positions_) position = {std::min<Moment>(position.moment, 1), 0};
+    rows_ = {};
+    steps_ = {};
+    throughput_.clear();
+    faultPeriods_.clear();
+    latest_ = 0;
+
+    startRecording(nowMs);
+    emit restarted();
 }
 
 // ---- Reading
@@ -104,6 +124,7 @@ void History::touch(const std::vector<api::PartitionKey>& keys) {
 }
 
 void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
+    followClock(QDateTime::currentMSecsSinceEpoch());
     dropped_ += dropped;
 
     // The events lead from the previous rows to these only if none is missing. A poll sees no order at all.
@@ -162,6 +183,7 @@ void History::keep(const api::Event& event, const EventPosition& position) {
 }
 
 void History::onDrained() {
+    followClock(QDateTime::currentMSecsSinceEpoch());
     for (const api::Event& event : std::exchange(earlyEvents_, {})) record(event);
     recordTouchedRows();
     recordFaultPeriod(isInFaultPeriod(bridge_.rows()));

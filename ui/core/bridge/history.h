@@ -57,7 +57,12 @@ public:
     const std::deque<Throughput>& throughput() const { return throughput_; }
     const std::deque<FaultPeriod>& faultPeriods() const { return faultPeriods_; }
 
+    /// Starts the recording again if the wall clock was set back to `nowMs`, because its moments are times of
+    /// day. The events stay. It runs before anything is recorded.
+    void followClock(qint64 nowMs);
+
 signals:
+    void restarted();
     /// `count` events were appended. The oldest events may have been removed.
     void appended(int count);
 
@@ -75,6 +80,7 @@ private:
     };
 
     explicit History(SessionBridge& bridge);
+    void startRecording(qint64 nowMs);
     Moment nextMoment(qint64 timeMs);
     void touch(const std::vector<api::PartitionKey>& keys);
     void onEvents(const std::vector<api::Event>& events, quint64 dropped);

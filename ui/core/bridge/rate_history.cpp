@@ -25,7 +25,8 @@ void RateHistory::record() {
     for (const auto& [key, row] : all) {
         if (row.reported_ms == 0) continue; // It has not started yet.
         std::deque<RatePoint>& line = rates_[key.id];
-        if (!line.empty() && line.back().timeMs >= row.reported_ms) continue;
+        if (!line.empty() && line.back().timeMs > row.reported_ms) line.clear(); // The clock was set back.
+        if (!line.empty() && line.back().timeMs == row.reported_ms) continue;
 
         line.push_back({row.reported_ms, row.rate});
         // Keep one point before the window, so that the line starts at the left edge.

@@ -27,6 +27,11 @@ void Replay::leave(const SessionBridge& bridge) {
 Replay::Replay(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), history_(History::of(bridge)) {
     frameTimer_.setInterval(40);
     connect(&frameTimer_, &QTimer::timeout, this, [this] { advance(frameClock_.restart()); });
+
+    connect(&history_, &History::restarted, this, [this] {
+        goLive();
+        past_ = {};
+    });
 }
 
 QString Replay::disabledReason() const {

@@ -4,6 +4,7 @@
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/health.h"
+#include "ui/core/bridge/monotonic_time.h"
 #include "ui/core/style/format.h"
 
 namespace ui {
@@ -72,7 +73,7 @@ void FlowSources::setWindow(int seconds) {
 
 std::map<std::string, FlowGroup> FlowSources::groups() {
     SessionBridge& bridge = cluster_.bridge();
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = monotonicMs();
     const bool knowsLag = isKnown(bridge.cluster(), api::DataKind::offsets);
     GroupLags& lags = GroupLags::of(bridge);
     lags.update(now);

@@ -5,6 +5,7 @@
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/bridge/monotonic_time.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/lag_csv.h"
@@ -118,7 +119,7 @@ void GroupsPage::refresh() {
     if (isListPartial_) behind.add(std::nullopt);
 
     GroupLags& lags = GroupLags::of(cluster_.bridge());
-    lags.update(QDateTime::currentMSecsSinceEpoch());
+    lags.update(monotonicMs());
 
     for (api::Group& group : groups_) {
         const auto isAboutGroup = [&](const api::Problem& it) { return problemNamesGroup(it, group.id); };

@@ -4,12 +4,12 @@
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/bridge/monotonic_time.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
-#include <QDateTime>
 
 namespace ui {
 
@@ -202,8 +202,7 @@ ClusterTotals::ClusterTotals(SessionBridge& bridge, QWidget* parent) : StatStrip
         add(caption);
 
     connect(&bridge, &SessionBridge::partitionsChanged, this, [this](const auto& changed, const auto& gone) {
-        for (const auto* keys : {&changed, &gone})
-            forecaster_.sample(bridge_.rows(), *keys, QDateTime::currentMSecsSinceEpoch());
+        for (const auto* keys : {&changed, &gone}) forecaster_.sample(bridge_.rows(), *keys, monotonicMs());
     });
 }
 
@@ -226,7 +225,7 @@ void ClusterTotals::refresh() {
 
     const bool forecasts = moment.isLive() && rows.cluster.state == api::ClusterState::running;
     const api::DiskForecast forecast =
-        forecasts ? forecaster_.forecast(rows, moment.timeMs()) : api::DiskForecast();
+        forecasts ? forecaster_.forecast(rows, monotonicMs()) : api::DiskForecast();
     showStorageTotal(*this, totals, forecast);
     emit forecastChanged(forecasts ? forecastText(forecast) : QString());
 

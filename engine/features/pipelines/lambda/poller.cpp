@@ -155,8 +155,9 @@ private:
                            .attempts = step.attempts + 1,
                            .offsets = offset_ranges(step.records)};
 
+        const base::Instant started = clock_.now();
         AwsResult<Invocation> invocation = invoke(event);
-        batch.duration_ms = clock_.wall_ms() - batch.time;
+        batch.duration_ms = (clock_.now() - started) / std::chrono::milliseconds(1);
         if (!invocation) {
             if (stop_.stop_requested()) return;
             problem_ = unavailable_function_problem(invocation.error(), config_.function.arn);

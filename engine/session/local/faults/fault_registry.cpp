@@ -23,6 +23,7 @@ void FaultRegistry::add_fault(FaultRow fault) {
     fault.key = {next_key_++};
     fault.since_ms = clock_.wall_ms();
     faults_[fault.key] = fault;
+    started_[fault.key] = clock_.now();
     if (fault.kind == FaultKind::rule) aggregator_.request_capture()->arm(all());
 
     feed_.put(fault);
@@ -34,9 +35,22 @@ void FaultRegistry::clear_fault(api::FaultKey key) {
     if (found == faults_.end()) return;
     const FaultRow fault = found->second;
     faults_.erase(found);
+    started_.erase(key);
     if (fault.kind == FaultKind::rule) aggregator_.request_capture()->arm(all());
     feed_.remove(key);
     aggregator_.event(api::FaultLifted{fault});
+}
+
+void FaultRegistry::correct_start_times() {
+    constexpr std::int64_t tolerance_ms = 1000;
+    for (auto& [key, fault] : faults_) {
+        const std::int64_t age_ms = (clock_.now() - started_.at(key)) / std::chrono::milliseconds(1);
+        const base::TimestampMs since_ms = clock_.wall_ms() - age_ms;
+        if (std::abs(since_ms - fault.since_ms) < tolerance_ms) continue;
+
+        fault.since_ms = since_ms;
+        feed_.put(fault);
+    }
 }
 
 const FaultRow* FaultRegistry::find_for_node(FaultKind kind, api::NodeRef node) const {

@@ -26,6 +26,8 @@ public:
     /// Lifts the faults that keep the node down or frozen.
     void clear_node_faults(api::NodeRef node);
     void clear_all();
+    /// Keeps the age of each fault right after the wall clock was set. Call it periodically.
+    void correct_start_times();
 
 private:
     template <class Matches>
@@ -35,6 +37,7 @@ private:
     const base::Clock& clock_;
     ClusterStateAggregator& aggregator_;
     std::map<api::FaultKey, api::FaultRow> faults_;
+    std::map<api::FaultKey, base::Instant> started_;
     std::uint64_t next_key_ = 1;
 };
 
