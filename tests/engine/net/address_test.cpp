@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(plan->range, -1);
         QVERIFY(!plan->note.empty());
         QCOMPARE(plan->endpoints[0][0], Endpoint("127.0.0.1", 20092));
-        QCOMPARE(plan->endpoints[0][1], Endpoint("127.0.0.1", 20094));
+        QCOMPARE(plan->endpoints[0][1], Endpoint("127.0.0.1", 20093));
         QCOMPARE(plan->endpoints[1][0], Endpoint("127.0.0.1", 20102));
     }
     void planning_fails_when_no_address_is_free() {
