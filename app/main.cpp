@@ -26,6 +26,7 @@
 #include <QElapsedTimer>
 #include <algorithm>
 #include <array>
+#include <clocale>
 #include <string_view>
 
 using namespace Qt::StringLiterals;
@@ -85,6 +86,13 @@ bool isHelpOrVersion(int argc, char** argv) {
     });
 }
 
+/// Qt gives the C library the user's locale, in which "I" may have no lower case and "1.5" may be no number.
+/// The engine and its libraries process identifiers with it. The window formats with QLocale instead.
+void useNeutralCLocale() {
+    if (!std::setlocale(LC_CTYPE, "C.UTF-8")) std::setlocale(LC_CTYPE, "C");
+    for (const int category : {LC_NUMERIC, LC_TIME}) std::setlocale(category, "C");
+}
+
 void setApplicationIdentity() {
     QCoreApplication::setOrganizationName(u"Riparium"_s);
     QCoreApplication::setApplicationName(u"Riparium"_s);
@@ -109,6 +117,7 @@ int main(int argc, char** argv) {
     }
 
     QApplication app(argc, argv);
+    useNeutralCLocale();
     setApplicationIdentity();
     QGuiApplication::setDesktopFileName(u"org.riparium.Riparium"_s);
     ui::LogSource::instance().start(verbose ? base::log::Level::debug : base::log::Level::info);

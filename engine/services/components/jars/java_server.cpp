@@ -42,7 +42,7 @@ platform::CommandLine server_jvm(const std::string& java, const std::vector<std:
                                  const Settings& environment, const std::string& prefix) {
     platform::CommandLine command{{java, "-Xms32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                                    "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
-                                   "-Djava.awt.headless=true"},
+                                   "-Djava.awt.headless=true", "-Duser.language=en", "-Duser.country=US"},
                                   environment,
                                   {}};
 
