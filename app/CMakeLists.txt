@@ -1,10 +1,19 @@
+# Git appends to this log whenever the commit changes. An unpacked archive has none.
+execute_process(COMMAND git --git-dir=.git rev-parse --absolute-git-dir WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}"
+                OUTPUT_VARIABLE git_folder OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+file(GLOB git_log "${git_folder}/logs/HEAD")
+set(build_name "${CMAKE_CURRENT_BINARY_DIR}/build_name.cpp")
+add_custom_command(OUTPUT "${build_name}" DEPENDS ${git_log} WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}" VERBATIM
+                   COMMAND "${CMAKE_COMMAND}" "-DOUTPUT=${build_name}" -DVERSION=${PROJECT_VERSION} -P packaging/cmake/BuildName.cmake)
+add_library(riparium_build_name STATIC "${build_name}")
+
 # ripariumctl runs a cluster without a window; it links no Qt.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "ctl/*.cpp" "ctl/*.h")
 add_executable(ripariumctl ${sources} cluster_copy.cpp cluster_copy.h)
 target_include_directories(ripariumctl PRIVATE "${CMAKE_SOURCE_DIR}")
 target_compile_definitions(ripariumctl PRIVATE RIPARIUM_VERSION="${PROJECT_VERSION}")
 target_link_libraries(ripariumctl PRIVATE riparium_gateway riparium_external riparium_client riparium_workload riparium_scenarios
-                      lazy_readline)
+                      riparium_build_name lazy_readline)
 # Readline defines macros with common names, such as RETURN and whitespace.
 set_source_files_properties(ctl/features/sql/line_editor.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 riparium_batches(ripariumctl 60 session)
@@ -23,6 +32,6 @@ if(RIPARIUM_UI)
     riparium_moc(riparium)
     target_compile_definitions(riparium PRIVATE RIPARIUM_VERSION="${PROJECT_VERSION}")
     target_include_directories(riparium PRIVATE "${CMAKE_SOURCE_DIR}")
-    target_link_libraries(riparium PRIVATE riparium_ui riparium_gateway riparium_external Qt6::DBus)
+    target_link_libraries(riparium PRIVATE riparium_ui riparium_gateway riparium_external riparium_build_name Qt6::DBus)
     riparium_batches(riparium 60 widgets)
 endif()

@@ -2,6 +2,7 @@
 
 #include "app/account.h"
 #include "app/contexts.h"
+#include "app/crash_report.h"
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
 #include "app/keyring.h"
@@ -11,13 +12,13 @@
 #include "app/shell.h"
 #include "aws/types/riparium.h"
 #include "base/log.h"
-#include "platform/crash_handler.h"
 #include "platform/shutdown.h"
 #include "session/local/topology/document.h"
 #include "ui/core/models/log_source.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/language.h"
 #include "ui/core/style/theme.h"
+#include "ui/shell/help/crash_notice.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
@@ -102,7 +103,9 @@ void setApplicationIdentity() {
 } // namespace
 
 int main(int argc, char** argv) {
-    platform::install_crash_handlers("riparium");
+    const platform::CrashReportOptions crashReport = app::crash_report_options("riparium");
+    platform::install_crash_handlers(crashReport);
+
     QElapsedTimer since;
     since.start();
 
@@ -142,7 +145,11 @@ int main(int argc, char** argv) {
     if (verbose) new app::EventLoopGap(&shell);
 
     // Open clusters from the event loop, so that the window appears before any slow work.
-    QMetaObject::invokeMethod(&shell, [&shell] { shell.window().restoreSession(); }, Qt::QueuedConnection);
+    const auto restore = [&] {
+        shell.window().restoreSession();
+        ui::offerCrashReport(shell.window(), QString::fromStdString(crashReport.file));
+    };
+    QMetaObject::invokeMethod(&shell, restore, Qt::QueuedConnection);
     if (!arguments.document.isEmpty()) {
         QMetaObject::invokeMethod(
             &shell, [&shell, arguments] { shell.window().openDocument(arguments.document, arguments.start); },

@@ -1,11 +1,11 @@
 // Entry point of ripariumctl, which runs clusters, injects faults and manages topics. It links no Qt.
 
+#include "app/crash_report.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/container/container_folders.h"
 #include "app/ctl/kafka_tools/tools.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
-#include "platform/crash_handler.h"
 #include "platform/signals.h"
 
 #include <csignal>
@@ -49,7 +49,7 @@ int main(std::vector<std::string> words) {
 } // namespace ctl
 
 int main(int argc, char** argv) {
-    platform::install_crash_handlers("ripariumctl");
     ctl::replace_read_only_folders();
+    platform::install_crash_handlers(app::crash_report_options("ripariumctl"));
     return ctl::main({argv + 1, argv + argc});
 }

@@ -7,4 +7,4 @@ add_custom_command(OUTPUT "${embedded}" VERBATIM
     COMMAND "${CMAKE_COMMAND}" -D LIBRARY=late_clock.so -D "SOURCE=${embedded}" -P "${preload}/embed.cmake"
     DEPENDS "${preload}/late_clock_library.cpp" "${preload}/late_clock_file.h" "${preload}/embed.cmake")
 
-riparium_library(platform WITHOUT "${preload}" GENERATED "${embedded}" LINKS riparium_base PRIVATE_LINKS ${CMAKE_DL_LIBS})
+riparium_library(platform WITHOUT "${preload}" GENERATED "${embedded}" LINKS riparium_base PRIVATE_LINKS absl::symbolize ${CMAKE_DL_LIBS})

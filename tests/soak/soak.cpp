@@ -68,7 +68,7 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
 int main(int argc, char** argv) {
     if (argc > 2 && std::string_view(argv[1]) == "--load") return soak::load(argv[2]);
 
-    platform::install_crash_handlers("soak");
+    platform::install_crash_handlers({"soak"});
     const qint64 seconds = fromEnvironment("SOAK_SECONDS", 3600);
     const auto seed = static_cast<quint64>(fromEnvironment("SOAK_SEED", std::random_device()()));
 

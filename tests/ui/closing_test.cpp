@@ -212,6 +212,28 @@ private slots:
         f.window().openClusters().close(*f.window().currentCluster());
         QVERIFY(!app::showHidden(document, false));
     }
+    void a_crash_report_is_offered_until_it_is_dismissed() {
+        support::WindowFixture f;
+        QFile report(f.dir().filePath(u"riparium-crash.txt"_s));
+        const auto launch = [&] {
+            f.relaunch();
+            ui::offerCrashReport(f.window(), report.fileName());
+            return f.find<ui::Banner>("crashNotice");
+        };
+        QVERIFY(!launch());
+
+        QVERIFY(report.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+        report.write("Died of SIGSEGV");
+        ui::Banner* banner = launch();
+        QVERIFY(banner);
+        VERIFY_CONTAINS(banner->message(), report.fileName());
+
+        emit banner->dismissed();
+        QVERIFY(!launch());
+
+        QVERIFY(report.setFileTime(QDateTime::currentDateTime().addSecs(60), QFile::FileModificationTime));
+        QVERIFY(launch());
+    }
     void without_a_tray_the_window_explains_and_stays_in_the_task_bar() {
         support::WindowFixture f;
         f.openRunning();
@@ -328,3 +350,5 @@ private slots:
 
 RIPARIUM_TEST(ClosingTest)
 #include "closing_test.moc"
+#include "ui/core/widgets/banner.h"
+#include "ui/shell/help/crash_notice.h"

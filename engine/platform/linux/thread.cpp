@@ -1,5 +1,7 @@
 #include "platform/thread.h"
 
+#include "platform/crash_handler.h"
+
 #include <ctime>
 #include <pthread.h>
 #include <string>
@@ -19,6 +21,7 @@ std::chrono::nanoseconds read_cpu_clock(clockid_t id) {
 } // namespace
 
 void set_thread_name(std::string_view name) {
+    install_signal_stack();
     ::pthread_setname_np(::pthread_self(), std::string(name.substr(0, 15)).c_str());
 }
 
