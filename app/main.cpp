@@ -4,12 +4,12 @@
 #include "app/contexts.h"
 #include "app/crash_report.h"
 #include "app/event_loop_gap.h"
-#include "app/hidden_window.h"
 #include "app/keyring.h"
 #include "app/migration.h"
 #include "app/quit_on_signal.h"
 #include "app/sessions.h"
 #include "app/shell.h"
+#include "app/single_instance.h"
 #include "aws/types/riparium.h"
 #include "base/log.h"
 #include "platform/shutdown.h"
@@ -79,6 +79,12 @@ Arguments parse(const QCoreApplication& app) {
             parser.value(upstream)};
 }
 
+/// A process has one AWS account, and `ripariumctl run` ends its cluster when its command exits.
+bool needsOwnProcess(const Arguments& arguments) {
+    return !arguments.account.isEmpty() || !arguments.upstream.isEmpty() ||
+           qEnvironmentVariableIsSet("RIPARIUM_DATA_DIR");
+}
+
 // --help and --version must work without a display.
 bool isHelpOrVersion(int argc, char** argv) {
     static constexpr std::array asks{"-h", "--help", "--help-all", "-v", "--version"};
@@ -98,6 +104,17 @@ void setApplicationIdentity() {
     QCoreApplication::setOrganizationName(u"Riparium"_s);
     QCoreApplication::setApplicationName(u"Riparium"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(RIPARIUM_VERSION));
+}
+
+void openInitialClusters(app::Shell& shell, const Arguments& arguments) {
+    if (!arguments.account.isEmpty()) {
+        shell.window().openClusters().account().call(
+            aws::riparium::GetAccount(), &shell, {},
+            [&shell](const QString& why) { ui::showMessageBox(&shell.window(), u"Amazon MSK"_s, why); });
+    }
+
+    shell.window().restoreSession();
+    if (!arguments.document.isEmpty()) shell.window().openDocument(arguments.document, arguments.start);
 }
 
 } // namespace
@@ -126,7 +143,11 @@ int main(int argc, char** argv) {
     ui::LogSource::instance().start(verbose ? base::log::Level::debug : base::log::Level::info);
 
     const Arguments arguments = parse(app);
-    if (app::showHidden(arguments.document, arguments.start)) return 0;
+    auto instance = std::make_unique<app::SingleInstance>();
+    if (!needsOwnProcess(arguments) && instance->forward({arguments.document, arguments.start})) {
+        std::fputs("Riparium is already running, and shows a window.\n", stderr);
+        return 0;
+    }
 
     ui::style::startLanguage();
     ui::style::Theme::instance().start(app);
@@ -145,23 +166,16 @@ int main(int argc, char** argv) {
     if (verbose) new app::EventLoopGap(&shell);
 
     // Open clusters from the event loop, so that the window appears before any slow work.
-    const auto restore = [&] {
-        shell.window().restoreSession();
+    const auto finishStart = [&] {
+        openInitialClusters(shell, arguments);
         ui::offerCrashReport(shell.window(), QString::fromStdString(crashReport.file));
+        instance->serve(
+            [&](const auto& request) { app::showLaunchRequest(shell.window().windows(), request); });
     };
-    QMetaObject::invokeMethod(&shell, restore, Qt::QueuedConnection);
-    if (!arguments.document.isEmpty()) {
-        QMetaObject::invokeMethod(
-            &shell, [&shell, arguments] { shell.window().openDocument(arguments.document, arguments.start); },
-            Qt::QueuedConnection);
-    }
-    if (!arguments.account.isEmpty()) {
-        shell.window().openClusters().account().call(
-            aws::riparium::GetAccount(), &shell, {},
-            [&shell](const QString& why) { ui::showMessageBox(&shell.window(), u"Amazon MSK"_s, why); });
-    }
+    QMetaObject::invokeMethod(&shell, finishStart, Qt::QueuedConnection);
 
     const int code = QApplication::exec();
+    instance.reset();
     platform::begin_shutdown();
     return code;
 }

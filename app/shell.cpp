@@ -40,9 +40,7 @@ void Shell::show(std::unique_ptr<ui::MainWindow> window) {
     window->windows()
         .showOpenWindows(); // Show them first, because closing the last window quits the program.
 
-    hidden_.reset();
     window_ = std::move(window);
-    hidden_.emplace(*window_);
 
     connect(&window_->background(), &ui::Background::notificationNotShown, this, notifyDesktop);
 

@@ -2,11 +2,8 @@
 // thread.
 #pragma once
 
-#include "app/hidden_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_group.h"
-
-#include <optional>
 
 namespace app {
 
@@ -21,7 +18,6 @@ private:
     void show(std::unique_ptr<ui::MainWindow> window);
 
     std::unique_ptr<ui::MainWindow> window_;
-    std::optional<HiddenWindow> hidden_;
 };
 
 } // namespace app

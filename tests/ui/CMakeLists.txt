@@ -52,7 +52,7 @@ target_compile_definitions(riparium_real_window PRIVATE RIPARIUM_SOURCE_DIR="${C
                            RIPARIUM_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 target_link_libraries(riparium_real_window PUBLIC riparium_ui riparium_gateway riparium_external Qt6::Test)
 riparium_batches(riparium_real_window 16 widgets)
-target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h")
+target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/single_instance.cpp")
 target_link_libraries(ui_tests PRIVATE riparium_real_window)
 add_dependencies(ui_tests ripariumctl) # It runs the scenarios and labs.
 

@@ -1,4 +1,4 @@
-#include "app/hidden_window.h"
+#include "app/single_instance.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/shell/background.h"
@@ -156,41 +156,34 @@ private slots:
     }
     void a_second_launch_shows_the_hidden_window_and_opens_the_document() {
         support::WindowFixture f;
-        qputenv("XDG_RUNTIME_DIR", f.dir().path().toUtf8());
-        const app::HiddenWindow hidden(f.window());
 
         f.openRunning();
         const QString document = f.window().currentCluster()->document();
-        QVERIFY(!app::showHidden({}, false)); // It is visible, so a second window may open.
 
         f.window().background().setTrayCheckForTesting([] { return true; });
         f.window().background().hideWindow();
         f.window().navigator().go({QString(), u"welcome"_s, {}});
 
-        QVERIFY(app::showHidden(document, false));
+        app::showLaunchRequest(f.window().windows(), {document});
         QTRY_VERIFY(f.window().isVisible());
         QTRY_VERIFY(f.window().currentCluster());
-        QVERIFY(!app::showHidden({}, false));
+        QCOMPARE(f.window().windows().openWindows().size(), 1U);
     }
     void a_second_launch_restores_the_minimised_window() {
         support::WindowFixture f;
-        qputenv("XDG_RUNTIME_DIR", f.dir().path().toUtf8());
-        const app::HiddenWindow hidden(f.window());
         f.openRunning();
 
         f.window().background().setTrayCheckForTesting([] { return false; });
         f.window().background().hideWindow();
         QVERIFY(f.window().isMinimized());
 
-        QVERIFY(app::showHidden({}, false));
+        app::showLaunchRequest(f.window().windows(), {});
         QTRY_VERIFY(!f.window().isMinimized());
         QVERIFY(f.window().isVisible());
-        QVERIFY(!app::showHidden({}, false));
+        QCOMPARE(f.window().windows().openWindows().size(), 1U);
     }
     void a_document_that_is_open_in_a_window_is_shown_there_and_not_in_a_second_one() {
         support::WindowFixture f;
-        qputenv("XDG_RUNTIME_DIR", f.dir().path().toUtf8());
-        const app::HiddenWindow hidden(f.window());
         f.openRunning();
 
         const QString document = f.window().currentCluster()->document();
@@ -203,14 +196,15 @@ private slots:
             f.window().navigator().go({QString(), u"welcome"_s, {}});
             QVERIFY(!f.window().currentCluster());
 
-            QVERIFY(app::showHidden(name, false));
+            app::showLaunchRequest(f.window().windows(), {name});
             QTRY_VERIFY(f.window().currentCluster());
             QCOMPARE(f.window().openClusters().clusters().size(), std::size_t{1});
         }
 
-        QVERIFY(!app::showHidden(f.dir().filePath(u"other.riparium"_s), false));
-        f.window().openClusters().close(*f.window().currentCluster());
-        QVERIFY(!app::showHidden(document, false));
+        QCOMPARE(f.window().windows().openWindows().size(), 1U);
+
+        app::showLaunchRequest(f.window().windows(), {});
+        QCOMPARE(f.window().windows().openWindows().size(), 2U);
     }
     void a_crash_report_is_offered_until_it_is_dismissed() {
         support::WindowFixture f;

@@ -73,7 +73,6 @@ void Background::hideWindow() {
 
     window().hide();
     trayCheckTimer_.start();
-    emit hiddenChanged(true);
 }
 
 void Background::restoreWindow() {
@@ -82,7 +81,6 @@ void Background::restoreWindow() {
         trayCheckTimer_.stop();
         icon_.hide();
         QApplication::setQuitOnLastWindowClosed(true);
-        emit hiddenChanged(false);
     }
 
     window().setWindowState(window().windowState() & ~Qt::WindowMinimized);

@@ -38,7 +38,6 @@ public:
     QSystemTrayIcon& icon() { return icon_; }
 
 signals:
-    void hiddenChanged(bool hidden);
     /// Quit was chosen in the tray menu. The window has already been restored.
     void quitRequested();
     /// An alarm notification that could not be shown because there is no tray.

@@ -89,7 +89,6 @@ void WindowGroup::closeWindow(MainWindow& window) {
     window.hide();
     for (const auto& cluster : window.openClusters().clusters()) emit cluster->windowClosed();
     window.navigator().go({QString(), u"welcome"_s, {}}); // This page polls nothing.
-    emit windowStateChanged();
 }
 
 void WindowGroup::showOpenWindows() {
@@ -128,7 +127,6 @@ void WindowGroup::recordWindows() {
 
 void WindowGroup::onWindowStateChanged(MainWindow& window) {
     if (window.isActiveWindow() && isOpen(window.windowId())) setCurrent(window);
-    emit windowStateChanged();
 }
 
 void WindowGroup::updateRefreshRate() {

@@ -52,9 +52,6 @@ public:
     /// Drains the sessions as often as the most active window needs.
     void updateRefreshRate();
 
-signals:
-    void windowStateChanged();
-
 private:
     /// Creates the window if it does not exist yet.
     MainWindow& windowWithId(int id);
