@@ -12,6 +12,7 @@
 #include "app/single_instance.h"
 #include "aws/types/riparium.h"
 #include "base/log.h"
+#include "platform/bundle.h"
 #include "platform/shutdown.h"
 #include "session/local/topology/document.h"
 #include "ui/core/models/log_source.h"
@@ -136,6 +137,8 @@ int main(int argc, char** argv) {
         return 0;
     }
 
+    // The bundled GTK supplies only the theme. Its dialogs would need the host's image loaders.
+    QApplication::setAttribute(Qt::AA_DontUseNativeDialogs, platform::bundled_path("lib/qt6").has_value());
     QApplication app(argc, argv);
     useNeutralCLocale();
     setApplicationIdentity();

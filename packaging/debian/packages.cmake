@@ -10,8 +10,8 @@ set(CPACK_RIPARIUM_OPTIONAL_LIBRARIES "${CMAKE_BINARY_DIR}/optional-libraries.tx
 set(CPACK_DEBIAN_DEBUGINFO_PACKAGE ON)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_NAME riparium)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_DEPENDS
-    "ripariumctl (= ${PROJECT_VERSION}), libsecret-tools, qt6-qpa-plugins, libqt6svg6 (<< 6.7) | qt6-svg-plugins")
-set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ca-certificates, graphviz, tzdata, fonts-dejavu-core | fonts-inter")
+    "ripariumctl (= ${PROJECT_VERSION}), libsecret-tools, qt6-qpa-plugins, qt6-wayland, libqt6svg6 (<< 6.7) | qt6-svg-plugins")
+set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ca-certificates, graphviz, qt6-gtk-platformtheme, tzdata, fonts-dejavu-core | fonts-inter")
 string(CONCAT CPACK_DEBIAN_RIPARIUM_DESCRIPTION
     "Riparium runs Kafka-compatible brokers in several availability zones in one\n"
     "process. Any Kafka client on the machine can connect. This package contains\n"

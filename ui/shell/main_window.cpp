@@ -382,8 +382,7 @@ void MainWindow::runAction(const QString& id, ClusterContext* cluster) {
 
 void MainWindow::showPalette() {
     auto* palette = new CommandPalette(registry_, *openClusters_, currentCluster(), this);
-    palette->show(); // Not modal, so that a click outside closes it.
-    palette->activateWindow();
+    palette->show();
 }
 
 void MainWindow::showMessage(const QString& message) {

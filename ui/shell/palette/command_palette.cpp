@@ -32,7 +32,7 @@ constexpr int config_key_penalty = 8;
 
 CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openClusters,
                                ClusterContext* cluster, QWidget* window)
-    : QDialog(window, Qt::Dialog | Qt::FramelessWindowHint) {
+    : QDialog(window, Qt::Popup) { // On Wayland, only a popup can choose its position.
     setObjectName(u"commandPalette"_s);
     setWindowTitle(tr("Go to…"));
     setAccessibleName(tr("Go to"));
@@ -107,6 +107,8 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
     connect(list_, &QListWidget::itemClicked, this, &CommandPalette::accept);
 
     filter({});
+    queryEdit_->setFocus();
+
     const int width = std::min(window->width() - 80, fontMetrics().averageCharWidth() * 90);
     resize(width, std::min(window->height() - 120, fontMetrics().height() * 24));
     move(window->mapToGlobal(QPoint((window->width() - width) / 2, 64)));
@@ -282,8 +284,6 @@ void CommandPalette::filter(const QString& text) {
 }
 
 bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::WindowDeactivate && isVisible()) reject();
-
     if (watched == queryEdit_ && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Down || key == Qt::Key_Up || key == Qt::Key_PageDown || key == Qt::Key_PageUp) {
