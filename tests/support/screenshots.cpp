@@ -1,6 +1,5 @@
-// riparium_screenshots FOLDER FRAMES: takes the pictures of the README and the user guide, and saves the
-// frames of the README's animation in the folder FRAMES. The window runs without a display, on a real cluster
-// with load generators. tests/screenshots --docs builds and runs it.
+// riparium_screenshots FOLDER: takes the pictures of the user guide. The window runs without a display, on a
+// real cluster with load generators. tests/screenshots --docs builds and runs it.
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
@@ -61,9 +60,8 @@ QImage withPalette(const QImage& picture) {
 
 class Screenshots {
 public:
-    Screenshots(ui::MainWindow& window, ui::ClusterContext& cluster, const QString& folder,
-                const QString& frames)
-        : window_(window), cluster_(cluster), folder_(folder), frames_(frames) {}
+    Screenshots(ui::MainWindow& window, ui::ClusterContext& cluster, const QString& folder)
+        : window_(window), cluster_(cluster), folder_(folder) {}
 
     void takeAll() {
         waitUntil("the cluster to start", [this] { return cluster_.isRunning(); });
@@ -86,13 +84,12 @@ public:
 
         cluster_.go(u"home"_s);
         setPanel(Panel::expanded);
-        record(2);
         execute(api::CutAz{"b"});
-        record(14);
+        produceFor(14);
         save(u"az-outage.png"_s, Panel::expanded);
 
         execute(api::HealAz{"b"});
-        record(10);
+        produceFor(10);
         QSettings().setValue("dashboards/span"_L1, 60); // Seconds, so that the outage is easy to see.
         cluster_.go(u"dashboards"_s);
         produceFor(15);
@@ -142,17 +139,6 @@ private:
         });
     }
 
-    /// Saves two frames per second. The clock paces them, because the producer stalls in an outage.
-    void record(int seconds) {
-        const int end = frame_ + 2 * seconds;
-        QTimer pace;
-        QObject::connect(&pace, &QTimer::timeout, &window_, [this] {
-            window_.grab().save(frames_.filePath(QString::asprintf("%03d.bmp", frame_++)));
-        });
-        pace.start(500);
-        waitUntil("the frames", [&] { return frame_ >= end; });
-    }
-
     void setPanel(Panel panel) {
         const QString action = panel == Panel::expanded ? u"Expand the panel"_s : u"Collapse the panel"_s;
         for (auto* button : window_.findChildren<QAbstractButton*>())
@@ -172,11 +158,10 @@ private:
 
     ui::MainWindow& window_;
     ui::ClusterContext& cluster_;
-    QDir folder_, frames_;
-    int frame_ = 0;
+    QDir folder_;
 };
 
-void takeScreenshots(const QString& document, const QString& folder, const QString& frames) {
+void takeScreenshots(const QString& document, const QString& folder) {
     const ui::SessionFactory sessions = app::engineSessions();
     api::ClusterLayout layout = *api::preset("ha");
     layout.name = "shop";
@@ -189,14 +174,14 @@ void takeScreenshots(const QString& document, const QString& folder, const QStri
     window.show();
     ui::ClusterContext* cluster = window.openDocument(document, true);
     if (!cluster) throw std::runtime_error("Cannot open the cluster document");
-    Screenshots(window, *cluster, folder, frames).takeAll();
+    Screenshots(window, *cluster, folder).takeAll();
 }
 
 } // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 3) {
-        qWarning("Usage: riparium_screenshots FOLDER FRAMES");
+    if (argc != 2) {
+        qWarning("Usage: riparium_screenshots FOLDER");
         return 2;
     }
 
@@ -215,8 +200,7 @@ int main(int argc, char** argv) {
     ui::style::Theme::instance().setMode(ui::style::Theme::Mode::light);
 
     try {
-        takeScreenshots(home.filePath(u"shop.riparium"_s), QApplication::arguments().at(1),
-                        QApplication::arguments().at(2));
+        takeScreenshots(home.filePath(u"shop.riparium"_s), QApplication::arguments().at(1));
     } catch (const std::runtime_error& error) {
         qWarning("%s.", error.what());
         return 1;
