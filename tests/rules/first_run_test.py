@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Checks the steps of app/run with fakes: the disk space, the installation, the number of compilers and the build."""
 import runpy
+import shutil
 import signal
 import unittest
 
@@ -39,6 +40,28 @@ class Install(TinyProject):
         self.fake('apt-get', 'kill -INT 0')
         shown = self.call('setsid', 'env', '--default-signal=INT', 'tests/run', code=-signal.SIGINT)
         self.assertNotIn('could not', shown.lower())
+
+    def test_without_sudo_the_build_uses_conda_forge_and_installs_it_once(self):
+        self.fake('sudo', 'exit 1')
+        self.fake('micromamba', 'mkdir "$4"; echo "$6" >> created')
+        self.project('add_custom_target(ripariumctl)\nfile(WRITE prefix "$ENV{CMAKE_PREFIX_PATH}")')
+        self.write('build/quick/bin/ripariumctl', '#!/bin/sh\necho started\n').chmod(0o755)
+
+        self.assertIn('from conda-forge', self.call('app/run', '--version'))
+        self.assertEqual(self.call('app/run', '--version'), 'started\n')
+        self.assertEqual(self.read('created'), f'{self.root}/packaging/environment.yml\n')
+        self.assertEqual(self.read('prefix'), f'{self.root}/build/conda')
+
+    def test_a_failed_conda_environment_is_not_used(self):
+        self.fake('sudo', 'exit 1')
+        self.fake('micromamba', 'mkdir "$4"; echo nothing provides qt6-main; exit 1')
+        for _ in range(2):
+            self.assertIn('nothing provides', self.call('packaging/install', 'build', code=1))
+
+    def test_without_apt_and_conda_it_says_what_to_install(self):
+        for program in 'bash', 'cmp', 'dirname', 'sed':
+            (self.root / program).symlink_to(shutil.which(program))
+        self.assertRegex(self.call('packaging/install', 'build', code=1, PATH=self.root), 'build.txt.*\n.*micromamba')
 
     def test_a_small_disk_is_refused_before_anything_is_installed(self):
         self.fake('df', 'echo 500')

@@ -8,7 +8,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCRIPTS = ('app/run', 'tests/run', 'packaging/build', 'packaging/install', 'packaging/jobs', 'packaging/progress', 'packaging/space',
-           'packaging/cmake/CompilerJobs.cmake', 'CMakePresets.json', 'tests/groups.txt')
+           'packaging/activate', 'packaging/environment.yml', 'packaging/cmake/CompilerJobs.cmake', 'CMakePresets.json', 'tests/groups.txt')
 
 
 class TinyProject(unittest.TestCase):
