@@ -18,6 +18,8 @@ set(CMAKE_CXX_FLAGS_QUICK "-Og -DNDEBUG")
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Woverloaded-virtual
                     -Wimplicit-fallthrough -Wno-missing-field-initializers)
+# What a later Qt deprecates has no replacement in Qt 6.4, which Debian 12 has.
+add_compile_definitions(QT_WARN_DEPRECATED_UP_TO=0x060400)
 # Asserts name their file from the root of the sources: the same program wherever the clone lies.
 add_compile_options("-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=")
 # A compiler that collects no garbage below a GiB is a tenth faster. packaging/jobs allows for that memory.
