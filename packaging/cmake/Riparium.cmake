@@ -160,9 +160,23 @@ function(riparium_library name)
     target_link_libraries(riparium_${name} PUBLIC ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})
 endfunction()
 
+# riparium_test(NAME command ...): a test that runs without privileges, also if root starts it.
+function(riparium_test name)
+    add_test(NAME "${name}" COMMAND "${CMAKE_SOURCE_DIR}/tests/unprivileged" ${ARGN})
+endfunction()
+
+# riparium_root_test(NAME command ...): the test NAME_as_root, which needs root and has its own network namespace.
+function(riparium_root_test name)
+    add_test(NAME "${name}_as_root" COMMAND "${CMAKE_SOURCE_DIR}/tests/isolate" ${ARGN})
+    set_tests_properties("${name}_as_root" PROPERTIES LABELS root TIMEOUT 900)
+endfunction()
+
 # riparium_cluster_test(NAME command ...): a test that starts clusters. It gets its own network namespace. Where the system
-# allows none (RIPARIUM_ISOLATE is empty), such tests run one at a time.
+# allows none (RIPARIUM_ISOLATE is empty), such tests run one at a time. Only one named *_slow keeps root's privileges.
 function(riparium_cluster_test name)
+    if(NOT name MATCHES "_slow$")
+        list(PREPEND ARGN "${CMAKE_SOURCE_DIR}/tests/unprivileged")
+    endif()
     add_test(NAME "${name}" COMMAND ${RIPARIUM_ISOLATE} ${ARGN})
     if(NOT RIPARIUM_ISOLATE)
         set_tests_properties("${name}" PROPERTIES RESOURCE_LOCK clusters)
@@ -205,7 +219,7 @@ function(riparium_tests)
         if(ARG_CLUSTERS)
             riparium_cluster_test("${folder}/${stem}" "$<TARGET_FILE:${program}>" ${stem})
         else()
-            add_test(NAME "${folder}/${stem}" COMMAND ${program} ${stem})
+            riparium_test("${folder}/${stem}" "$<TARGET_FILE:${program}>" ${stem})
         endif()
         set_tests_properties("${folder}/${stem}" PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
                              SKIP_REGULAR_EXPRESSION " 0 failed, [1-9][0-9]* skipped" ENVIRONMENT "${ARG_ENVIRONMENT}")

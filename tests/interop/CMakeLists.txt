@@ -24,6 +24,12 @@ set(online_tests ${plugin_tests} karapace_slow test_libraries_slow
                  avro_slow components_slow dead_letters_slow external_kafka_slow flink_spark_slow glue_slow msk_sdks
                  serializers_slow image_slow release_slow scenario_report_slow sql_clients_slow terraform_slow tiered_differential_slow
                  tiered_s3_slow wheel_slow pairs_slow compose_slow stack_tools_slow)
+# These act as another user, mount a disk, make network interfaces or listen on all addresses. The first list needs root for all
+# of its cases, and the second only for those with @needs_root (harness/root.py).
+set(root_tests container container_network network_access other_user several_brokers)
+set(partly_root_tests cluster_account ctl_conventions forwarding helper_identity lambda revocation serve)
+# These start the desktop program.
+set(window_tests desktop)
 
 file(GLOB interop_tests CONFIGURE_DEPENDS "*/*_test.py")
 foreach(file ${interop_tests})
@@ -33,7 +39,19 @@ foreach(file ${interop_tests})
     get_filename_component(feature "${folder}" NAME)
     set(test "interop/${feature}/${name}")
 
-    if(name IN_LIST online_tests)
+    if(name IN_LIST root_tests OR name IN_LIST partly_root_tests)
+        set(cases -k test_as_root_)
+        if(name IN_LIST root_tests)
+            set(cases)
+        endif()
+        riparium_root_test(${test} "${run}" "${file}" ${cases})
+        set_tests_properties(${test}_as_root PROPERTIES ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin"
+                             FIXTURES_REQUIRED interop_dependencies FAIL_REGULAR_EXPRESSION "Ran 0 tests")
+    endif()
+
+    if(name IN_LIST root_tests OR (name IN_LIST window_tests AND NOT RIPARIUM_UI))
+        continue()
+    elseif(name IN_LIST online_tests)
         add_test(NAME ${test} COMMAND "${run}" "${file}")
         set_tests_properties(${test} PROPERTIES RESOURCE_LOCK clusters COST 800)
     else()

@@ -4,7 +4,7 @@ file(GLOB poms CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/engine/java/*/pom.xml")
 foreach(pom ${poms})
     get_filename_component(folder "${pom}" DIRECTORY)
     get_filename_component(module "${folder}" NAME)
-    add_test(NAME "java/${module}" COMMAND mvn --batch-mode --no-transfer-progress --file "${pom}" -DfailIfNoTests
-             "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" test)
+    riparium_test("java/${module}" mvn --batch-mode --no-transfer-progress --file "${pom}" -DfailIfNoTests
+                  "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" test)
     set_tests_properties("java/${module}" PROPERTIES LABELS java COST 900 TIMEOUT 1800 RESOURCE_LOCK maven)
 endforeach()

@@ -1,29 +1,29 @@
 # The rules of the source, and the proof that they find what is planted.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-add_test(NAME rules/source COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/rules.py" "${CMAKE_SOURCE_DIR}")
-add_test(NAME rules/self COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/rules_test.py")
-add_test(NAME rules/runner COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runner_test.py")
-add_test(NAME rules/first_run COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/first_run_test.py")
-add_test(NAME rules/config_keys COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/config_keys.py")
-add_test(NAME rules/translations COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/translations.py")
-add_test(NAME rules/test_slots COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/test_slots.py" "${CMAKE_BINARY_DIR}/moc")
+riparium_test(rules/source "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/rules.py" "${CMAKE_SOURCE_DIR}")
+riparium_test(rules/self "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/rules_test.py")
+riparium_test(rules/runner "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runner_test.py")
+riparium_test(rules/first_run "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/first_run_test.py")
+riparium_test(rules/config_keys "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/config_keys.py")
+riparium_test(rules/translations "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/translations.py")
+riparium_test(rules/test_slots "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/test_slots.py" "${CMAKE_BINARY_DIR}/moc")
 set_tests_properties(rules/source rules/self rules/test_slots rules/runner rules/first_run rules/config_keys rules/translations
                      PROPERTIES LABELS rules TIMEOUT 300)
-add_test(NAME rules/format COMMAND "${CMAKE_SOURCE_DIR}/tests/format" --check)
+riparium_test(rules/format "${CMAKE_SOURCE_DIR}/tests/format" --check)
 set_tests_properties(rules/format PROPERTIES LABELS rules TIMEOUT 900 SKIP_RETURN_CODE 77 RESOURCE_LOCK maven)
 
 if(RIPARIUM_UI AND CMAKE_GENERATOR STREQUAL Ninja)
-    add_test(NAME rules/groups COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/groups_test.py" "${CMAKE_BINARY_DIR}")
+    riparium_test(rules/groups "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/groups_test.py" "${CMAKE_BINARY_DIR}")
     set_tests_properties(rules/groups PROPERTIES LABELS rules TIMEOUT 300)
 endif()
 
 # Each shard is a group of tests/groups.txt.
 set(shards 4)
 foreach(shard RANGE 1 ${shards})
-    add_test(NAME rules/alone_${shard} COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/alone.py" "${CMAKE_SOURCE_DIR}")
+    riparium_test(rules/alone_${shard} "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/alone.py" "${CMAKE_SOURCE_DIR}")
     set_tests_properties(rules/alone_${shard} PROPERTIES LABELS alone)
 
-    add_test(NAME rules/tidy_${shard} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tidy.py" "${CMAKE_BINARY_DIR}")
+    riparium_test(rules/tidy_${shard} "${CMAKE_CURRENT_SOURCE_DIR}/tidy.py" "${CMAKE_BINARY_DIR}")
     set_tests_properties(rules/tidy_${shard} PROPERTIES LABELS slow SKIP_RETURN_CODE 77)
 
     set_tests_properties(rules/alone_${shard} rules/tidy_${shard} PROPERTIES TIMEOUT 3600 RUN_SERIAL ON

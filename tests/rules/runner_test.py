@@ -47,6 +47,23 @@ class Runner(TinyProject):
         self.assertEqual(self.run_tests(unit=77)[0], '1 passed, 0 failed')
         self.assertEqual(self.run_tests(unit=77, ci='true', code=1)[0], '1 passed, 1 failed')
 
+    def test_an_ordinary_user_runs_the_tests_that_need_root_only_on_request_or_in_ci(self):
+        self.project(PROJECT + 'add_test(mount_as_root printenv SUDO_USER)\nset_tests_properties(mount_as_root PROPERTIES LABELS root)')
+        self.fake('unshare', 'exit 1')
+        self.fake('sudo', '[ $1 = chown ] || { shift 2; SUDO_USER=ann "$@"; }')
+
+        self.assertEqual(self.run_tests()[0], '2 passed, 0 failed')
+        self.assertEqual(self.run_tests('-L', 'root')[0], '1 passed, 0 failed')
+        self.assertEqual(self.run_tests(ci='true')[0], '3 passed, 0 failed')
+
+        self.fake('sudo', 'exit 1')
+        self.assertEqual(self.run_tests(ci='true', code=1)[0], '2 passed, 1 failed')
+
+    def test_a_test_has_no_network_privilege(self):
+        cap_net_admin = 1 << 12
+        capabilities = self.call('grep', 'CapEff', '/proc/self/status').split()[1]
+        self.assertFalse(int(capabilities, 16) & cap_net_admin, 'run this file through CTest or tests/unprivileged')
+
     def test_a_warning_fails_only_in_ci_with_the_reference_compiler(self):
         self.project(PROJECT + 'add_custom_target(step ALL echo a.cpp:1:1: warning: unused)')
         for version, ci, failures in (12, '', 0), (13, 'true', 0), (12, 'true', 1):

@@ -22,6 +22,7 @@ from botocore import auth, awsrequest, credentials
 from harness.forwarding import cluster_in, send
 from harness.impostors import MADE_UP_KEYS, OTHER_UID, RELAY
 from harness.raw_client import ctl_output
+from harness.root import needs_root
 from harness.server import CTL, Folder
 from harness.waiting import until
 
@@ -332,8 +333,8 @@ class Forwarding(unittest.TestCase):
         for service in 'sqs', 'kafka':
             self.assert_forwarded(service == 'sqs', 'pipes', 'POST', '/v1/pipes/p', json.dumps({'Source': f'arn:aws:{service}:r:0:x'}).encode())
 
-    @unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
-    def test_another_user_of_the_machine_cannot_deploy_code_even_with_the_roots_key(self):
+    @needs_root
+    def test_as_root_another_user_of_the_machine_cannot_deploy_code_even_with_the_roots_key(self):
         def call_as_other_user(service, operation, **parameters):
             relay = self.enterContext(subprocess.Popen([sys.executable, '-I', '-c', RELAY, *self.account.endpoint[7:].split(':')],
                                                        user=OTHER_UID, cwd='/', stdout=subprocess.PIPE))

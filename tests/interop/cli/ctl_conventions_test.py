@@ -11,6 +11,7 @@ import unittest
 from unittest import mock
 
 from harness.ctl_case import CtlTest
+from harness.root import needs_root
 from harness.server import CTL, Folder, Server, serve, temporary_state_dir
 from harness.waiting import attempts
 
@@ -190,7 +191,8 @@ class Selection(CtlTest):
         self.assertIn(' running ', self.ctl('run --preset single --', CTL, 'cluster', 'ls').stdout)
         self.assertEqual(os.listdir(pathlib.Path(os.environ['XDG_STATE_HOME'], 'riparium/clusters')), [])
 
-    def test_a_folder_that_another_user_has_recreated_is_ignored(self):
+    @needs_root
+    def test_as_root_a_folder_that_another_user_has_recreated_is_ignored(self):
         with self.server('taken'):
             pass
         with socket.socket(socket.AF_UNIX) as impostor:
@@ -198,9 +200,8 @@ class Selection(CtlTest):
             impostor.listen()
 
             nodes = self.folder / 'taken/nodes.json'
-            if os.geteuid() == 0:
-                os.chown(nodes, OTHER_UID, OTHER_UID)
-                self.assertEqual(self.states(), {})
+            os.chown(nodes, OTHER_UID, OTHER_UID)
+            self.assertEqual(self.states(), {})
 
             nodes.unlink()
             os.mkfifo(nodes)

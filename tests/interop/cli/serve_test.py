@@ -12,6 +12,7 @@ import unittest
 from harness import clients
 from harness.control import status
 from harness.refusals import refused, snapshot
+from harness.root import needs_root
 from harness.server import CTL, Folder, Server, temporary_state_dir
 
 RECORDS = [(b'k%d' % number, b'v', []) for number in range(100)]
@@ -151,13 +152,11 @@ class Serve(unittest.TestCase):
         self.assertEqual(meta.read_text(), 'version=1\nnode.id=many\n')
 
     def mount_small_disk(self):
-        mounted = subprocess.run(['mount', '-t', 'tmpfs', '-o', 'size=24m', 'tmpfs', self.folder], capture_output=True,
-                                 check=False)
-        if mounted.returncode != 0:
-            self.skipTest('mounting a small tmpfs is not permitted here')
+        subprocess.check_call(['mount', '-t', 'tmpfs', '-o', 'size=24m', 'tmpfs', self.folder])
         self.addCleanup(subprocess.run, ['umount', '-l', self.folder], check=True)
 
-    def test_a_start_on_a_nearly_full_disk_fails_only_if_it_cannot_store_a_changed_password(self):
+    @needs_root
+    def test_as_root_a_start_on_a_nearly_full_disk_fails_only_if_it_cannot_store_a_changed_password(self):
         self.mount_small_disk()
         file, filler = (pathlib.Path(self.folder, name) for name in ('a.json', 'filler'))
         users = [{'name': f'{number:0200}', 'password_env': 'PASSWORD'} for number in range(140)]  # Their credentials exceed the free space.
@@ -171,7 +170,8 @@ class Serve(unittest.TestCase):
 
         self.assertIn('Cannot change the password', refused(file, env=os.environ | {'PASSWORD': 'changed'}))
 
-    def test_a_full_disk_rejects_writes_and_serves_reads(self):
+    @needs_root
+    def test_as_root_a_full_disk_rejects_writes_and_serves_reads(self):
         self.mount_small_disk()
         with Server('--preset', 'single', '--data-dir', self.folder) as running:
             clients.create_topic(running, 'full', 1)

@@ -1,6 +1,6 @@
 """Starts, stops and kills a `ripariumctl serve` process for tests.
 
-RIPARIUM_BIN names the folder of the executables. The default is that of the release preset.
+RIPARIUM_BIN names the folder of the executables. The default is that of the preset `quick`.
 """
 import atexit
 import contextlib

@@ -15,6 +15,7 @@ from harness import registries
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from botocore.exceptions import ClientError
 from harness.raw_client import first_connection
+from harness.root import needs_root
 from harness.server import CTL, Folder, Server, ripariumctl, run_cli
 from harness.test_libraries import REAL_AWS, SUITES
 from harness.waiting import until
@@ -148,8 +149,8 @@ class ClusterAccount(unittest.TestCase):
         with account() as server:
             self.assertIn("needs the cluster's own AWS account", kafka(server).describe_cluster(ClusterArn=arn)['ClusterInfo']['StateInfo']['Message'])
 
-    @unittest.skipUnless([name for _, name in socket.if_nameindex()] == ['lo'], 'it listens on all addresses, so it needs tests/isolate')
-    def test_in_a_container_the_token_is_the_root_key(self):
+    @needs_root
+    def test_as_root_in_a_container_the_token_is_the_root_key(self):
         arguments = '--container', '--preset', 'single', '--aws', '--data-dir', self.folder / 'data'
         self.assertIn('needs RIPARIUM_TOKEN', ripariumctl('serve', *arguments, code=1))
 

@@ -15,6 +15,7 @@ from harness import aws
 from harness.impostors import IMPOSTOR, OTHER_UID, WRONG_CLUSTER, run_python, unrelated_server
 from harness.lambda_case import PROVISIONED, TRUST, MappingTest, create_cluster, values_of
 from harness.raw_client import TIMEOUT, ctl_output
+from harness.root import needs_root
 from harness.server import CTL, Folder, temporary_state_dir
 from harness.waiting import until
 
@@ -319,8 +320,8 @@ class Plaintext(MappingTest):
             self.account.process.terminate()
             self.assertEqual(self.account.process.wait(9), 0)  # Less than the session timeout.
 
-    @unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
-    def test_nothing_is_sent_to_another_user_at_the_address_of_a_dead_broker(self):
+    @needs_root
+    def test_as_root_nothing_is_sent_to_another_user_at_the_address_of_a_dead_broker(self):
         with Folder() as folder, aws.Account(folder) as self.account:
             self.kafka, self.arn = self.account.kafka, create_cluster(self.account, 'victim', **aws.PLAIN)
             self.brokers = self.account.brokers(self.arn)

@@ -10,6 +10,7 @@ import urllib.parse
 from harness import streaming_sql
 from harness.impostors import IMPOSTOR, OTHER_UID, run_python
 from harness.kafka_connect import ConnectServer
+from harness.root import needs_root
 from harness.server import HELPER_MARKS, RLIMIT_LOCKS, Folder, as_helper, temporary_state_dir
 from harness.waiting import until
 
@@ -60,8 +61,8 @@ class HelperIdentity(unittest.TestCase):
             for port, path in (8081, '/subjects'), (8083, '/'), (8088, '/info'):
                 self.assertEqual(status(f'http://{host}:{port}', path), '200')
 
-    @unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
-    def test_nothing_is_sent_to_another_user_at_the_address_of_a_dead_broker_or_worker(self):
+    @needs_root
+    def test_as_root_nothing_is_sent_to_another_user_at_the_address_of_a_dead_broker_or_worker(self):
         self.cluster.ctl('broker', 'kill', '1')
         try:
             self.assertEqual(run_python(IMPOSTOR, *self.cluster.address(), 30, OTHER_UID), b'')

@@ -30,7 +30,6 @@ print(listener.accept()[0].recv(100), flush=True)
 """
 
 
-@unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
 class OtherUser(unittest.TestCase):
     @classmethod
     def setUpClass(cls):

@@ -12,6 +12,7 @@ from harness import aws, aws_emulator
 from harness.aws import expect_error
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from harness.raw_client import RawConnection, ctl_output
+from harness.root import needs_root
 from harness.server import Folder, Server
 from harness.vpc import Vpc, permission
 from harness.waiting import until, until_equal
@@ -231,8 +232,8 @@ class Credentials(unittest.TestCase):
 
 
 class ContainerToken(unittest.TestCase):
-    @unittest.skipUnless([name for _, name in socket.if_nameindex()] == ['lo'], 'it listens on all addresses, so it needs tests/isolate')
-    def test_a_replaced_token_is_refused_with_and_without_the_account(self):
+    @needs_root
+    def test_as_root_a_replaced_token_is_refused_with_and_without_the_account(self):
         arguments = '--container', '--preset', 'single', '--listeners', 'iam', '--data-dir', self.enterContext(Folder())
         first, second = 'a' * 16, 'b' * 16
         keys = {'AWS_ACCESS_KEY_ID': 'riparium', 'AWS_SECRET_ACCESS_KEY': first}
