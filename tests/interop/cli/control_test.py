@@ -166,7 +166,7 @@ class Control(unittest.TestCase):
             self.assertIn('broker 2: power lost\n', text)
             self.assertIn('broker 3: disk full\n', text)
             self.assertIn('link a -> c: 20 ms late, loses 5%\n', text)
-            self.assertNotRegex(text, '[a-z]_[a-z]')
+            self.assertNotRegex(text.replace(self.folder, ''), '[a-z]_[a-z]')
 
             table = text[text.index('PARTITION'):].splitlines()[1:8]
             self.assertEqual(sorted(line.split()[0] for line in table),
