@@ -9234,14 +9234,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ClientsCard</name>
     <message>
-        <source>Clients connect to</source>
-        <translation>Client kết nối tới</translation>
-    </message>
-    <message>
-        <source>bootstrap servers</source>
-        <translation>máy chủ bootstrap</translation>
-    </message>
-    <message>
         <source>Security</source>
         <translation>Bảo mật</translation>
     </message>
@@ -9258,8 +9250,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>giao thức 4.x, với mặc định của MSK</translation>
     </message>
     <message>
-        <source>If these addresses are taken, the next free ones are used. The Overview page shows them.</source>
-        <translation>Nếu các địa chỉ này đã được dùng, các địa chỉ trống kế tiếp sẽ được chọn. Trang Tổng quan hiển thị chúng.</translation>
+        <source>Clients</source>
+        <translation>Client</translation>
     </message>
 </context>
 <context>
@@ -12983,6 +12975,17 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::CrashNotice</name>
+    <message>
+        <source>Riparium crashed. You can attach %1 to a bug report. It has no records or secrets, and was not sent anywhere.</source>
+        <translation>Riparium đã gặp sự cố. Bạn có thể đính kèm %1 vào báo cáo lỗi. Tệp này không chứa bản ghi hay bí mật nào, và không được gửi đi đâu.</translation>
+    </message>
+    <message>
+        <source>Open report</source>
+        <translation>Mở báo cáo</translation>
+    </message>
+</context>
+<context>
     <name>ui::CreateTopicDialog</name>
     <message>
         <source>Create topic</source>
@@ -13313,10 +13316,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Tệp chỉ chứa các chuỗi đang hiển thị. “%1” còn %2 chuỗi khác bị bỏ qua.</translation>
     </message>
     <message>
-        <source>Each running broker serves /metrics on ports 11001 and 11002.</source>
-        <translation>Mỗi broker đang chạy phục vụ /metrics ở cổng 11001 và 11002.</translation>
-    </message>
-    <message>
         <source>Prometheus cannot scrape while open monitoring is disabled.</source>
         <translation>Prometheus không thể thu thập khi giám sát mở đang tắt.</translation>
     </message>
@@ -13373,6 +13372,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Reset layout</source>
         <translation>Đặt lại bố cục</translation>
+    </message>
+    <message>
+        <source>Each running broker serves /metrics. The scrape file has the addresses.</source>
+        <translation>Mỗi broker đang chạy đều phục vụ /metrics. Các địa chỉ có trong tệp scrape.</translation>
     </message>
 </context>
 <context>
@@ -13975,10 +13978,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>This cluster also answers on localhost:9092, the default of most clients.</source>
         <translation>Cluster này cũng trả lời tại localhost:9092, địa chỉ mặc định của hầu hết client.</translation>
-    </message>
-    <message>
-        <source>This cluster also answers on localhost:9092 while it is running.</source>
-        <translation>Khi đang chạy, cluster này cũng trả lời tại localhost:9092.</translation>
     </message>
     <message>
         <source>Answer on localhost:9092</source>
@@ -26347,10 +26346,6 @@ phút vừa qua</translation>
     <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
-    </message>
-    <message>
-        <source>The sample writes 50 records a second to %1. Its consumer group slow-reports handles only about 30, on purpose, so that you can watch its lag grow.</source>
-        <translation>Mẫu ghi 50 bản ghi mỗi giây vào %1. Consumer group slow-reports của nó cố ý chỉ xử lý khoảng 30, để bạn quan sát độ trễ tăng dần.</translation>
     </message>
     <message>
         <source>The topics orders and sample-orders already exist. Start a producer for one instead.</source>
