@@ -1,10 +1,10 @@
-"""Checks that data that was unsynced when a broker was killed is synced after its restart."""
+"""Checks when data is synced, by what survives a power loss."""
 import pathlib
 import unittest
 
 from harness.raw_client import ctl_output
 from harness.server import Folder, Server
-from harness.waiting import until
+from harness.waiting import attempts, until
 
 
 class Recovery(unittest.TestCase):
@@ -21,6 +21,21 @@ class Recovery(unittest.TestCase):
             ctl_output(data, 'power-loss', '--yes')
             ctl_output(data, 'heal')
             self.assertEqual(ctl_output(data, 'consume', 'orders').split(), ['one', 'two'])
+
+    def test_a_short_flush_ms_syncs_a_log_before_one_that_was_written_earlier(self):
+        with Server('--preset', 'single') as server:
+            server.ctl('topic', 'create', 'ordinary:1')
+            server.ctl('topic', 'create', 'prompt:1', '-c', 'flush.ms=0')
+
+            for attempt, _ in enumerate(attempts('only the later record survives a power loss', 120)):
+                for topic in 'ordinary', 'prompt':
+                    server.ctl('produce', topic, stdin=f'{attempt}\n')
+                server.ctl('power-loss', '--yes')
+                server.ctl('heal')
+
+                kept = [topic for topic in ('ordinary', 'prompt') if str(attempt) in server.ctl('consume', topic).split()]
+                if kept == ['prompt']:
+                    break
 
 
 if __name__ == '__main__':
