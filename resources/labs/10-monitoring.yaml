@@ -220,7 +220,7 @@ steps:
       - run: metrics open
     measure:
       - label: Open this in a browser
-        shell: echo "http://${KAFKA_BOOTSTRAP_SERVERS%%:*}:11001/metrics"
+        shell: ripariumctl metrics export prometheus | sed -n 's|.*targets.*"\(.*\)".*|http://\1/metrics|p' | sed -n 1p
 
   - title: Find the cause in the logs
     text: >-
