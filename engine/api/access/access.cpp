@@ -113,7 +113,8 @@ EntryPoint service_entry(const ServiceStatus& service, const std::string& url, c
         entry.authentication = cluster.features.get<SchemaRegistryRow>().authentication;
         entry.rights = Rights::schemas;
         const auto port = static_cast<std::uint16_t>(std::atoi(url.c_str() + (url.rfind(':') + 1)));
-        apply_firewall(entry, *cluster.security.access, {port});
+        constexpr std::uint16_t standard_port = 8081;
+        apply_firewall(entry, *cluster.security.access, {is_local ? standard_port : port});
     }
     return entry;
 }

@@ -1,6 +1,7 @@
 """Every feature works when the nodes share 127.0.0.1, and every address that is printed really listens."""
 import json
 import re
+import shutil
 import socket
 import subprocess
 import unittest
@@ -36,7 +37,10 @@ class SharedAddress(unittest.TestCase):
         other = self.enterContext(socket.socket())
         other.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         other.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, b'lo')
-        other.bind(('', 9092))
+        try:
+            other.bind(('', 9092))
+        except OSError:
+            self.skipTest('Another program uses port 9092.')
         other.listen()
         self.data = self.enterContext(Folder())
 
@@ -54,7 +58,8 @@ class SharedAddress(unittest.TestCase):
             after = self.listeners()
             self.assertEqual(after | before, after)
 
-        with Server('--preset', 'ha'), Server('--data-dir', self.data):
+        copy = shutil.copytree(self.data, self.enterContext(Folder()), dirs_exist_ok=True)
+        with Server('--preset', 'ha'), Server('--data-dir', copy), Server('--data-dir', self.data):
             self.assertEqual(self.listeners(), after)
             self.assertEqual(len({address for address in ','.join(after.values()).split(',') if connects(address)}), 12)
 
@@ -67,8 +72,9 @@ class SharedAddress(unittest.TestCase):
                 until(lambda: page(f'http://{target}/metrics'), target)
 
     def test_faults_and_network_rules_apply_as_on_separate_addresses(self):
-        with Server('--preset', 'ha') as server:
-            server.ctl('firewall', 'set', '127.0.0.0/8:9092')
+        with Server('--preset', 'ha', '--schema-registry') as server:
+            server.ctl('firewall', 'set', '127.0.0.0/8:8081-9092')
+            self.assertEqual(json.loads(page(server.ready['schema_registry'] + '/subjects')), [])
             subprocess.run(['kcat', '-L', '-m', '30', '-b', server.bootstrap], capture_output=True, check=True)
 
             in_az_b = server.bootstrap.split(',')[1]

@@ -52,8 +52,11 @@ base::Result<std::uint16_t> Server::listen(const net::Endpoint& endpoint, const 
     options.max_body_bytes = max_request_bytes;
     options.handle_too_large = true;
     options.tls = access.tls;
-    options.admit = [rules = access.network_rules](const http::Request& request) {
-        return !rules || rules->admit(net::source_address(request.remote), request.local.port);
+
+    // As for the brokers, network rules name the standard port of a listener that is not public.
+    const std::uint16_t firewall_port = endpoint.host.starts_with("127.") ? default_port : endpoint.port;
+    options.admit = [rules = access.network_rules, firewall_port](const http::Request& request) {
+        return !rules || rules->admit(net::source_address(request.remote), firewall_port);
     };
 
     base::Result<std::uint16_t> port;

@@ -23,6 +23,10 @@ std::vector<std::int32_t> own_ranges(const AddressQuery& request) {
     return own;
 }
 
+std::int32_t reservation_of_plan(const net::AddressPlan& plan) {
+    return net::reservation_of(plan.endpoints.at(0).at(0));
+}
+
 /// Avoids the `recent` ranges, whose clients may still be running. If no other range is free, it gives up the
 /// older half of them, and so on.
 Result<net::AddressPlan> plan_new_addresses(const std::vector<net::AddressRequest>& requests,
@@ -48,18 +52,18 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
 
     Addresses found;
     const KnownAddresses& known = request.force_new ? none : request.known;
-    if (auto same = previous_port_plan(request.layout, request.controllers, known)) {
-        found.plan = std::move(*same);
-        found.occupied_endpoint = net::first_endpoint_in_use(found.plan, can_bind);
-        return found;
-    }
-
+    const auto previous_ports = previous_port_plan(request.layout, request.controllers, known);
     const auto requests = address_requests(request.layout, request.controllers, known);
     const auto own = own_ranges(request);
     const auto recent = registry.recently_used(base::SystemClock().wall_ms());
     Result<net::AddressPlan> plan = net::AddressPlan();
 
     registry.reserve_range(request.folder, [&](const std::set<std::int32_t>& others) {
+        if (previous_ports && !others.contains(reservation_of_plan(*previous_ports))) {
+            plan = *previous_ports;
+            return reservation_of_plan(*plan);
+        }
+
         for (const std::int32_t range : own) {
             if (request.force_new || others.contains(range)) continue;
             plan = net::plan_in_range(requests, range);
@@ -72,7 +76,7 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
             const bool owned = others.contains(reservation) || std::ranges::count(own, reservation) > 0;
             return !owned && can_bind(endpoint);
         });
-        return plan ? net::reservation_of(plan->endpoints.at(0).at(0)) : 0;
+        return plan ? reservation_of_plan(*plan) : 0;
     });
 
     if (!plan) return plan.error();
