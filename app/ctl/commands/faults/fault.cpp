@@ -170,7 +170,7 @@ Commands fault_commands() {
          Target::local_cluster,
          power_loss,
          {yes_option},
-         "The nodes die and lose unsynced data, which is the last 100 ms of records. "
+         "The nodes die and lose unsynced data, which is the last second of records. "
          "Acknowledged records are lost too if all their replicas lose power.\n"
          "  ripariumctl power-loss b"},
 

@@ -68,7 +68,7 @@ void LogManager::on_appended(Partition& partition) {
 void LogManager::forget(Partition& partition) {
     ordinary_batch_.partitions.erase(&partition);
     early_batch_.partitions.erase(&partition);
-    flush_due_.erase(&partition);
+    if (flush_due_.erase(&partition) > 0) std::erase(flush_queue_, &partition);
     flushing_.erase(&partition);
     retention_due_.erase(&partition);
     expiry_due_.erase(&partition);
@@ -106,7 +106,8 @@ void LogManager::schedule_flush(Partition& partition) {
 
     batch.deadline = deadline;
     batch.timer.set(deadline, [this, &batch] {
-        flush_due_.merge(std::exchange(batch.partitions, {}));
+        for (Partition* due : std::exchange(batch.partitions, {}))
+            if (flush_due_.insert(due).second) flush_queue_.push_back(due);
         start_due_flushes();
     });
 }
@@ -116,14 +117,16 @@ void LogManager::start_due_flushes() {
     if (syncing_all_ || dir_.offline()) return;
     if (flush_due_.size() >= sync_all_threshold + flushing_.size()) return flush_all();
 
-    for (auto it = flush_due_.begin(); it != flush_due_.end() && flushing_.size() < max_concurrent_flushes;) {
+    for (auto it = flush_queue_.begin();
+         it != flush_queue_.end() && flushing_.size() < max_concurrent_flushes;) {
         Partition* partition = *it;
         if (!partition->log() || flushing_.contains(partition)) {
             ++it; // Its previous flush is still running.
             continue;
         }
 
-        it = flush_due_.erase(it);
+        it = flush_queue_.erase(it);
+        flush_due_.erase(partition);
         flush_one(partition);
     }
 }
@@ -154,12 +157,14 @@ void LogManager::flush_all() {
     syncing_all_ = true;
 
     std::vector<std::pair<Partition*, storage::FlushJob::Mark>> marks;
-    for (Partition* partition : std::exchange(flush_due_, {})) {
-        if (!partition->log()) continue;
+    for (Partition* partition : std::exchange(flush_queue_, {})) {
         if (flushing_.contains(partition)) {
-            flush_due_.insert(partition);
+            flush_queue_.push_back(partition);
             continue;
         }
+
+        flush_due_.erase(partition);
+        if (!partition->log()) continue;
         marks.emplace_back(partition, partition->log()->flush_mark());
         flushing_.insert(partition);
     }

@@ -7,6 +7,7 @@
 #include "kafka/node/node.h"
 #include "kafka/storage/log_dir.h"
 
+#include <deque>
 #include <functional>
 #include <unordered_set>
 
@@ -89,7 +90,9 @@ private:
     std::function<void(Partition&)> on_segments_deleted_;
     /// Logs with a short flush.ms have their own batch, so that the others are not synced as often.
     FlushBatch ordinary_batch_, early_batch_;
-    std::unordered_set<Partition*> flush_due_; ///< They wait only for running syncs.
+    /// The logs that wait only for running syncs. The queue has the same ones, the longest waiting first.
+    std::unordered_set<Partition*> flush_due_;
+    std::deque<Partition*> flush_queue_;
     std::unordered_set<Partition*> flushing_;
     /// Work deferred while batches are staged, as they always are on a busy log. It runs right after the
     /// write.
