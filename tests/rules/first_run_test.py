@@ -52,6 +52,12 @@ class Install(TinyProject):
         self.assertEqual(self.read('created'), f'{self.root}/packaging/environment.yml\n')
         self.assertEqual(self.read('prefix'), f'{self.root}/build/conda')
 
+    def test_a_refusal_of_sudo_keeps_an_existing_build(self):
+        self.fake('sudo', 'exit 1')
+        self.fake('micromamba', 'mkdir "$4"')
+        self.write('build/quick/.configured', '')
+        self.assertIn('Run this as root', self.call('packaging/install', 'build', code=1))
+
     def test_a_failed_conda_environment_is_not_used(self):
         self.fake('sudo', 'exit 1')
         self.fake('micromamba', 'mkdir "$4"; echo nothing provides qt6-main; exit 1')
