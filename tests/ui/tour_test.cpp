@@ -163,6 +163,14 @@ private:
         press(Qt::Key_R, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_COMPARE_WITH_TIMEOUT(countPartitions(rows(), isInSync), tour_partitions, tour_timeout_ms);
         expectHealthy();
+
+        // The consumer has caught up, apart from the 5 s between its commits.
+        const auto lag = [this] {
+            return api::lag_of(rows(), rows().groups.at({"sample-billing"}).offsets)
+                .records()
+                .value_or(INT64_MAX);
+        };
+        QTRY_COMPARE_LT_WITH_TIMEOUT(lag(), 150, tour_timeout_ms);
     }
 
     void replayFailover() {
@@ -299,4 +307,5 @@ private:
 };
 
 RIPARIUM_TEST(TourTest)
+#include "api/analysis/progress.h"
 #include "tour_test.moc"
