@@ -164,6 +164,12 @@ void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type)
         rd_kafka_conf_set_dr_msg_cb(conf, [](rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
             if (const auto& on_delivery = self(opaque)->callbacks.on_delivery) on_delivery(*message);
         });
+
+        rd_kafka_conf_set_throttle_cb(conf,
+                                      [](rd_kafka_t*, const char*, std::int32_t, int time_ms, void* opaque) {
+                                          if (const auto& on_throttle = self(opaque)->callbacks.on_throttle)
+                                              on_throttle(std::chrono::milliseconds(time_ms));
+                                      });
     } else {
         rd_kafka_conf_set_rebalance_cb(
             conf, [](rd_kafka_t*, rd_kafka_resp_err_t event, List* list, void* opaque) {

@@ -40,6 +40,7 @@ public:
         std::function<void(bool assigned, const Offsets& partitions)> on_rebalance;
         std::function<void(rd_kafka_resp_err_t, const Offsets& committed)> on_commit;
         std::function<void(const rd_kafka_message_t&)> on_delivery;
+        std::function<void(std::chrono::milliseconds)> on_throttle; ///< Only for a producer.
     };
 
     KafkaHandle(Connection connection, Callbacks callbacks);

@@ -32,6 +32,7 @@ RIPARIUM_LAZY_SYMBOLS(librdkafka, rd_kafka_abort_transaction, rd_kafka_assign, r
                       rd_kafka_sasl_background_callbacks_enable, rd_kafka_subscribe, rd_kafka_topic_destroy,
                       rd_kafka_topic_name, rd_kafka_topic_new, rd_kafka_topic_partition_list_add,
                       rd_kafka_topic_partition_list_destroy, rd_kafka_topic_partition_list_new)
-RIPARIUM_LAZY_SYMBOLS(librdkafka, rd_kafka_brokers_add, rd_kafka_conf_set_closesocket_cb)
+RIPARIUM_LAZY_SYMBOLS(librdkafka, rd_kafka_brokers_add, rd_kafka_conf_set_closesocket_cb,
+                      rd_kafka_conf_set_throttle_cb)
 
 } // namespace workload

@@ -77,8 +77,15 @@ void Producer::do_periodic_work() {
 }
 
 bool Producer::open() {
-    client_ = open_client(context_, RD_KAFKA_PRODUCER, settings_of(plan_, report_.row.name),
-                          {.on_delivery = std::bind_front(&Producer::on_delivery, this)});
+    // librdkafka does not wait out a throttle time (KIP-219). Its requests would time out on the muted
+    // connection, and each new connection would get another batch past the quota.
+    const auto pause = [this](std::chrono::milliseconds time) {
+        rate_limiter_.pause_until(clock_.now() + time);
+    };
+
+    client_ =
+        open_client(context_, RD_KAFKA_PRODUCER, settings_of(plan_, report_.row.name),
+                    {.on_delivery = std::bind_front(&Producer::on_delivery, this), .on_throttle = pause});
     // Keep the numbering across clients, because a loss is only detected as a gap.
     if (run_id_ == 0) run_id_ = rng_.next();
     partitions_ = 0;

@@ -38,6 +38,12 @@ class Quotas(unittest.TestCase):
         self.assertGreater(max(throttle_times), 1)
         self.assertFalse(others)
 
+    def test_a_load_generator_slows_down_instead_of_timing_out(self):
+        self.server.ctl('quota', 'set', '--client-id', 'riparium-writer', 'producer_byte_rate=10000')
+        self.server.ctl('topic', 'create', 'generated:1')
+        self.server.ctl('workload', 'generated', '--rate', '500', '--duration', '10s')  # It fails if a record does.
+        self.assertLess(len(self.server.ctl('consume', 'generated')), 500_000)
+
     def test_pipelined_produce_requests_are_throttled(self):
         started = time.monotonic()
         subprocess.run(['kcat', '-Pb', self.server.bootstrap, '-t', 'limited', '-p0', '-Xclient.id=hasty', '-Xbatch.num.messages=1'],
