@@ -19902,10 +19902,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Tạo topic…</translation>
     </message>
     <message>
-        <source>Load sample</source>
-        <translation>Nạp ví dụ</translation>
-    </message>
-    <message>
         <source>Try again</source>
         <translation>Thử lại</translation>
     </message>
@@ -20001,6 +19997,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>thêm %n</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Load sample</source>
+        <translation>Nạp ví dụ</translation>
     </message>
 </context>
 <context>

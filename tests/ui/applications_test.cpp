@@ -95,6 +95,22 @@ private slots:
         const ui::ActionInfo* sample = f.window().registry().action(u"application.sample"_s);
         QCOMPARE(sample->disabledReason(&f.cluster), u"The sample is already running."_s);
     }
+    void a_page_does_not_scroll_when_its_focused_button_goes_away() {
+        QWidget window;
+        auto* content = new QWidget;
+        auto *first = new QPushButton(content), *last = new QPushButton(content);
+        content->setMinimumSize(200, 2000);
+        last->move(0, 1900);
+
+        ui::makeScrollArea(content, &window);
+        window.show();
+        first->setFocus();
+        QTRY_VERIFY(first->hasFocus());
+
+        first->hide();
+        QVERIFY(last->hasFocus());
+        QCOMPARE(content->y(), 0);
+    }
     void the_sample_can_be_loaded_again_and_leaves_the_topic_of_the_user_alone() {
         LoadGeneratorFixture f;
         f.session().add_topic("orders", 3, 10);
@@ -270,3 +286,4 @@ private slots:
 
 RIPARIUM_TEST(ApplicationsTest)
 #include "applications_test.moc"
+#include "ui/core/widgets/layouts.h"

@@ -88,7 +88,7 @@ private slots:
         ui::PaneRegistry panes;
         ui::addStandardPanes(panes);
         window_.emplace(app::engineSessions(), std::move(panes));
-        window_->resize(1440, 900);
+        window_->resize(1280, 800);
         window_->show();
         recorder_.emplace(*window_, qEnvironmentVariable("RIPARIUM_TOUR_FRAMES"));
     }

@@ -88,13 +88,11 @@ void OverviewCharts::buildNextStep() {
     stoppedPlaceholder_->set(u"play"_s, {}, {}, tr("Start"));
     stoppedPlaceholder_->button()->setObjectName(u"homeStart"_s);
     noTopics->set(u"topics"_s, tr("No topics yet"),
-                  tr("A topic holds records in partitions, spread over the brokers."), tr("Create topic…"),
-                  tr("Load sample"));
+                  tr("A topic holds records in partitions, spread over the brokers."), tr("Create topic…"));
 
     connect(stoppedPlaceholder_, &EmptyState::triggered, this,
             [this] { cluster_.run(cluster_.isExternal() ? u"context.refresh"_s : u"cluster.start"_s); });
     connect(noTopics, &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
-    connect(noTopics, &EmptyState::secondTriggered, this, [this] { cluster_.run(u"application.sample"_s); });
 }
 
 void OverviewCharts::refreshNextStep() {

@@ -54,6 +54,8 @@ OverviewToolbar::OverviewToolbar(ClusterContext& cluster, QWidget* parent)
         if (cluster_.bridge().topics().contains({topic_->text()})) topics.push_back(topic_->text());
         promptBalance(cluster_, window(), topics);
     });
+    sampleButton_ = makePrimaryButton(tr("Load sample"), "canvasLoadSample", this,
+                                      [this] { cluster_.run(u"application.sample"_s); });
 
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
@@ -63,7 +65,8 @@ OverviewToolbar::OverviewToolbar(ClusterContext& cluster, QWidget* parent)
     row->addWidget(summary_, 1);
     row->addWidget(problemBanner_, 1);
     row->addWidget(pastBanner_, 1);
-    for (QPushButton* button : {editLayoutButton_, addBrokersButton_, balanceButton_}) row->addWidget(button);
+    for (QPushButton* button : {editLayoutButton_, addBrokersButton_, balanceButton_, sampleButton_})
+        row->addWidget(button);
 
     setFixedHeight(qRound(30 * canvasScale()));
     refreshProblem();
@@ -156,7 +159,13 @@ void OverviewToolbar::refreshButtons() {
     const bool isLocal = !cluster_.isExternal();
     offer(editLayoutButton_, isLocal && !cluster_.isActive(), Replay::of(cluster_.bridge()).disabledReason());
     offer(addBrokersButton_, isLocal && cluster_.isActive(), membershipDisabledReason(cluster_));
-    offer(balanceButton_, true, planningDisabledReason(cluster_));
+
+    // An empty cluster has nothing to balance.
+    const auto isInternal = [](const auto& topic) { return isTopicHidden(topic.first.name); };
+    const bool isEmpty =
+        isLocal && cluster_.isRunning() && std::ranges::all_of(cluster_.bridge().topics(), isInternal);
+    offer(balanceButton_, !isEmpty, planningDisabledReason(cluster_));
+    offer(sampleButton_, isEmpty, Replay::of(cluster_.bridge()).disabledReason());
 }
 
 void OverviewToolbar::refreshProblem() {

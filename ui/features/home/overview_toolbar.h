@@ -40,6 +40,7 @@ private:
     QPushButton* editLayoutButton_ = nullptr;
     QPushButton* addBrokersButton_ = nullptr;
     QPushButton* balanceButton_ = nullptr;
+    QPushButton* sampleButton_ = nullptr;
 };
 
 } // namespace ui
