@@ -7,6 +7,7 @@
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/canvas/client_strip.h"
 #include "ui/features/load_generators/load_generator_actions.h"
@@ -286,4 +287,3 @@ private slots:
 
 RIPARIUM_TEST(ApplicationsTest)
 #include "applications_test.moc"
-#include "ui/core/widgets/layouts.h"

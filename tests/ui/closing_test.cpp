@@ -1,8 +1,10 @@
 #include "app/single_instance.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/widgets/banner.h"
 #include "ui/shell/background.h"
 #include "ui/shell/closing.h"
+#include "ui/shell/help/crash_notice.h"
 
 #include <QCheckBox>
 #include <QDialog>
@@ -344,5 +346,3 @@ private slots:
 
 RIPARIUM_TEST(ClosingTest)
 #include "closing_test.moc"
-#include "ui/core/widgets/banner.h"
-#include "ui/shell/help/crash_notice.h"

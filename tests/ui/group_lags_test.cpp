@@ -2,6 +2,7 @@
 
 #include "support/test_program.h"
 #include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/monotonic_time.h"
 #include "ui/features/groups/lag_csv.h"
 #include "ui/features/groups/trend_delegate.h"
 
@@ -123,4 +124,3 @@ private slots:
 
 RIPARIUM_TEST(GroupLagsTest)
 #include "group_lags_test.moc"
-#include "ui/core/bridge/monotonic_time.h"

@@ -2,6 +2,7 @@
 #include "engine/net/raw_client.h"
 
 #include "io/net/faults/links.h"
+#include "platform/blackhole.h"
 #include "support/test_program.h"
 
 #include <QTest>
@@ -122,4 +123,3 @@ private slots:
 
 RIPARIUM_TEST(CutOffTest)
 #include "cut_off_test.moc"
-#include "platform/blackhole.h"
