@@ -26,14 +26,10 @@ namespace {
 int cluster_list(const Invocation& call) {
     boost::json::array all;
     Table table{"NAME", "STATE", "BOOTSTRAP SERVERS", "DATA DIR"};
-    std::string footer;
 
     for (const local::RegisteredCluster& cluster : local::ClusterRegistry().list()) {
         const char* const state = cluster.running ? "running" : "stopped";
         const bool has_default_port = local::DefaultPortFile().is_owned_by(cluster.data_dir);
-        if (has_default_port)
-            footer = "\n" + printable("localhost:9092 is assigned to " + cluster.data_dir.string()) + "\n";
-
         table.row({cluster.name, state, cluster.running ? cluster.bootstrap : "", cluster.data_dir.string()});
         all.push_back(
             {{"name", cluster.name},
@@ -47,7 +43,7 @@ int cluster_list(const Invocation& call) {
     return print(
         all.empty()
             ? "There are no clusters. Start one with 'ripariumctl serve --preset ha' or in the window.\n"
-            : table.text() + footer);
+            : table.text());
 }
 
 /// An account keeps the clusters that it created in its own folder, and would start a deleted one again.

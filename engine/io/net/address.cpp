@@ -48,9 +48,7 @@ AddressPlan plan_port_blocks(const std::vector<AddressRequest>& requests, int fi
         block += ports_per_node;
     }
 
-    plan.note = fmt::format(
-        "Kafka's standard ports are not available, so all nodes share 127.0.0.1, with ports from {} on.",
-        first_port + first_node_offset);
+    plan.note = "Kafka's standard ports are not available, so each node has its own ports on 127.0.0.1.";
     return plan;
 }
 

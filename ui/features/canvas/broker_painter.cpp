@@ -217,8 +217,15 @@ private:
         const qreal badge =
             drawBadge(painter_, title.right(), title.center().y(), broker_.state, *broker_.stateColors);
         const QRectF rest = paintName(title.adjusted(0, 0, -badge - 6, 0)).adjusted(2, 0, 0, 0);
-        if (!paintNotes(rest, Qt::AlignLeft))
-            drawFitting(painter_, rest, Qt::AlignLeft, {broker_.address.section(u':', 0, -2)}, c_.textMuted);
+        if (!paintNotes(rest, Qt::AlignLeft)) {
+            // A client takes a host without a port for one with 9092.
+            const QString host = broker_.address.section(u':', 0, -2),
+                          port = broker_.address.mid(host.size());
+            const bool isDefaultPort = port == u":9092";
+            drawFitting(painter_, rest, Qt::AlignLeft,
+                        {isDefaultPort ? host : broker_.address, host == u"127.0.0.1" ? port : host},
+                        c_.textMuted);
+        }
 
         paintBar(areas_.bar);
         if (broker_.membership == CanvasBroker::Membership::joins) return;

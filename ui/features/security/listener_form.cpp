@@ -101,9 +101,7 @@ void ListenerForm::showListener(const api::ListenerRow& listener, const api::Lis
     const QString local = qt(listener.bootstrap), outside = qt(listener.public_bootstrap);
 
     row.open->setChecked(open);
-    const bool hasOtherPorts = !local.isEmpty() && !local.endsWith(u':' + QString::number(listener.port));
-    row.port->setText(listener.port == 0 || hasOtherPorts ? QString(format::none)
-                                                          : format::id(listener.port));
+    row.port->setText(listener.port == 0 ? QString(format::none) : format::id(listener.port));
     row.requirements->setText(listenerRequirements(listener.kind, plan_.certificate));
     for (QLabel* label : {row.port, row.requirements})
         style::setTone(label, open ? style::Tone::normal : style::Tone::muted);
@@ -146,10 +144,17 @@ void ListenerForm::showReach(const api::SecurityRow& row) {
 }
 
 void ListenerForm::set(const api::SecurityRow& row, const api::ListenerPlan& plan) {
+    // On a shared address, each broker has other ports than the standard ones.
+    const bool hasOtherPorts = std::ranges::any_of(row.listeners, [](const api::ListenerRow& it) {
+        return !it.bootstrap.empty() && !it.bootstrap.ends_with(':' + std::to_string(it.port));
+    });
+
     plan_ = plan;
     for (const api::ListenerKind kind : api::listener_kinds) {
         const auto listed = std::ranges::find(row.listeners, kind, &api::ListenerRow::kind);
-        showListener(listed == row.listeners.end() ? api::ListenerRow{.kind = kind} : *listed, row.plan);
+        api::ListenerRow shown = listed == row.listeners.end() ? api::ListenerRow{.kind = kind} : *listed;
+        if (hasOtherPorts) shown.port = 0;
+        showListener(shown, row.plan);
     }
 
     showReach(row);

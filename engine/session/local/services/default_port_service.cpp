@@ -103,9 +103,8 @@ void DefaultPortService::reconcile() {
 std::string DefaultPortService::listen() {
     if (!cluster_.layout.listeners.plaintext) {
         attempts_left_ = 1;
-        return "localhost:9092 is closed, because this cluster has no plaintext listener. Enable that "
-               "listener, "
-               "or connect to the brokers' own addresses.";
+        return "localhost:9092 does not lead to this cluster, because it has no plaintext listener. Enable "
+               "that listener, or connect to the brokers' own addresses.";
     }
 
     if (forwarder_) {
