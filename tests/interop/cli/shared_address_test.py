@@ -63,6 +63,11 @@ class SharedAddress(unittest.TestCase):
             self.assertEqual(self.listeners(), after)
             self.assertEqual(len({address for address in ','.join(after.values()).split(',') if connects(address)}), 12)
 
+    def test_a_cluster_without_plaintext_can_open_it_later(self):
+        with Server('--preset', 'single', '--listeners', 'tls', '--data-dir', self.data) as server:
+            server.ctl('listeners', 'plaintext,tls')
+            self.assertTrue(connects(self.listeners()['plaintext']))
+
     def test_each_broker_has_its_own_exporters(self):
         with Server('--preset', 'ha') as server:
             server.ctl('metrics', 'open')

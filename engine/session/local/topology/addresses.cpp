@@ -74,7 +74,10 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
         plan = plan_new_addresses(requests, recent, [&](const Endpoint& endpoint) {
             const std::int32_t reservation = net::reservation_of(endpoint);
             const bool owned = others.contains(reservation) || std::ranges::count(own, reservation) > 0;
-            return !owned && can_bind(endpoint);
+
+            // The plaintext listener may be opened later.
+            return !owned && can_bind(endpoint) &&
+                   can_bind(net::node_endpoint(endpoint, request.layout.plaintext_port));
         });
         return plan ? reservation_of_plan(*plan) : 0;
     });
