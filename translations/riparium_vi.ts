@@ -7601,8 +7601,8 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>yêu cầu của nó được gửi tới broker %1, thuộc AZ %2 đang bị cắt rời</translation>
     </message>
     <message>
-        <source>It finds the new leaders when its requests time out. To shorten that, lower request.timeout.ms, or socket.timeout.ms in librdkafka.</source>
-        <translation>Nó sẽ tìm thấy leader mới khi các yêu cầu hết thời gian chờ. Để rút ngắn, hãy giảm request.timeout.ms, hoặc socket.timeout.ms trong librdkafka.</translation>
+        <source>It finds the new leaders when its requests time out. To shorten that, lower socket.timeout.ms in librdkafka, or request.timeout.ms in Java.</source>
+        <translation>Nó sẽ tìm thấy leader mới khi các yêu cầu hết thời gian chờ. Để rút ngắn, hãy giảm socket.timeout.ms trong librdkafka, hoặc request.timeout.ms trong Java.</translation>
     </message>
     <message>
         <source>topic %1 does not respond, because AZ %2 is cut off</source>

@@ -72,7 +72,7 @@ std::string health_cause_text(const api::ClientHealth& health) {
     case no_response:
         if (health.topic.empty()) {
             return fmt::format("sends requests to broker {}, which {}. To find the new leaders sooner, "
-                               "lower request.timeout.ms, or socket.timeout.ms in librdkafka.",
+                               "lower socket.timeout.ms in librdkafka, or request.timeout.ms in Java.",
                                health.broker,
                                health.az.empty() ? "is unreachable"
                                                  : fmt::format("is cut off with AZ {}", health.az));

@@ -66,7 +66,7 @@ ClientHealthText textOf(const api::ClientHealth& health) {
                               .arg(QString::number(health.broker), qt(health.az)),
                     ApplicationText::tr(
                         "It finds the new leaders when its requests time out. To shorten that, lower "
-                        "request.timeout.ms, or socket.timeout.ms in librdkafka.")};
+                        "socket.timeout.ms in librdkafka, or request.timeout.ms in Java.")};
         }
         return {ApplicationText::tr("No response"),
                 (!health.az.empty()
