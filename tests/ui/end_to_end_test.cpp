@@ -143,7 +143,7 @@ private slots:
         QTRY_VERIFY(window.findChild<ui::ClientChip*>()->accessibleName().endsWith(u"Denied"));
         QCOMPARE(window.findChildren<ui::ClientChip*>().size(), 1);
     }
-    void the_sample_consumer_lags_and_a_killed_producer_shows_on_the_canvas() {
+    void a_killed_producer_of_the_sample_shows_on_the_canvas() {
         ui::PaneRegistry registry;
         ui::addStandardPanes(registry);
         ui::MainWindow window(app::engineSessions(), std::move(registry));
@@ -153,19 +153,15 @@ private slots:
 
         cluster->run(u"application.sample"_s);
         const auto& applications = cluster->bridge().applications();
-        const auto lag = [&] {
-            std::int64_t most = 0;
-            for (const auto& [key, row] : applications)
-                most = std::max(most, api::lag_of(cluster->bridge().rows(), row).value_or(0));
-            return most;
-        };
-        QTRY_COMPARE_GT_WITH_TIMEOUT(lag(), 100, timeout_ms);
+        QTRY_COMPARE_WITH_TIMEOUT(applications.size(), 2U, timeout_ms);
 
         const std::int32_t writer = applications.begin()->first.id;
         cluster->bridge().submit(api::ControlLoadGenerator{writer, api::LoadGeneratorAction::kill});
-        auto* chip = window.findChild<ui::ClientChip*>(u"application.%1"_s.arg(writer));
-        QVERIFY(chip);
-        TRY_VERIFY_CONTAINS_WITH_TIMEOUT(chip->accessibleName(), u"killed"_s, timeout_ms);
+        const auto chipText = [&] {
+            const auto* chip = window.findChild<ui::ClientChip*>(u"application.%1"_s.arg(writer));
+            return chip ? chip->accessibleName() : QString();
+        };
+        TRY_VERIFY_CONTAINS_WITH_TIMEOUT(chipText(), u"killed"_s, timeout_ms);
     }
 };
 

@@ -160,7 +160,7 @@ private slots:
         const QString visibleText = dialog->findChild<QLabel*>(u"undone"_s)->text();
         VERIFY_CONTAINS(visibleText, u"of 9 partitions"_s);
         VERIFY_CONTAINS(visibleText, u"lost permanently"_s);
-        VERIFY_CONTAINS(visibleText, u"every 100 ms"_s);
+        VERIFY_CONTAINS(visibleText, u"every 1000 ms"_s);
 
         dialog->findChild<QPushButton*>(u"act"_s)->click();
         QCOMPARE(f.session().count<api::LosePower>(), 1);

@@ -45,8 +45,8 @@ private slots:
         PaletteQueryFixture f;
         f.type(u"top"_s);
         const QPointer<QDialog> palette = f.palette;
-        QTRY_COMPARE(QApplication::activeWindow(), palette);
-        f.window().activateWindow();
+        QTRY_COMPARE(QApplication::activePopupWidget(), palette);
+        QTest::mouseClick(f.window().windowHandle(), Qt::LeftButton, {}, QPoint(5, f.window().height() - 5));
         QTRY_VERIFY(!palette || !palette->isVisible());
     }
     void an_exact_title_match_ranks_first() {

@@ -4,7 +4,6 @@ import configparser
 import os
 import pathlib
 import shutil
-import socket
 import sys
 import unittest
 from unittest import mock

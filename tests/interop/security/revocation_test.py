@@ -2,7 +2,6 @@
 import datetime
 import json
 import os
-import socket
 import ssl
 import subprocess
 import unittest
