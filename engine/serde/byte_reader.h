@@ -70,7 +70,7 @@ public:
     template <class Number>
     static Number number_of(base::Bytes bytes, std::endian order) {
         base::Byte native[sizeof(Number)];
-        std::copy(bytes.begin(), bytes.end(), native);
+        std::copy_n(bytes.begin(), sizeof(Number), native);
         if (order != std::endian::native) std::reverse(native, native + sizeof(Number));
         Number value;
         std::memcpy(&value, native, sizeof(Number));
