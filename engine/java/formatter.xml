@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The settings of Eclipse's formatter, which tests/format runs. IDEs can import this file. -->
+<!-- The settings of Eclipse's formatter, which tests/reformat runs. IDEs can import this file. -->
 <profiles version="23">
   <profile kind="CodeFormatterProfile" name="Riparium" version="23">
     <setting id="org.eclipse.jdt.core.formatter.tabulation.char" value="space"/>

@@ -9,7 +9,7 @@ riparium_test(rules/translations "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOU
 riparium_test(rules/test_slots "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/test_slots.py" "${CMAKE_BINARY_DIR}/moc")
 set_tests_properties(rules/source rules/self rules/test_slots rules/runner rules/first_run rules/config_keys rules/translations
                      PROPERTIES LABELS rules TIMEOUT 300)
-riparium_test(rules/format "${CMAKE_SOURCE_DIR}/tests/format" --check)
+riparium_test(rules/format "${CMAKE_SOURCE_DIR}/tests/reformat" --check)
 set_tests_properties(rules/format PROPERTIES LABELS rules TIMEOUT 900 SKIP_RETURN_CODE 77 RESOURCE_LOCK maven)
 
 if(RIPARIUM_UI AND CMAKE_GENERATOR STREQUAL Ninja)

@@ -122,7 +122,7 @@ def check_coroutines(code):
 
 def check_braces(code):
     for line, _ in source.unbraced_bodies(code):
-        yield line, 'a body of several lines needs braces: run tests/format'
+        yield line, 'a body of several lines needs braces: run tests/reformat'
 
 
 def check_connects(code):
