@@ -69,8 +69,6 @@ protected:
             return widget_.widthMM();
         case PdmHeightMM:
             return widget_.heightMM();
-        case PdmNumColors:
-            return 0;
         case PdmDepth:
             return 32;
         case PdmDpiX:
@@ -83,8 +81,9 @@ protected:
             return 1;
         case PdmDevicePixelRatioScaled:
             return static_cast<int>(devicePixelRatioFScale());
+        default:
+            return 0;
         }
-        return 0;
     }
 
 private:

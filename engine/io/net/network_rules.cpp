@@ -72,7 +72,7 @@ std::optional<NetworkRules::Address> NetworkRules::address_of(const std::string&
     // An IPv4 address keeps the prefix ::ffff:0:0/96. An IPv6 address overwrites it.
     Address address{};
     address[10] = address[11] = 0xff;
-    std::ranges::copy_backward(bytes, address.end());
+    std::copy(bytes.rbegin(), bytes.rend(), address.rbegin());
     return address;
 }
 

@@ -14,6 +14,7 @@ class TopicPane;
 
 class TabGroup : public QWidget {
     Q_OBJECT
+    Q_MOC_INCLUDE("ui/features/workspace/topic_pane.h")
 public:
     explicit TabGroup(QWidget* parent);
 
