@@ -7,7 +7,6 @@ dependencies:
   - binutils
   - cmake>=3.25
   - gxx>=14
-  - mold
   - ninja
   - pkg-config
   - python>=3.11

@@ -7,8 +7,10 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
-find_program(MOLD mold)
-if(MOLD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+# An installed mold can be too old for the compiler.
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=mold MOLD_WORKS)
+if(MOLD_WORKS AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_link_options(-fuse-ld=mold)
 endif()
 
