@@ -88,11 +88,12 @@ void ConsumerGroup::apply_value(const std::string& id,
     member.pattern = value->subscribed_topic_regex.value_or("");
     member.assignor = value->server_assignor;
 
-    member.classic.reset();
     if (const auto& classic = value->classic_member_metadata) {
         member.classic.emplace().session_timeout_ms = classic->session_timeout_ms;
         for (const auto& protocol : classic->supported_protocols)
             member.classic->protocols.emplace_back(protocol.name, protocol.metadata);
+    } else {
+        member.classic.reset();
     }
 }
 
