@@ -4,12 +4,12 @@
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/api/worker_commands.h"
 
 #include <algorithm>
-#include <fmt/chrono.h>
 
 namespace ctl {
 namespace {
@@ -108,8 +108,7 @@ int connect_logs(const Invocation& call) {
 
         std::string text;
         for (const api::WorkerLogEvent& event : log->events) {
-            text += fmt::format("{:%F %T}.{:03} {} {:5} {}{}\n", fmt::localtime(event.time_ms / 1000),
-                                event.time_ms % 1000, event.worker, event.level,
+            text += fmt::format("{} {} {:5} {}{}\n", time_text(event.time_ms), event.worker, event.level,
                                 event.connector.empty() ? "" : '[' + event.connector + "] ", event.message);
             query.after = event.sequence;
         }
