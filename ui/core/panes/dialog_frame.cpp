@@ -35,12 +35,28 @@ void placeBesideDockedCard(QDialog& dialog) {
     dialog.move(std::max(corner.x(), screen.left()), std::max(top, screen.top()));
 }
 
+/// Qt 6.8 makes the default button the focus proxy of the box, so that Tab skips the buttons before it.
+class DialogButtons : public QDialogButtonBox {
+public:
+    using QDialogButtonBox::QDialogButtonBox;
+
+protected:
+    bool event(QEvent* event) override {
+        const bool isHandled = QDialogButtonBox::event(event);
+        if (event->type() == QEvent::Show || event->type() == QEvent::LayoutRequest) {
+            setFocusProxy(nullptr);
+            setFocusPolicy(Qt::NoFocus);
+        }
+        return isHandled;
+    }
+};
+
 } // namespace
 
 DialogFrame::DialogFrame(const QString& title, const QString& description, QWidget* parent)
     : QDialog(parent), body_(new QVBoxLayout(this)), footer_(new QWidget(this)),
       error_(withName(new QLabel(footer_), "dialogError")), status_(withName(new QLabel(footer_), "problem")),
-      buttons_(new QDialogButtonBox(footer_)),
+      buttons_(new DialogButtons(footer_)),
       dismiss_(addButton(tr("Close"), "dismiss", [this] { reject(); }, QDialogButtonBox::RejectRole)) {
     body_->setContentsMargins(20, 18, 20, 16);
     body_->setSpacing(10);
@@ -280,7 +296,8 @@ void DialogFrame::completeLayout() {
         first = first->nextInFocusChain();
     if (focus)
         focus->setFocus();
-    else if (qobject_cast<QPushButton*>(first) || (submit_ && !enterButton_ && forms_.empty()))
+    else if (first == buttons_ || qobject_cast<QPushButton*>(first) ||
+             (submit_ && !enterButton_ && forms_.empty()))
         (enterButton_ ? enterButton_ : dismiss_)->setFocus();
 
     if (!testAttribute(Qt::WA_Resized))
