@@ -53,8 +53,12 @@ class GrowAndShrinkTest : public QObject {
 
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QAction* item = menu ? menu->findChild<QAction*>(action) : nullptr;
-        if (item) QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(item).center());
-        return item != nullptr;
+        if (!item) return false;
+
+        // Qt 6.8 ignores a click in a menu unless the real pointer has moved.
+        menu->setActiveAction(item);
+        QTest::keyClick(menu, Qt::Key_Return);
+        return true;
     }
 
     /// Returns the title and the detail that the panel shows at the end.
