@@ -1,5 +1,9 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Test)
 
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8) # Its QTRY macros narrow their timeout.
+    add_compile_options(-Wno-conversion)
+endif()
+
 # Qt also defines each folder's path for QFINDTESTDATA. No test uses it, and it would not match the precompiled headers.
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 riparium_precompile(qt LINKS Qt6::Test HEADERS <QDir> <QTemporaryDir> <QTest>)

@@ -31,6 +31,10 @@ endif()
 if(RIPARIUM_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU) # GCC takes a source read together with others for a header.
     add_compile_options(-Wno-subobject-linkage)
 endif()
+# These are false for a lookup that takes a temporary key, and for Asio's coroutine frames.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    add_compile_options(-Wno-dangling-reference -Wno-mismatched-new-delete)
+endif()
 if(RIPARIUM_WERROR)
     add_compile_options(-Werror)
 endif()
