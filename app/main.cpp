@@ -101,6 +101,15 @@ void useNeutralCLocale() {
     for (const int category : {LC_NUMERIC, LC_TIME}) std::setlocale(category, "C");
 }
 
+void configureBundledQt() {
+    // The bundled GTK supplies only the theme. Its dialogs would need the host's image loaders.
+    QApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
+
+    // Without OpenGL, Qt 6.4 draws no title bar on Wayland, so XWayland is better where it runs.
+    if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM") && !qEnvironmentVariableIsEmpty("DISPLAY"))
+        qputenv("QT_QPA_PLATFORM", "xcb;wayland");
+}
+
 void setApplicationIdentity() {
     QCoreApplication::setOrganizationName(u"Riparium"_s);
     QCoreApplication::setApplicationName(u"Riparium"_s);
@@ -137,8 +146,7 @@ int main(int argc, char** argv) {
         return 0;
     }
 
-    // The bundled GTK supplies only the theme. Its dialogs would need the host's image loaders.
-    QApplication::setAttribute(Qt::AA_DontUseNativeDialogs, platform::bundled_path("lib/qt6").has_value());
+    if (platform::bundled_path("lib/qt6")) configureBundledQt();
     QApplication app(argc, argv);
     useNeutralCLocale();
     setApplicationIdentity();
