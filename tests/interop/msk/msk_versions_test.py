@@ -1,4 +1,6 @@
 """A cluster presents its Kafka version to clients, an upgrade changes it broker by broker, and a FAILED cluster restarts."""
+import contextlib
+import json
 import socket
 import struct
 import subprocess
@@ -9,20 +11,23 @@ from harness.raw_client import RawConnection, ctl_output, first_address
 from harness.server import CTL, Folder
 
 import confluent_kafka.admin  # After aws, which selects the current client.
-from harness.waiting import until
+from harness.waiting import attempts, until
 
 PRODUCE, FETCH, DESCRIBE_QUORUM, CONSUMER_GROUP_HEARTBEAT, SHARE_FETCH = 0, 1, 55, 68, 78
 DIFFERENCE = 'message.timestamp.difference.max.ms'
 
 
+def api_versions(connection):
+    """Returns the ApiVersions response, or None if the connection is closed."""
+    with contextlib.suppress(OSError):
+        return connection.call(18, 0)
+    return None
+
+
 def max_versions(address):
-    """Returns {API key: highest version}, or None while the broker is down."""
-    try:
-        with RawConnection(address) as connection:
-            response = connection.call(18, 0)
-    except OSError:
-        return None
-    return response and {key: highest for key, _, highest in struct.iter_unpack('>hhh', response[6:])}
+    """Returns {API key: highest version}."""
+    with RawConnection(address) as connection:
+        return {key: highest for key, _, highest in struct.iter_unpack('>hhh', api_versions(connection)[6:])}
 
 
 def heartbeat_error(bootstrap):
@@ -81,13 +86,24 @@ class VersionsTest(unittest.TestCase):
         arn, bootstrap, admin = self.create('upgraded', '3.9.x.kraft', ConfigurationInfo={'Arn': configuration, 'Revision': 1})
         self.create_topic(admin, 'old', **{DIFFERENCE: '86400000'})
         self.assertEqual(heartbeat_error(bootstrap), 35)  # UNSUPPORTED_VERSION
+
+        connections = [self.enterContext(RawConnection(address)) for address in bootstrap.split(',')]
+        former_apis = api_versions(connections[0])
         self.kafka.update_cluster_kafka_version(ClusterArn=arn, CurrentVersion=self.account.info(arn)['CurrentVersion'], TargetKafkaVersion='4.0.x.kraft')
 
-        def produce_versions():
-            return [(max_versions(address) or {}).get(PRODUCE) for address in bootstrap.split(',')]
-        self.assertNotEqual(until(lambda: 12 in (seen := produce_versions()) and seen, 'a broker is upgraded'), [12, 12])
+        # A broker keeps its version until it restarts, which closes its connections.
+        for _ in attempts('both brokers restart'):
+            responses = {api_versions(connection) for connection in connections}
+            self.assertLessEqual(responses, {former_apis, None})
+            if responses == {None}:
+                break
+
         self.account.active(arn)
-        self.assertEqual(produce_versions(), [12, 12])
+        events = map(json.loads, ctl_output(self.account.data_dir('upgraded'), 'events').splitlines())
+        states = [event['state'] for event in events if event['event'] == 'broker_state_changed']
+        self.assertEqual([state for state in states if state in ('offline', 'online')][-4:], ['offline', 'online'] * 2)
+
+        self.assertEqual([max_versions(address)[PRODUCE] for address in bootstrap.split(',')], [12, 12])
         until(lambda: heartbeat_error(bootstrap) != 35, 'group.version is finalized')
         ctl_output(self.account.data_dir('upgraded'), 'config', 'set', 'topic', 'old', 'max.message.bytes=5000')
 
