@@ -628,8 +628,8 @@
         </translation>
     </message>
     <message>
-        <source>Another cluster uses the addresses 127.%1.x.x, so this cluster has new ones. Update the bootstrap servers in your clients.</source>
-        <translation>Một cluster khác đang dùng địa chỉ 127.%1.x.x nên cluster này có địa chỉ mới. Hãy cập nhật bootstrap server trong client.</translation>
+        <source>Another cluster uses the previous addresses, so this cluster has new ones. Update the bootstrap servers in your clients.</source>
+        <translation>Một cluster khác đang dùng địa chỉ cũ nên cluster này có địa chỉ mới. Hãy cập nhật bootstrap server trong client.</translation>
     </message>
     <message>
         <source>Restore disk speed of %1</source>

@@ -14,7 +14,7 @@ enum class FindingKind {
     broker_found, ///< Not listed anywhere, but its folder exists and it holds `replicas`, so it was restored.
     broker_missing, ///< Has `replicas` assigned, but is not in the document and has no folder.
     folder_missing, ///< Its folder is gone, so its `replicas` are copied from other brokers if possible.
-    range_taken,    ///< Another cluster uses the addresses 127.`range`, so this one got a new range.
+    range_taken,    ///< Another cluster has its previous addresses or ports, so this one got new ones.
 };
 
 struct Finding {
@@ -22,7 +22,6 @@ struct Finding {
     std::int32_t broker = 0;
     std::string az;            ///< The broker's AZ.
     std::int64_t replicas = 0; ///< The replica count according to the metadata log.
-    std::int32_t range = 0;    ///< Set for range_taken.
     bool operator==(const Finding&) const = default;
 };
 

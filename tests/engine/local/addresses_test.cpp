@@ -77,12 +77,12 @@ private slots:
         fs::remove_all(user.folder("one"));
         QCOMPARE(user.allocate(user.folder("two")).plan.range, 10);
     }
-    void a_copied_folder_gets_a_new_range_and_reports_the_old_one() {
+    void a_copied_folder_gets_a_new_range_and_says_so() {
         const AddressAllocationFixture user;
         QCOMPARE(user.allocate(user.folder("one")).plan.range, 10);
         const Addresses copy = user.allocate(user.folder("copy"), 10);
         QCOMPARE(copy.plan.range, 11);
-        QCOMPARE(copy.lost_range, 10);
+        QVERIFY(copy.lost_previous);
         QVERIFY(!copy.occupied_endpoint);
     }
     void an_address_in_use_is_reported_and_the_range_changes_only_on_request() {
@@ -112,6 +112,22 @@ private slots:
         QCOMPARE(found->plan.endpoints[0][0].text(), std::string("127.14.1.2:9092"));
         QCOMPARE(found->plan.endpoints[1][0].text(), std::string("127.14.1.3:9092"));
         QCOMPARE(found->plan.endpoints[2][0].text(), std::string("127.14.1.1:9092"));
+    }
+    void a_copy_on_a_shared_address_gets_new_ports_and_says_so() {
+        const AddressAllocationFixture user;
+        const auto layout = *api::preset("single");
+        const auto only_localhost = [](const Endpoint& endpoint) { return endpoint.host == "127.0.0.1"; };
+
+        const auto first =
+            local::find_addresses(user.book, {layout, 1, {}, user.folder("one"), false}, only_localhost);
+        QVERIFY(!first->lost_previous);
+
+        const local::KnownAddresses known{{{api::NodeKind::broker, 1}, first->plan.endpoints[0][0]},
+                                          {{api::NodeKind::controller, 101}, first->plan.endpoints[1][0]}};
+        const auto copy =
+            local::find_addresses(user.book, {layout, 1, known, user.folder("copy"), false}, only_localhost);
+        QVERIFY(copy->plan.endpoints[0][0] != first->plan.endpoints[0][0]);
+        QVERIFY(copy->lost_previous);
     }
     void ports_on_a_shared_address_are_also_kept() {
         const auto layout = *api::preset("single");

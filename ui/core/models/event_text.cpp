@@ -419,9 +419,8 @@ QString findingMessage(const api::Finding& finding) {
                              nullptr, replicas)
             .arg(id);
     case api::FindingKind::range_taken:
-        return EventText::tr("Another cluster uses the addresses 127.%1.x.x, so this cluster has new ones. "
-                             "Update the bootstrap servers in your clients.")
-            .arg(finding.range);
+        return EventText::tr("Another cluster uses the previous addresses, so this cluster has new ones. "
+                             "Update the bootstrap servers in your clients.");
     }
     return {};
 }

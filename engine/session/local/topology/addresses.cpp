@@ -86,7 +86,7 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
 
     found.plan = std::move(*plan);
     if (!found.newly_chosen) found.occupied_endpoint = net::first_endpoint_in_use(found.plan, can_bind);
-    if (found.newly_chosen && !request.force_new && !own.empty()) found.lost_range = own.front();
+    found.lost_previous = found.newly_chosen && !request.force_new && (previous_ports || !own.empty());
     return found;
 }
 

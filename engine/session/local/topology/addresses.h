@@ -18,8 +18,8 @@ struct AddressQuery {
 
 struct Addresses {
     net::AddressPlan plan;
-    bool newly_chosen = false;   ///< Newly chosen, so no client knows them yet.
-    std::int32_t lost_range = 0; ///< The previous range, if another cluster now owns it.
+    bool newly_chosen = false;  ///< Newly chosen, so no client knows them yet.
+    bool lost_previous = false; ///< Another cluster now has the previous range, or the previous ports.
     std::optional<net::Endpoint>
         occupied_endpoint; ///< An address that another program uses, which prevents the start.
 };

@@ -91,11 +91,8 @@ base::Result<> NodePlanner::plan() {
     cluster_.row.address_note = addresses.note;
 
     cluster_.row.findings = stored_->findings;
-    if (cluster_.addresses.lost_range > 0) {
-        api::Finding& finding = cluster_.row.findings.emplace_back();
-        finding.kind = api::FindingKind::range_taken;
-        finding.range = cluster_.addresses.lost_range;
-    }
+    if (cluster_.addresses.lost_previous)
+        cluster_.row.findings.emplace_back().kind = api::FindingKind::range_taken;
 
     cluster_.plan =
         assign_addresses(cluster_.layout, controllers, addresses, folder.path(), cluster_.cluster_id);

@@ -130,9 +130,8 @@ std::string finding_message(const Finding& finding) {
                            "brokers where possible.",
                            id, finding.replicas);
     case FindingKind::range_taken:
-        return fmt::format("The addresses 127.{}.x.x belong to another cluster, so this one has new "
-                           "addresses. Update the bootstrap servers of its clients.",
-                           finding.range);
+        return "The previous addresses belong to another cluster, so this one has new addresses. Update the "
+               "bootstrap servers of its clients.";
     }
     return {};
 }
