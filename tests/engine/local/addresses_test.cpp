@@ -126,7 +126,7 @@ private slots:
                                           {{api::NodeKind::controller, 101}, first->plan.endpoints[1][0]}};
         const auto copy =
             local::find_addresses(user.book, {layout, 1, known, user.folder("copy"), false}, only_localhost);
-        QVERIFY(copy->plan.endpoints[0][0] != first->plan.endpoints[0][0]);
+        QCOMPARE_NE(copy->plan.endpoints[0][0].port, first->plan.endpoints[0][0].port);
         QVERIFY(copy->lost_previous);
     }
     void ports_on_a_shared_address_are_also_kept() {
