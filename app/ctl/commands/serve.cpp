@@ -195,8 +195,7 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
                         std::optional<ClusterAccount>& account, int signals) {
     bool printed = false;
     bool stopping = false;
-    platform::Watch waits[] = {
-        {signals}, {runner.update_fd()}, {container ? container->discovery().found_fd() : -1}};
+    platform::Watch waits[] = {{signals}, {runner.update_fd()}};
     for (;;) {
         if (platform::wait_readable(waits, platform::no_timeout) < 0) continue;
         if (waits[0].is_ready) {
@@ -206,11 +205,6 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
                 base::log::info("app", "SIG{}: stopping the cluster", platform::signal_name(signal->number));
                 runner.stop();
             }
-        }
-        if (waits[2].is_ready) { // Another container is a broker of the same cluster.
-            runner.stop();
-            if (const auto alone = container->discovery().check_alone(); !alone)
-                return report_failure(alone.error().detail);
         }
         if (!waits[1].is_ready) continue;
         runner.drain_updates();

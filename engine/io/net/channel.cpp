@@ -2,7 +2,6 @@
 
 #include "base/assert.h"
 #include "base/log.h"
-#include "io/net/container/container_host.h"
 #include "platform/sockets.h"
 
 #include <boost/asio/io_context.hpp>
@@ -244,20 +243,8 @@ void Channel::dispatch_frames() {
     if (open_ && received_.refused()) reject_invalid_frame();
 }
 
-bool Channel::serve_identity_request(base::Bytes input) {
-    const std::string& response = owner_->config.identity_response;
-    if (response.empty() || bytes_in_ != input.size() || base::as_text(input) != identity_request)
-        return false;
-
-    platform::send_text(socket_->native_handle(), response);
-    tls_.reset();
-    close_with(CloseKind::graceful, "it asked for the container's identity");
-    return true;
-}
-
 void Channel::reject_invalid_frame() {
     const base::Bytes bytes = received_.waiting();
-    if (serve_identity_request(bytes)) return;
 
     const std::string_view foreign = foreign_protocol(bytes);
     const std::int32_t max_size =

@@ -65,8 +65,6 @@ private:
     void on_read(const boost::system::error_code& error, std::size_t bytes);
     void dispatch_frames();
     void reject_invalid_frame();
-    /// If `input` is net::identity_request and all that was received, responds, closes and returns true.
-    bool serve_identity_request(base::Bytes input);
     void resume_later();
     void count_received(std::size_t bytes);
     /// Lifts the login timeout and the pre-login frame size limit once TLS and SASL are complete.

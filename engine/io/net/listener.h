@@ -44,7 +44,6 @@ struct ListenerConfig {
     /// port.
     bool serves_own_clients = false;
     std::shared_ptr<ConnectionCaps> caps; ///< Shared by all listeners of a broker.
-    std::string identity_response{};      ///< For net::identity_request. Only a container has one.
 };
 
 struct ListenerCounters {

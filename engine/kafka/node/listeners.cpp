@@ -61,7 +61,6 @@ base::Result<> Listeners::open(const Config& config, const Services& services, n
             is_controller(config) ? configured.endpoint.port : configured.security_group_port;
         listening.serves_own_clients = is_controller(config) || configured.name == config.in_cluster_listener;
         listening.caps = caps;
-        if (configured.container) listening.identity_response = configured.container->identity_response();
 
         if (!is_controller(config)) {
             const auto setting = [&](std::string_view key) {

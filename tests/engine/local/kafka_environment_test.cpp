@@ -1,4 +1,3 @@
-#include "session/local/container/broker_sightings.h"
 #include "session/local/container/data_volume.h"
 #include "session/local/container/kafka_environment.h"
 #include "support/test_program.h"
@@ -119,53 +118,25 @@ private slots:
         QVERIFY(!configOf("KUBERNETES_SERVICE_HOST=a", "kafka-1")->membership.evidence.empty());
     }
 
-    void onlyContainersOfOneClusterShareAKey() {
-        const std::tuple<const char*, const char*, bool> rows[] = {
-            {"zookeeper.connect=a:2181,b:2181", "ZOOKEEPER_CONNECT=b", true},
-            {"zookeeper.connect=a:2181/east", "zookeeper.connect=a:2181/west", false},
-            {"zookeeper.connect=localhost:2181", "zookeeper.connect=localhost:2181", false},
-            {"controller.quorum.voters=1@k:1", "controller.quorum.voters=1@k:1", true},
-            {"controller.quorum.voters=1@localhost:1", "controller.quorum.voters=1@localhost:1", false},
-            {"advertised.listeners=SSL://k:1", "advertised.listeners=SSL://k:1", true},
-            {"advertised.listeners=SSL://k:1/2/3", "advertised.listeners=SSL://k:1/2/3", true},
-            {"advertised.listeners=SSL://k:1/2/3", "advertised.listeners=SSL://m:1/2/3", false},
-            {"advertised.listeners=SSL://k:1+{broker_id}", "advertised.listeners=SSL://K:2", true}};
+    void aBrokerThatMayBeOneOfSeveralSaysThatItIsAWholeCluster() {
+        const std::pair<const char*, bool> rows[] = {
+            {"zookeeper.connect=zk", true},
+            {"process.roles=broker controller.quorum.voters=1@a:1", true},
+            {"process.roles=broker,controller controller.quorum.voters=1@kafka:9093", false},
+            {"zookeeper.connect=zk RIPARIUM_STANDALONE=true", false}};
 
-        for (const auto& [first, second, is_shared] : rows) {
-            const auto ours = configOf(first, "one")->membership.keys,
-                       theirs = configOf(second, "two")->membership.keys;
-            QVERIFY2((std::ranges::find_first_of(ours, theirs) != ours.end()) == is_shared, first);
+        for (const auto& [words, warns] : rows) {
+            const std::string summary = summaryOf(words);
+            QVERIFY2(summary.find("evidence []") != summary.npos, words);
+            QCOMPARE(summary.find("is a whole cluster") != summary.npos, warns);
         }
-    }
-
-    void aSightingStopsABrokerOnlyAsFarAsItsSourceIsTrusted() {
-        using enum local::SightingSource;
-        const auto at = [](int second) { return base::Instant() + std::chrono::seconds(second); };
-        const auto stops = [&](local::SightingSource source, const char* other, int seen,
-                               std::optional<int> registered) {
-            local::BrokerSightings sightings("2 own", true, at(0));
-            if (registered) sightings.note_coordinator(true, at(*registered));
-            sightings.note_broker(source, other, {}, at(seen));
-            return sightings.must_stop(at(seen + 10));
-        };
-
-        QVERIFY(!stops(broadcast, "1 older", 5, 1));
-        QVERIFY(stops(broadcast, "3 younger", 5, std::nullopt));
-        QVERIFY(!stops(broadcast, "1 older", 100, std::nullopt));
-
-        QVERIFY(stops(coordinator, "3 younger", 5, 1));
-        QVERIFY(stops(coordinator, "1 older", 100, 99));
-        QVERIFY(!stops(coordinator, "1 older", 100, 1));
-
-        QVERIFY(stops(own_address, "1 older", 100, 1));
-        QVERIFY(!stops(own_address, "3 younger", 100, 1));
     }
 
     void theReplacingServiceKeepsSecurityAndQuotesNoPassword() {
         const auto config =
             configOf("KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://k:9092 KAFKA_CLIENT_PASSWORDS=hidden "
                      "delegation.token.secret.key=hidden authorizer.class.name=kafka.security.Acl");
-        const std::string error = local::several_brokers_error(*config, {});
+        const std::string error = local::several_brokers_error(*config);
 
         QCOMPARE(error.find("hidden"), error.npos);
         for (const char* part : {"Copy KAFKA_CLIENT_PASSWORDS", ":SASL_PLAINTEXT", "NO_ACL_FOUND: \"false\""})

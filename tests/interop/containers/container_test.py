@@ -138,28 +138,15 @@ class Container(ContainerCase):
             self.assertIn('are not served', server.stderr())
         self.assertEqual((self.volume / 'meta.properties').read_text(), 'node.id=0')
 
-    def test_brokers_that_share_a_zookeeper_stop_and_print_a_service_that_starts(self):
-        def broker(number):
-            return {'KAFKA_BROKER_ID': str(number), 'KAFKA_ZOOKEEPER_CONNECT': 'zookeeper:2181', 'KAFKA_CREATE_TOPICS': 'orders:4:1',
-                    'KAFKA_ADVERTISED_LISTENERS': f'PLAINTEXT://kafka{number}:9092,PLAINTEXT_HOST://localhost:{number}9092',
-                    'KAFKA_LOG_DIRS': f'{self.volume}/{number}', 'TMPDIR': str(self.volume)}
-
-        first = self.container(**broker(1)).start()
-        self.addCleanup(first.kill)
-        error = ripariumctl('serve', '--container', env={**first.environment, **broker(2)}, code=1)
-        self.assertEqual(first.process.wait(60), 1)
-
-        # Its restarts must not stop a broker that the user has kept.
-        with socket.socket(type=socket.SOCK_DGRAM) as neighbour:
-            neighbour.bind(('', 9099))
-            self.assertIn('refused before', self.failure(**broker(1)))
-            self.assertRaises(BlockingIOError, neighbour.recv, 16384, socket.MSG_DONTWAIT)
+    def test_one_of_several_brokers_stops_and_prints_a_service_that_starts(self):
+        error = self.failure(KAFKA_CONTROLLER_QUORUM_VOTERS='1@kafka1:9093,2@kafka2:9093', KAFKA_CREATE_TOPICS='orders:4:1',
+                             KAFKA_ADVERTISED_LISTENERS='PLAINTEXT://kafka1:9092,PLAINTEXT_HOST://localhost:19092')
 
         service = yaml.safe_load(error[error.index('services:'):])['services']['kafka1']
         self.assertEqual(service['networks']['default']['aliases'], ['kafka1', 'kafka2'])
-        self.assertEqual(service['ports'][:2], ['127.0.0.1:19092:19092', '127.0.0.1:29092:29092'])
+        self.assertEqual(service['ports'][0], '127.0.0.1:19092:19092')
         with self.container(**service['environment']) as server:
-            self.assertEqual(advertised(f'{CONTAINER}:29092'), ['localhost:10201', 'localhost:19092', 'localhost:29092'])
+            self.assertEqual(advertised(f'{CONTAINER}:19092'), ['localhost:10201', 'localhost:10202', 'localhost:19092'])
             self.assertIn('kafka1:9092', advertised(f'{CONTAINER}:9092'))
             self.assertRegex(server.ctl('topic', 'list'), 'orders +4 ')
 

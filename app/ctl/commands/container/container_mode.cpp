@@ -101,11 +101,9 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
     platform::unset_variable("RIPARIUM_TOKEN"); // Keeps it out of what helpers log about their environment.
 
     if (options.data_dir.empty()) select_data_volume(config_);
-    if (auto alone = discovery_.emplace(config_).check_alone(); !alone) return alone;
+    if (!config_.membership.evidence.empty()) return container_error(local::several_brokers_error(config_));
 
-    if (auto bound = bind_to_container_network(config_.listeners, config_.broker_id, discovery_->identity());
-        !bound)
-        return bound;
+    if (auto bound = bind_to_container_network(config_.listeners, config_.broker_id); !bound) return bound;
 
     // A volume can hold other files, such as lost+found.
     if (options.data_dir.empty()) options.data_dir = std::filesystem::path(config_.log_dir) / "riparium";
@@ -133,7 +131,7 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
 
 void ContainerMode::idle_as_controller() {
     const platform::Descriptor signals(platform::open_signal_queue(platform::termination_signals()));
-    if (config_.controller_listener) controller_port_.emplace(config_.controller_listener->port, "");
+    if (config_.controller_listener) controller_port_.emplace(config_.controller_listener->port);
     platform::set_thread_name("idle-controller"); // The image's health check looks for this name.
 
     std::cerr
@@ -276,8 +274,7 @@ base::Result<> ContainerMode::on_ready(const ClusterRunner& runner) {
         }
     }
 
-    if (config_.controller_listener)
-        controller_port_.emplace(config_.controller_listener->port, discovery_->identity());
+    if (config_.controller_listener) controller_port_.emplace(config_.controller_listener->port);
     if (!is_in_volume(data_dir_)) {
         base::log::info("app", "To keep the data beyond this container, mount a volume at {}",
                         data_dir_.parent_path().string());

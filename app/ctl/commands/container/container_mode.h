@@ -4,7 +4,6 @@
 
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/command.h"
-#include "app/ctl/commands/container/broker_discovery.h"
 #include "app/ctl/commands/container/probe_port.h"
 #include "io/net/tls/tunnel.h"
 #include "session/local/container/kafka_environment.h"
@@ -40,7 +39,6 @@ public:
     /// The lines of Kafka's log that Testcontainers and scripts wait for.
     std::string started_lines() const;
     const std::string& token() const { return token_; }
-    BrokerDiscovery& discovery() { return *discovery_; }
 
 private:
     base::Result<> prepare_volume();
@@ -54,7 +52,6 @@ private:
     std::int32_t first_range_ = 0; ///< Set at the first start.
     std::vector<std::string> removed_keys_, removed_users_;
     std::unique_ptr<net::TunnelServer> remote_access_;
-    std::optional<BrokerDiscovery> discovery_;
     std::optional<ProbePort> controller_port_;
 };
 

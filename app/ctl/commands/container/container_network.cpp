@@ -1,6 +1,5 @@
 #include "app/ctl/commands/container/container_network.h"
 
-#include "app/ctl/commands/container/framed_socket.h"
 #include "base/text.h"
 #include "io/net/container/container_host.h"
 #include "io/net/container/name_rules.h"
@@ -72,11 +71,11 @@ void bind_published_listener(local::PublishedListener& listener,
 } // namespace
 
 base::Result<> bind_to_container_network(std::vector<local::PublishedListener>& listeners,
-                                         std::int32_t broker, const std::string& identity) {
+                                         std::int32_t broker) {
     auto names = configured_host_names(listeners);
     if (!names) return names.error();
-    const auto container = std::make_shared<net::ContainerHost>(std::move(*names), kubernetes_service_names(),
-                                                                with_length(identity));
+    const auto container =
+        std::make_shared<net::ContainerHost>(std::move(*names), kubernetes_service_names());
 
     for (local::PublishedListener& listener : listeners) {
         bind_published_listener(listener, container, broker);

@@ -8,7 +8,7 @@ namespace ctl {
 
 /// Sets what the listeners need to know about the container. An error names the variable and the fix.
 base::Result<> bind_to_container_network(std::vector<local::PublishedListener>& listeners,
-                                         std::int32_t broker, const std::string& identity);
+                                         std::int32_t broker);
 
 /// The listeners for the clusters that CreateCluster makes.
 /// REQUIRES: `own` is not empty, and has passed bind_to_container_network().

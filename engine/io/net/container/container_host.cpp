@@ -18,10 +18,8 @@ LookupCache::Records resolve_absolute(LookupCache& lookups, const std::string& n
 
 } // namespace
 
-ContainerHost::ContainerHost(std::set<std::string> configured_names, std::vector<std::string> services,
-                             std::string identity_response)
-    : configured_names_(std::move(configured_names)), services_(std::move(services)),
-      identity_response_(std::move(identity_response)) {
+ContainerHost::ContainerHost(std::set<std::string> configured_names, std::vector<std::string> services)
+    : configured_names_(std::move(configured_names)), services_(std::move(services)) {
     for (const std::string& domain : platform::dns_search_domains()) {
         search_domains_.push_back(canonical_host_name(domain));
         if (domain.starts_with("svc.")) service_domain_ = search_domains_.back();

@@ -16,20 +16,14 @@ namespace net {
 /// Stands for ContainerHost::addresses(). Linux refuses a real wildcard beside 127.N.1.1 on the same port.
 inline constexpr const char* any_address = "0.0.0.0";
 
-/// Asks a published listener which container it belongs to (decision 0179). No Kafka request or TLS record
-/// starts with these bytes.
-inline constexpr std::string_view identity_request = "\xffWHO";
-
 class ContainerHost {
 public:
     static constexpr std::chrono::milliseconds poll_interval{200};
 
     /// `configured_names` are canonical names and addresses that the owner has given to the container.
     /// `services` are the Kubernetes Services of its namespace. It starts the thread `interfaces`.
-    ContainerHost(std::set<std::string> configured_names, std::vector<std::string> services,
-                  std::string identity_response = {});
+    ContainerHost(std::set<std::string> configured_names, std::vector<std::string> services);
 
-    const std::string& identity_response() const { return identity_response_; }
     const std::set<std::string>& configured_names() const { return configured_names_; }
     /// 127.0.0.1, and the address on each network that is connected now.
     std::vector<std::string> addresses() const;
@@ -55,7 +49,6 @@ private:
 
     const std::set<std::string> configured_names_;
     const std::vector<std::string> services_;
-    const std::string identity_response_;
     std::vector<std::string> search_domains_;
     std::string service_domain_; ///< Such as "svc.cluster.local". Empty outside Kubernetes.
     LookupCache lookups_;

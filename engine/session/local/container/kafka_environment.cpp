@@ -184,6 +184,7 @@ private:
     }
 
     void read_node() {
+        if (!config_.membership.warning.empty()) config_.warnings.push_back(config_.membership.warning);
         if (const Setting zookeeper = take("zookeeper.connect"); !zookeeper.value.empty()) {
             config_.warnings.push_back(
                 zookeeper.source +

@@ -37,23 +37,10 @@ std::vector<std::string> servers_in_setting(std::string_view list) {
     return servers;
 }
 
-/// Returns HOST:PORT of each listener, such as "PLAINTEXT://kafka:9092/9093". A malformed list is reported
-/// where the listeners are read.
-std::vector<std::string> servers_of_first_broker(std::string_view listeners) {
-    const auto addresses = metadata::parse_listener_addresses(listeners);
-    if (!addresses) return {};
-
-    std::vector<std::string> servers;
-    for (const metadata::ListenerAddress& address : *addresses)
-        servers.push_back(fmt::format("{}:{}", base::lower_case(address.host_of(1)), address.port_of(1)));
-    return servers;
-}
-
 std::string host_of_server(const std::string& server) {
     return server.substr(0, server.rfind(':'));
 }
 
-/// Most pod networks carry no broadcasts, so the pod's number must serve as evidence.
 std::string kubernetes_evidence(const ContainerInputs& inputs, const ImageSettings& settings) {
     const std::string ordinal = inputs.host_name.substr(inputs.host_name.rfind('-') + 1);
     if (ordinal.size() <= 2 && metadata::parse_integer(ordinal).value_or(0) > 0)
@@ -86,26 +73,14 @@ struct MergedListener {
     std::vector<std::uint16_t> bound{}, advertised{};
 };
 
-/// Every old address stays valid for bootstrapping: all names lead to one container, where some broker has
-/// the port.
-std::vector<MergedListener> merge_listeners(const ContainerConfig& config,
-                                            const std::vector<BrokerContainer>& brokers, std::size_t count) {
+/// The first broker keeps the ports of this container.
+std::vector<MergedListener> merge_listeners(const ContainerConfig& config, std::size_t count) {
     std::vector<MergedListener> merged;
     for (const PublishedListener& own : config.listeners) {
         MergedListener listener{own.advertised.name, listener_name(own.kind), own.advertised.host};
         listener.is_for_host = !is_service_name(listener.host) || own.advertised.port != own.bound.port;
 
-        for (const BrokerContainer& broker : brokers) {
-            const auto address =
-                std::ranges::find(broker.advertised, listener.name, &metadata::ListenerAddress::name);
-            if (address == broker.advertised.end()) continue;
-
-            // An IP address that differs between the brokers is a container's, and ends with it.
-            if (address->host != listener.host && !names_any_container(listener.host) &&
-                own.advertised.port == own.bound.port)
-                listener.is_for_host = false;
-            listener.advertised.push_back(address->port);
-        }
+        listener.advertised = {own.advertised.port};
         listener.advertised.resize(count);
         merged.push_back(std::move(listener));
     }
@@ -129,19 +104,15 @@ std::vector<MergedListener> merge_listeners(const ContainerConfig& config,
 
 /// Returns the names under which the other services know the brokers. The first names the new service.
 std::vector<std::string> broker_service_names(const ContainerConfig& config,
-                                              const std::vector<BrokerContainer>& brokers,
+
                                               const std::vector<MergedListener>& listeners) {
     std::vector<std::string> names;
     const auto add = [&](const std::string& host) {
         if (is_service_name(host) && std::ranges::count(names, host) == 0) names.push_back(host);
     };
 
-    for (const BrokerContainer& broker : brokers) {
-        for (const metadata::ListenerAddress& address : broker.advertised) {
-            const auto listener = std::ranges::find(listeners, address.name, &MergedListener::name);
-            if (listener != listeners.end() && !listener->is_for_host) add(address.host);
-        }
-    }
+    for (const MergedListener& listener : listeners)
+        if (!listener.is_for_host) add(listener.host);
     for (const std::string& host : config.membership.voter_hosts) add(host);
     if (names.empty()) add("kafka");
     return names;
@@ -173,10 +144,10 @@ std::string carried_variable_lines(const ContainerConfig& config) {
     return lines;
 }
 
-std::string replacing_service(const ContainerConfig& config, const std::vector<BrokerContainer>& brokers) {
-    const std::string preset = brokers.size() > 3 ? "ha6" : "ha";
-    const auto listeners = merge_listeners(config, brokers, api::preset(preset)->broker_count());
-    const auto names = broker_service_names(config, brokers, listeners);
+std::string replacing_service(const ContainerConfig& config) {
+    const std::string preset = config.membership.voter_hosts.size() > 3 ? "ha6" : "ha";
+    const auto listeners = merge_listeners(config, api::preset(preset)->broker_count());
+    const auto names = broker_service_names(config, listeners);
 
     std::vector<std::string> bound, advertised, protocols, ports;
     for (const MergedListener& listener : listeners) {
@@ -206,7 +177,7 @@ std::string replacing_service(const ContainerConfig& config, const std::vector<B
     service += compose_variable_line("KAFKA_ADVERTISED_LISTENERS", list(advertised));
     service += compose_variable_line("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", list(protocols));
 
-    // The first container may have stored a cluster of one broker before it heard of the others.
+    // The volume may hold a cluster of one broker, from a container whose settings showed no other.
     service += compose_variable_line("KAFKA_LOG_DIRS", config.log_dir + '/' + preset);
     return service + carried_variable_lines(config);
 }
@@ -225,85 +196,43 @@ ClusterMembership read_cluster_membership(const ContainerInputs& inputs, const I
         membership.voter_hosts.push_back(host_of_server(server));
 
     const bool is_pod = inputs.variables.contains("KUBERNETES_SERVICE_HOST");
-    membership.has_separate_controller =
+    const bool has_separate_controller =
         base::lower_case(roles.value) == "broker" && !membership.voter_hosts.empty();
 
     if (membership.voter_hosts.size() > 1)
         membership.evidence = voters.source + ": The quorum has several nodes.";
-    else if (membership.has_separate_controller &&
-             (is_pod || !is_service_name(membership.voter_hosts.front())))
+    else if (has_separate_controller && (is_pod || !is_service_name(membership.voter_hosts.front())))
         membership.evidence = roles.source + ": The controller is another node.";
     else if (!inputs.has_layout && metadata::parse_integer(replicas.value).value_or(1) > 1)
         membership.evidence = replicas.source + ": A value above 1 needs several brokers.";
     else if (is_pod)
         membership.evidence = kubernetes_evidence(inputs, settings);
 
-    // Containers share localhost only if they share their address, as on the host's network.
-    const std::string zookeeper = find_image_setting(settings, {"zookeeper.connect"}).value;
-    const std::size_t chroot = std::min(zookeeper.find('/'), zookeeper.size());
-    for (std::string server : servers_in_setting(zookeeper.substr(0, chroot))) {
-        if (server.find(':') == server.npos) server += ":2181";
-        const bool is_local = names_any_container(host_of_server(server));
-        membership.keys.push_back((is_local ? inputs.address : "") + server + zookeeper.substr(chroot));
-        if (!is_local) membership.zookeepers.push_back(server);
-    }
-
-    const ImageSetting tls = find_image_setting(settings, {"zookeeper.ssl.client.enable"});
-    const bool has_tls =
-        base::lower_case(tls.value) == "true" || inputs.variable("KAFKA_ZOOKEEPER_PROTOCOL").ends_with("SSL");
-    membership.has_zookeeper_tls = has_tls && !membership.zookeepers.empty();
-    membership.chroot = zookeeper.substr(std::min(chroot + 1, zookeeper.size()));
-
-    // The replicas of a scaled service have the same voter, or advertise the same name.
-    for (const std::string& server : servers_in_setting(voters.value)) {
-        if (membership.voter_hosts.size() > 1 || !names_any_container(host_of_server(server)))
-            membership.keys.push_back(server);
-        if (!names_any_container(host_of_server(server))) membership.controllers.push_back(server);
-    }
-
-    // In Kubernetes, an IP address can be that of a Service or a node.
-    const std::string advertised = find_image_setting(settings, {"advertised.listeners", "listeners"}).value;
-    for (const std::string& server : servers_of_first_broker(advertised)) {
-        const std::string host = host_of_server(server);
-        if (is_pod ? names_any_container(host) : !is_service_name(host)) continue;
-        membership.keys.push_back(server);
-        membership.advertised_servers.push_back(server);
+    // Such brokers do not name each other.
+    const ImageSetting shared =
+        has_separate_controller ? voters : find_image_setting(settings, {"zookeeper.connect"});
+    if (membership.evidence.empty() && !shared.value.empty()) {
+        membership.warning =
+            shared.source +
+            ": This container is a whole cluster, and shares no records with other brokers that have this "
+            "setting. For three brokers, run one container with RIPARIUM_PRESET=ha.";
     }
     return membership;
 }
 
-BrokerContainer describe_broker_container(const ContainerConfig& config) {
-    BrokerContainer broker{config.node_id, {}};
-    for (const PublishedListener& listener : config.listeners)
-        broker.advertised.push_back(listener.advertised);
-    return broker;
-}
-
-std::string several_brokers_error(const ContainerConfig& config, std::vector<BrokerContainer> others) {
+std::string several_brokers_error(const ContainerConfig& config) {
     std::string text = config.membership.evidence;
-    if (text.empty())
-        text = "Several broker containers have the same ZooKeeper, controller or advertised address.";
     text += " Riparium runs all brokers in one container, so each of these would be a separate cluster. "
             "If that is intended, set RIPARIUM_STANDALONE=true.\n";
-    if (config.membership.evidence.empty())
-        text += "If a rolling update has started this one, give the Deployment the strategy Recreate.\n";
     if (config.has_layout)
         return text + "Otherwise keep one container, and remove its settings for a quorum.";
-
-    std::vector<BrokerContainer> brokers = std::move(others);
-    std::erase_if(brokers, [](const BrokerContainer& it) { return it.advertised.empty(); });
-    brokers.push_back(describe_broker_container(config));
-    std::ranges::stable_sort(brokers, {}, &BrokerContainer::node_id);
 
     text +=
         "Otherwise replace all brokers and controllers with the service below, and name it in each "
         "depends_on. "
         "Give it the first broker's networks and volumes. In Kubernetes, run one pod with these variables.\n";
-    if (brokers.size() < std::max<std::size_t>(config.membership.voter_hosts.size(), 2)) {
-        text +=
-            "Not all nodes have answered, so check that it has the names and ports that your clients use.\n";
-    }
-    return text + '\n' + replacing_service(config, brokers);
+    text += "Add the other brokers' names to its aliases, and use their ports if your clients need them.\n";
+    return text + '\n' + replacing_service(config);
 }
 
 } // namespace local
