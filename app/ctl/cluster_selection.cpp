@@ -1,10 +1,10 @@
 #include "app/ctl/cluster_selection.h"
 
 #include "app/ctl/cluster_reference.h"
-#include "app/ctl/commands/container/container_folders.h"
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "features/containers/container_folders.h"
 #include "session/contexts/context_store.h"
 #include "session/local/cluster_deletion.h"
 #include "session/local/control/cluster_registry.h"
@@ -39,7 +39,7 @@ bool is_created_in_container(const local::RegisteredCluster& cluster) {
     const std::filesystem::path account = cluster.data_dir.parent_path().parent_path();
     std::error_code error;
     return account.filename() == local::own_account_folder &&
-           exists(account.parent_path() / ready_marker, error);
+           exists(account.parent_path() / containers::ready_marker, error);
 }
 
 base::Result<std::string> find_only_running_cluster(bool accepts_bootstrap) {

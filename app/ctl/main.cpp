@@ -2,10 +2,10 @@
 
 #include "app/crash_report.h"
 #include "app/ctl/cluster_selection.h"
-#include "app/ctl/commands/container/container_folders.h"
-#include "app/ctl/kafka_tools/tools.h"
+#include "app/ctl/features/containers/kafka_tools/tools.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "features/containers/container_folders.h"
 #include "platform/signals.h"
 
 #include <csignal>
@@ -49,7 +49,7 @@ int main(std::vector<std::string> words) {
 } // namespace ctl
 
 int main(int argc, char** argv) {
-    ctl::replace_read_only_folders();
+    containers::replace_read_only_folders();
     platform::install_crash_handlers(app::crash_report_options("ripariumctl"));
     return ctl::main({argv + 1, argv + argc});
 }

@@ -6,7 +6,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "session/local/container/remote_access.h"
+#include "session/local/control/remote_access.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/security/certificate_commands.h"
 #include "session/local/security/client_files.h"

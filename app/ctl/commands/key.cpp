@@ -6,7 +6,7 @@
 #include "app/ctl/progress.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "session/local/container/remote_access.h"
+#include "session/local/control/remote_access.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/tiered/remote_encryption.h"

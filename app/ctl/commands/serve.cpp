@@ -5,13 +5,13 @@
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/commands/aws/cluster_account.h"
-#include "app/ctl/commands/container/container_mode.h"
-#include "app/ctl/commands/container/container_network.h"
+#include "app/ctl/features/containers/container_mode.h"
 #include "app/ctl/layouts.h"
 #include "app/ctl/listeners.h"
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
 #include "base/log.h"
+#include "features/containers/container_network.h"
 #include "platform/descriptor.h"
 #include "platform/shutdown.h"
 #include "platform/signals.h"
@@ -127,7 +127,7 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
 
     account.address = "0.0.0.0";
     account.published = arguments.options.published;
-    account.port_blocks = port_blocks_beside(account.published);
+    account.port_blocks = containers::port_blocks_beside(account.published);
     account.port = gateway::AccountOptions::default_port;
     account.root_key = iam::Credentials{"riparium", arguments.container->token(), {}};
     return {};

@@ -2,7 +2,7 @@
 
 #include "platform/files.h"
 #include "platform/private_files.h"
-#include "session/local/container/remote_access.h"
+#include "session/local/control/remote_access.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/node_list.h"
 

@@ -1,5 +1,5 @@
-#include "session/local/container/data_volume.h"
-#include "session/local/container/kafka_environment.h"
+#include "features/containers/data_volume.h"
+#include "features/containers/kafka_environment.h"
 #include "support/test_program.h"
 
 #include <algorithm>
@@ -10,15 +10,16 @@ class KafkaEnvironmentTest : public QObject {
     Q_OBJECT
 
     /// `words` are NAME=VALUE. A name in lower case is an override of kafka-server-start.
-    static base::Result<local::ContainerConfig> configOf(const std::string& words, const char* host = "box") {
-        local::ContainerInputs inputs{.host_name = host, .address = std::string("ip-of-") + host};
-        for (const std::string& word : local::setting_items(words, " ")) {
+    static base::Result<containers::ContainerConfig> configOf(const std::string& words,
+                                                              const char* host = "box") {
+        containers::ContainerInputs inputs{.host_name = host, .address = std::string("ip-of-") + host};
+        for (const std::string& word : containers::setting_items(words, " ")) {
             if (word[0] >= 'a')
                 inputs.overrides += word + '\n';
             else
                 inputs.variables[word.substr(0, word.find('='))] = word.substr(word.find('=') + 1);
         }
-        return local::read_container_config(inputs);
+        return containers::read_container_config(inputs);
     }
 
     static std::string summaryOf(const std::string& words) {
@@ -30,7 +31,7 @@ class KafkaEnvironmentTest : public QObject {
                                        config->image_config);
         for (const local::PublishedListener& it : config->listeners)
             text += fmt::format(" {} as {}:{}", it.bound.port, it.advertised.host, it.advertised.port);
-        for (const local::InitialTopic& it : config->topics)
+        for (const containers::InitialTopic& it : config->topics)
             text += fmt::format(" topic {} {} {}", it.name, it.partitions, it.configs);
         return text;
     }
@@ -136,7 +137,7 @@ private slots:
         const auto config =
             configOf("KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://k:9092 KAFKA_CLIENT_PASSWORDS=hidden "
                      "delegation.token.secret.key=hidden authorizer.class.name=kafka.security.Acl");
-        const std::string error = local::several_brokers_error(*config);
+        const std::string error = containers::several_brokers_error(*config);
 
         QCOMPARE(error.find("hidden"), error.npos);
         for (const char* part : {"Copy KAFKA_CLIENT_PASSWORDS", ":SASL_PLAINTEXT", "NO_ACL_FOUND: \"false\""})
@@ -166,11 +167,11 @@ private slots:
                             {"/mnt2", "/mnt", "/mnt2", data}};
 
         for (const Row& row : rows) {
-            const auto mounts = local::parse_container_mounts(fmt::format(
+            const auto mounts = containers::parse_container_mounts(fmt::format(
                 "1 0 0:1 / / rw\n2 1 8:1 /volumes/{:064}/_data {} rw\n3 1 8:1 /volumes/kept/_data {} rw\n", 0,
                 data, row.mount));
             const auto can_write = [&](const std::string& folder) { return folder != row.unwritable; };
-            QCOMPARE(local::choose_data_volume(row.log_dir, mounts, can_write), row.expected);
+            QCOMPARE(containers::choose_data_volume(row.log_dir, mounts, can_write), row.expected);
         }
     }
 };

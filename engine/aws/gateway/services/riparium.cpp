@@ -28,7 +28,7 @@
 #include "kafka/iam/policy_lint.h"
 #include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
-#include "session/local/container/remote_access.h"
+#include "session/local/control/remote_access.h"
 #include "session/local/security/account_file.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"

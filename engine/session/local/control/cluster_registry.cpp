@@ -6,8 +6,8 @@
 #include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
-#include "session/local/container/remote_access.h"
 #include "session/local/control/control_socket.h"
+#include "session/local/control/remote_access.h"
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/node_list.h"
 

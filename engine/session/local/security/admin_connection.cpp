@@ -1,7 +1,7 @@
 #include "session/local/security/admin_connection.h"
 
 #include "platform/posix_disk.h"
-#include "session/local/container/remote_access.h"
+#include "session/local/control/remote_access.h"
 #include "session/local/security/secrets.h"
 #include "session/local/topology/node_list.h"
 

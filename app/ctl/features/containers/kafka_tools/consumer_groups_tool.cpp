@@ -1,0 +1,326 @@
+// kafka-consumer-groups. As in Kafka, a missing or active group is an error with the exit code 0.
+
+#include "api/analysis/offset_reset.h"
+#include "app/ctl/features/containers/kafka_tools/tool_call.h"
+#include "app/ctl/option_values.h"
+#include "base/text.h"
+#include "base/times.h"
+#include "kafka/client/admin/groups.h"
+#include "kafka/client/admin/inspection.h"
+#include "kafka/metadata/configs/config_definition.h"
+
+#include <algorithm>
+#include <fmt/ranges.h>
+
+namespace ctl::kafka_tools {
+namespace {
+
+std::vector<client::GroupRow> all_consumer_groups(ToolCall& call) {
+    auto rows = call.wait(client::list_groups(call.cluster()));
+    std::erase_if(rows, [](const client::GroupRow& row) {
+        return !row.protocol.empty() && row.protocol != "consumer";
+    });
+    return rows;
+}
+
+std::vector<std::string> selected_group_ids(ToolCall& call) {
+    if (call.one_of("group all-groups") == "group") return call.values("group");
+
+    std::vector<std::string> ids;
+    for (const client::GroupRow& row : all_consumer_groups(call)) ids.push_back(row.id);
+    return ids;
+}
+
+std::optional<client::GroupDetails> find_group_details(ToolCall& call, const std::string& id) {
+    const auto group = call.connection().wait(client::describe_group(call.cluster(), id));
+    if (group.error().code == kafka::ErrorCode::group_id_not_found) return std::nullopt;
+    return value_or_throw(group);
+}
+
+PartitionOffsets commits_of_group(ToolCall& call, const std::string& id) {
+    PartitionOffsets offsets;
+    for (const client::GroupOffset& commit : call.wait(client::group_offsets(call.cluster(), id)))
+        offsets[{commit.topic, commit.partition}] = commit.offset;
+    return offsets;
+}
+
+void run_groups_list(ToolCall& call) {
+    const auto passes = [&](std::string_view option, const std::string& value) {
+        const auto wanted = base::split(base::lower_case(call.value(option).value_or("")), ',');
+        return wanted.empty() || std::ranges::count(wanted, base::lower_case(value)) > 0;
+    };
+
+    ToolRows rows;
+    std::size_t id_width = 15;
+    const auto add_row = [&](const std::string& id, const std::string& type, const std::string& state) {
+        rows.push_back({id});
+        if (call.has("type")) rows.back().push_back(type);
+        if (call.has("state")) rows.back().push_back(state);
+        id_width = std::max(id_width, id.size());
+    };
+
+    if (call.has("type") || call.has("state")) add_row("GROUP", "TYPE", "STATE");
+    for (const client::GroupRow& row : all_consumer_groups(call)) {
+        const std::string type = row.type == "consumer" ? "Consumer" : "Classic";
+        if (passes("type", type) && passes("state", row.state)) add_row(row.id, type, row.state);
+    }
+    if (!rows.empty()) print_columns(rows, {id_width + 10, 20});
+}
+
+// ---- --describe
+
+void print_group_lag(ToolCall& call, const client::GroupDetails& group) {
+    client::GroupMember unassigned;
+    unassigned.id = unassigned.host = unassigned.client_id = "-";
+
+    const PartitionOffsets committed = commits_of_group(call, group.id);
+    std::map<client::ClusterClient::TopicPartition, const client::GroupMember*> owners;
+    for (const auto& [partition, offset] : committed) owners[partition] = &unassigned;
+    for (const client::GroupMember& member : group.members)
+        for (const auto& partition : member.partitions) owners[partition] = &member;
+    if (owners.empty()) return;
+
+    client::PartitionSet partitions;
+    for (const auto& [partition, owner] : owners) partitions.insert(partition);
+    const PartitionOffsets ends = call.offsets(partitions, client::latest, ToolCall::Unavailable::skip);
+
+    ToolRows rows = {{"GROUP", "TOPIC", "PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CONSUMER-ID",
+                      "HOST", "CLIENT-ID"}};
+    for (const auto& [partition, owner] : owners) {
+        const bool has_commit = committed.contains(partition), has_end = ends.contains(partition);
+        rows.push_back(
+            {group.id, partition.first, std::to_string(partition.second),
+             has_commit ? std::to_string(committed.at(partition)) : "-",
+             has_end ? std::to_string(ends.at(partition)) : "-",
+             has_commit && has_end ? std::to_string(ends.at(partition) - committed.at(partition)) : "-",
+             owner->id, owner->host, owner->client_id});
+    }
+    print_columns(rows, {15, 15, 10, 15, 15, 15, 15, 15});
+}
+
+/// Returns "orders:0,1;payments:0".
+std::string member_assignment_text(const client::GroupMember& member) {
+    std::map<std::string, std::set<std::int32_t>> by_topic;
+    for (const auto& [topic, partition] : member.partitions) by_topic[topic].insert(partition);
+
+    std::string text;
+    for (const auto& [topic, partitions] : by_topic)
+        text += fmt::format(";{}:{}", topic, fmt::join(partitions, ","));
+    return text.empty() ? "-" : text.substr(1);
+}
+
+void print_group_members(const ToolCall& call, const client::GroupDetails& group) {
+    ToolRows rows = {{"GROUP", "CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS", "CURRENT-EPOCH",
+                      "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT"}};
+    for (const client::GroupMember& member : group.members) {
+        rows.push_back({group.id, member.id, member.host, member.client_id,
+                        std::to_string(member.partitions.size()), "-", member_assignment_text(member), "-",
+                        "-"});
+    }
+
+    constexpr std::size_t brief_columns = 5;
+    if (!call.has("verbose"))
+        for (auto& row : rows) row.resize(brief_columns);
+    print_columns(rows, {15, 15, 15, 15, 15, 15, 20, 15});
+}
+
+void print_group_state(ToolCall& call, const client::GroupDetails& group) {
+    const net::Endpoint address = call.wait(client::find_group_coordinator(call.cluster(), group.id));
+    std::string coordinator = fmt::format("{}:{}", address.host, address.port);
+    for (const client::Node& node : call.brokers().nodes)
+        if (node.endpoint == address) coordinator += fmt::format("  ({})", node.id);
+
+    print_columns({{"GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS"},
+                   {group.id, coordinator, group.assignor.empty() ? "-" : group.assignor, group.state,
+                    std::to_string(group.members.size())}},
+                  {15, 25, 20, 20});
+}
+
+void run_groups_describe(ToolCall& call) {
+    if (call.has("members") || call.has("state")) call.one_of("offsets members state");
+
+    for (const std::string& id : selected_group_ids(call)) {
+        const auto group = find_group_details(call, id);
+        if (!group) {
+            print_line("\nError: Executing consumer group command failed due to {}",
+                       exception_text(
+                           {kafka::ErrorCode::group_id_not_found, fmt::format("Group {} not found.", id)}));
+            continue;
+        }
+
+        if (group->state == "Empty")
+            print_notice("\nConsumer group '{}' has no active members.", id);
+        else if (group->state != "Stable")
+            print_notice("\nWarning: Consumer group '{}' is rebalancing.", id);
+
+        print_line("");
+        if (call.has("members"))
+            print_group_members(call, *group);
+        else if (call.has("state"))
+            print_group_state(call, *group);
+        else
+            print_group_lag(call, *group);
+    }
+}
+
+// ---- --reset-offsets
+
+/// Resolves TOPIC or TOPIC:0,1,2.
+client::PartitionSet partitions_named(ToolCall& call, const std::string& text) {
+    const std::size_t colon = text.find(':');
+    const std::string topic = text.substr(0, colon);
+    client::PartitionSet all = client::partitions_in(call.wait(call.cluster().metadata(std::vector{topic})));
+    if (colon == text.npos) return all;
+
+    const auto indexes = parse_id_list(text.substr(colon + 1));
+    if (!indexes) throw ToolError("--topic must be TOPIC or TOPIC:0,1,2.");
+
+    client::PartitionSet named;
+    for (const std::int32_t index : *indexes) {
+        if (!all.contains({topic, index}))
+            throw ToolError(fmt::format("Topic {} has no partition {}.", topic, index));
+        named.emplace(topic, index);
+    }
+    return named;
+}
+
+std::int64_t reset_timestamp(const ToolCall& call) {
+    if (const auto text = call.value("by-duration")) {
+        const auto duration_ms = metadata::parse_duration(*text);
+        if (!duration_ms) throw ToolError("--by-duration must be PnDTnHnMnS, e.g. PT30M.");
+        return base::SystemClock().wall_ms() - *duration_ms;
+    }
+
+    // A time without a zone is in UTC.
+    const std::string text = call.required("to-datetime");
+    for (const std::string& candidate : {text, text + 'Z'})
+        if (const auto time = base::parse_timestamp(candidate)) return *time;
+    throw ToolError("--to-datetime must be YYYY-MM-DDTHH:mm:SS.sss, with an optional zone.");
+}
+
+api::OffsetReset requested_reset(const ToolCall& call) {
+    using To = api::OffsetReset::Target;
+    const std::string_view option =
+        call.one_of("to-earliest to-latest to-current to-offset shift-by to-datetime by-duration");
+
+    if (option == "to-earliest") return {To::earliest};
+    if (option == "to-latest") return {To::latest};
+    if (option == "to-current") return {To::shift, 0};
+    if (option == "to-offset") return {To::offset, *call.number<std::int64_t>(option)};
+    if (option == "shift-by") return {To::shift, *call.number<std::int64_t>(option)};
+    return {To::time, std::max<std::int64_t>(0, reset_timestamp(call))};
+}
+
+std::vector<client::GroupOffset> plan_group_reset(ToolCall& call, const std::string& id,
+                                                  const api::OffsetReset& reset) {
+    const PartitionOffsets committed = commits_of_group(call, id);
+    client::PartitionSet partitions;
+    if (call.one_of("topic all-topics") == "all-topics")
+        for (const auto& [partition, offset] : committed) partitions.insert(partition);
+    for (const std::string& text : call.values("topic")) partitions.merge(partitions_named(call, text));
+
+    PartitionOffsets at_time;
+    if (reset.target == api::OffsetReset::Target::time) at_time = call.offsets(partitions, reset.value);
+    PartitionOffsets starts = call.offsets(partitions, client::earliest);
+
+    std::vector<client::GroupOffset> plan;
+    for (const auto& [partition, end] : call.offsets(partitions, client::latest)) {
+        const bool has_commit = committed.contains(partition);
+        if (!has_commit && call.has("shift-by")) {
+            throw ToolError(fmt::format("Cannot shift {}-{}, which has no committed offset.", partition.first,
+                                        partition.second));
+        }
+
+        api::OffsetReset::Positions positions{.log_start = starts[partition], .log_end = end};
+        positions.committed = has_commit ? committed.at(partition) : end;
+        if (at_time.contains(partition)) positions.at_time = at_time.at(partition);
+
+        client::GroupOffset& entry = plan.emplace_back();
+        std::tie(entry.topic, entry.partition) = partition;
+        entry.offset = reset.offset_for(positions);
+    }
+    return plan;
+}
+
+void run_groups_reset(ToolCall& call) {
+    const api::OffsetReset reset = requested_reset(call);
+    if (call.has("execute"))
+        call.one_of("execute dry-run");
+    else if (!call.has("dry-run"))
+        print_notice("WARN: No offsets are changed without --execute.");
+
+    ToolRows rows = {{"GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"}};
+    for (const std::string& id : selected_group_ids(call)) {
+        if (const auto group = find_group_details(call, id); group && !group->members.empty()) {
+            print_line("\nError: Assignments can only be reset if the group '{}' is inactive, but the "
+                       "current state is {}.",
+                       id, group->state);
+            continue;
+        }
+
+        const auto plan = plan_group_reset(call, id, reset);
+        if (call.has("execute") && !plan.empty())
+            call.wait(client::commit_group_offsets(call.cluster(), id, plan));
+        for (const client::GroupOffset& entry : plan)
+            rows.push_back({id, entry.topic, std::to_string(entry.partition), std::to_string(entry.offset)});
+    }
+
+    print_line("");
+    print_columns(rows, {15, 15, 10});
+}
+
+// ---- deletion
+
+void run_groups_delete(ToolCall& call) {
+    std::vector<std::string> deleted;
+    std::string failures;
+    for (const std::string& id : selected_group_ids(call)) {
+        const auto done = call.connection().wait(client::delete_group(call.cluster(), id));
+        if (done)
+            deleted.push_back(id);
+        else {
+            failures += fmt::format("\n* Group '{}' could not be deleted due to: {}", id,
+                                    exception_text(done.error()));
+        }
+    }
+
+    if (failures.empty()) {
+        return print_line("Deletion of requested consumer groups ('{}') was successful.",
+                          fmt::join(deleted, "', '"));
+    }
+    print_line("\nError: Deletion of some consumer groups failed:{}", failures);
+    if (!deleted.empty())
+        print_line("\nThese consumer groups were deleted successfully: '{}'", fmt::join(deleted, "', '"));
+}
+
+void run_groups_delete_offsets(ToolCall& call) {
+    const std::string id = call.required("group"), topic = call.required("topic");
+    if (topic.find(':') != topic.npos)
+        throw unsupported_in(call.tool(), "--delete-offsets with a list of partitions");
+
+    ToolRows rows = {{"TOPIC", "PARTITION", "STATUS"}};
+    for (const auto& [name, index] : partitions_named(call, topic))
+        rows.push_back({name, std::to_string(index), "Successful"});
+    call.wait(client::delete_group_offsets(call.cluster(), id, topic));
+
+    print_line("Request succeeded for deleting offsets from group {}.\n", id);
+    print_columns(rows, {15, 10});
+}
+
+} // namespace
+
+Tool consumer_groups_tool() {
+    return {"kafka-consumer-groups",
+            "group",
+            {{"--list", run_groups_list, "state? type? all-groups timeout="},
+             {"--describe", run_groups_describe,
+              "group= all-groups all-topics offsets members state? verbose timeout="},
+             {"--reset-offsets", run_groups_reset,
+              "group= all-groups topic= all-topics to-earliest to-latest to-current to-offset= shift-by= "
+              "to-datetime= by-duration= execute dry-run timeout="},
+             {"--delete", run_groups_delete, "group= all-groups timeout="},
+             {"--delete-offsets", run_groups_delete_offsets, "group= topic= timeout="}},
+            "ConsumerGroupCommand"};
+}
+
+} // namespace ctl::kafka_tools

@@ -1,0 +1,1 @@
+riparium_library(containers HEADERS session LINKS riparium_local)
