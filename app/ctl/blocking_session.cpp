@@ -1,7 +1,6 @@
 #include "app/ctl/blocking_session.h"
 
 #include "api/analysis/ineffective_configs.h"
-#include "api/analysis/lab_probe.h"
 #include "api/commands/bulk_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/context_commands.h"
@@ -91,7 +90,7 @@ void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitor
         options.polls = rows == Rows::with || monitoring == Monitoring::live;
         if (monitoring != Monitoring::off && !context_->name.empty())
             options.state_folder = contexts::ContextStore().state_folder(context_->name);
-        options.client_id = api::command_line_client_id();
+        options.client_id = command_line_client_id();
 
         client_.reset(external::open_session(std::move(options)));
     } else {

@@ -6,6 +6,7 @@
 #include "app/ctl/table.h"
 #include "features/containers/container_folders.h"
 #include "session/contexts/context_store.h"
+#include "session/contexts/files.h"
 #include "session/local/cluster_deletion.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/account_file.h"
@@ -335,6 +336,11 @@ std::string implicit_selection_text(const Invocation& call) {
     if (!selection->context) return printable("Cluster: " + selection->data_dir);
     return printable(
         fmt::format("Context: {} ({})", selection->context->name, selection->context->bootstrap_servers));
+}
+
+std::string command_line_client_id() {
+    const std::string id = contexts::environment("RIPARIUM_CLIENT_ID");
+    return id.empty() ? "ripariumctl" : id;
 }
 
 } // namespace ctl

@@ -52,4 +52,7 @@ bool selects_only_registry(const Invocation& call);
 /// Returns the settings of that registry, without bootstrap servers.
 base::Result<api::Context> registry_context_of(const Invocation& call);
 
+/// $RIPARIUM_CLIENT_ID, or else "ripariumctl".
+std::string command_line_client_id();
+
 } // namespace ctl

@@ -1,6 +1,5 @@
 #include "app/ctl/kafka_client.h"
 
-#include "api/analysis/lab_probe.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/external/production_guard.h"
 #include "app/ctl/output.h"
@@ -75,7 +74,7 @@ base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const I
     options->metadata_timeout = std::chrono::seconds(5);
     options->missing_topic_timeout = std::chrono::milliseconds(500);
     if (!access->context || !access->context->properties.contains("client.id"))
-        options->connection.client_id = api::command_line_client_id();
+        options->connection.client_id = command_line_client_id();
     // Otherwise every run would send its first record without a key to the same partition.
     options->first_partition = static_cast<std::uint32_t>(base::Rng::from_system().next());
 

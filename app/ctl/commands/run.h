@@ -21,6 +21,7 @@ struct TemporaryCluster {
     api::ClusterResources resources; ///< Those of --file.
     std::vector<api::CreateTopic> topics;
     std::optional<ClusterAccountOptions> aws;
+    std::string unreported_client{}; ///< As in local::EmbeddedOptions.
 };
 
 /// Runs the cluster until the peer closes `socket`, then stops it and removes the folder. Sends one line of

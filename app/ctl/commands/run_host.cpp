@@ -120,6 +120,7 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
 
         local::EmbeddedOptions options;
         options.data_dir = plan.folder;
+        options.unreported_client = plan.unreported_client;
         options.default_port = local::DefaultPortPolicy::never;
         options.loops = plan.serve_options.loops;
         if (plan.aws) options.entry_points.push_back(api::aws_entry_point(api::ListenerReach::machine));

@@ -55,7 +55,7 @@ bool begins_login(const net::Exchange& exchange, const base::Buffer& frame) {
 Broker::Broker(node::Config config, node::Services services)
     : config_(std::move(config)), client_apis_(broker_apis(metadata::release_of(config_.settings))),
       runtime_(config_, services), services_(runtime_.services()), rng_(base::Rng::from_system()),
-      loop_rng_(base::Rng::from_system()), refusals_(services_.loop, services_.observer, config_.id),
+      loop_rng_(base::Rng::from_system()), refusals_(services_.loop, services_.observer, config_),
       stop_timer_(services_.loop),
       producer_ids_([this](ProducerIds::OnBlock done) { channel_->allocate_producer_ids(std::move(done)); }) {
 }

@@ -276,7 +276,7 @@ private:
     RateMeter bytes_in_;
     RateMeter records_in_;
     RateMeter bytes_out_;
-    Clients clients_;
+    Clients clients_{config_};
     node::Grants grants_{services_.loop, services_.observer, config_.id};
     node::AccessControl access_{config_, services_.clock, refusals_, grants_,
                                 [this]() -> const auto& { return image(); }};

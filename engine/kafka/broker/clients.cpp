@@ -1,10 +1,10 @@
 #include "kafka/broker/clients.h"
 
 #include "api/analysis/internal.h"
-#include "api/analysis/lab_probe.h"
 #include "io/net/connection.h"
 #include "io/net/faults/links.h"
 #include "kafka/metadata/image.h"
+#include "kafka/node/node.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/messages/api_versions.h"
 #include "kafka/wire/messages/fetch.h"
@@ -179,7 +179,7 @@ void Clients::read(base::Instant now, const std::function<void(const Client&)>& 
         }
         const bool logs_in = name.listener.starts_with("SASL") && client->principal == base::Principal();
         const bool is_active = reading.connections > 0 || reading.requests > 0 || reading.gave_up;
-        if (is_active && !logs_in && !api::is_lab_probe(name.id)) visit(*client);
+        if (is_active && !logs_in && config_.reports_client(name.id)) visit(*client);
 
         reading = {.since = reading.since};
         std::erase_if(client->commits,
@@ -208,7 +208,7 @@ void Clients::record_throttle(net::Connection& connection, std::string_view kind
 std::vector<api::ClientTraffic> Clients::report(base::Instant now) {
     std::vector<api::ClientTraffic> all;
     for (const auto& [name, client] : clients_) {
-        if (client->connections.empty() || api::is_lab_probe(name.id)) continue;
+        if (client->connections.empty() || !config_.reports_client(name.id)) continue;
 
         api::ClientTraffic& use = all.emplace_back();
         use.client_id = name.id;

@@ -21,6 +21,9 @@ struct TopicInfo;
 namespace net {
 class Connection;
 }
+namespace node {
+struct Config;
+}
 namespace wire {
 struct MetadataResponse;
 }
@@ -44,6 +47,8 @@ public:
         void add_produced(std::int64_t bytes, std::int64_t records, base::Instant now);
         void add_fetched(std::int64_t bytes, base::Instant now);
     };
+
+    explicit Clients(const node::Config& config) : config_(config) {}
 
     /// Records the client software reported in an ApiVersions request.
     void record_software(net::Connection& connection, const wire::RequestHeader& header,
@@ -83,6 +88,7 @@ public:
 private:
     void connect(net::Connection& connection, api::ClientName name);
 
+    const node::Config& config_;
     /// Connections share ownership (net::Connection::user). A client that none refers to is removed by the
     /// next read().
     std::map<api::ClientName, std::shared_ptr<Client>> clients_;

@@ -129,7 +129,7 @@ private:
     base::Offset applied_offset_{
         0}; ///< The first offset not in the core; may exceed the high watermark while active.
     metadata::ImageDelta unreported_delta_;
-    node::Refusals refusals_{services_.loop, services_.observer, config_.id};
+    node::Refusals refusals_{services_.loop, services_.observer, config_};
     node::Grants grants_{services_.loop, services_.observer, config_.id};
     node::AccessControl access_{config_, services_.clock, refusals_, grants_,
                                 [this]() -> const auto& { return core_.image(); }};

@@ -1,6 +1,5 @@
 #include "kafka/node/refusals.h"
 
-#include "api/analysis/lab_probe.h"
 #include "kafka/node/node.h"
 
 #include <fmt/format.h>
@@ -106,9 +105,9 @@ void Refusals::publish(const net::Refusal& refusal) {
 }
 
 void Refusals::publish(api::AccessRefused refused) {
-    if (api::is_lab_probe(refused.client_id)) return;
+    if (!config_.reports_client(refused.client_id)) return;
 
-    refused.broker = self_.value;
+    refused.broker = config_.id.value;
     refused.times = 1;
 
     std::string key = deduplication_key(refused);

@@ -6,6 +6,7 @@
 #include "api/events/security_events.h"
 #include "io/net/loop.h"
 #include "io/net/refusal.h"
+#include "kafka/node/node.h"
 #include "kafka/node/observer.h"
 
 #include <map>
@@ -14,8 +15,8 @@ namespace node {
 
 class Refusals {
 public:
-    Refusals(net::Loop& loop, Observer& observer, base::BrokerId self)
-        : observer_(observer), self_(self), timer_(loop) {}
+    Refusals(net::Loop& loop, Observer& observer, const Config& config)
+        : observer_(observer), config_(config), timer_(loop) {}
 
     /// Reports a denial, after filling in `times` and `broker`.
     void publish(api::AccessRefused refused);
@@ -29,7 +30,7 @@ private:
     void report_repeats();
 
     Observer& observer_;
-    base::BrokerId self_;
+    const Config& config_;
     net::Timer timer_;
     std::map<std::string, Entry> recent_; ///< Keyed by deduplication_key().
 };

@@ -248,7 +248,7 @@ class OwnFile(LabTest):
         student = Student(self, self.write_lab(setup=setup), '--yes')
         student.read('step')
         student.read('task')
-        student.shell(f'RIPARIUM_LAB_PROBE=lab-probe-guess {read("tried")} || true')
+        student.shell(f'RIPARIUM_CLIENT_ID=lab-probe-guess {read("tried")} || true')
 
         until(lambda: 'tried' in student.shell('ripariumctl events'), "the student's denial is reported")
         self.assertNotIn('probed', student.shell('ripariumctl events'))

@@ -6,6 +6,7 @@
 #include "app/ctl/features/scenarios/step_commands.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "base/rng.h"
 #include "features/kafka_connect/plugins/plugin_store.h"
 #include "features/scenarios/files/catalog.h"
 #include "features/scenarios/files/scenario_loader.h"
@@ -41,7 +42,8 @@ std::optional<scenarios::LabPlugin> find_missing_lab_plugin(const std::string& n
     return scenarios::LabPlugin{name, found->version, found->licence, found->download_bytes};
 }
 
-base::Result<StartedCluster> start_lab_cluster(const scenarios::Scenario& scenario) {
+base::Result<StartedCluster> start_lab_cluster(const scenarios::Scenario& scenario,
+                                               const std::string& probe_id) {
     const scenarios::Lab& lab = *scenario.lab;
     const platform::Descriptor built_in = platform::memory_file(scenario.text);
     const std::string file =
@@ -53,8 +55,9 @@ base::Result<StartedCluster> start_lab_cluster(const scenarios::Scenario& scenar
         if (std::ranges::count(lab.components, service) > 0) words.push_back("--" + service);
 
     // --aws opens IAM beside plaintext, which Problems would report from the first second.
-    const auto adjust = [&lab](TemporaryCluster& plan) {
+    const auto adjust = [&](TemporaryCluster& plan) {
         plan.serve_options.layout.listeners.iam = lab.has_iam_listener;
+        plan.unreported_client = probe_id;
     };
     return start_temporary_cluster(parse_command_line(words).call, is_interrupted, adjust);
 }
@@ -72,10 +75,11 @@ int lab_run(const Invocation& call) {
 
     catch_interrupts();
     const auto variables = scenarios::LabCluster::prepare_process(*scenario->lab);
-    const auto started = start_lab_cluster(*scenario);
+    const std::string probe_id = fmt::format("lab-probe-{:016x}", base::Rng::from_system().next());
+    const auto started = start_lab_cluster(*scenario, probe_id);
     if (!started) return report_failure(started.error().detail);
 
-    scenarios::LabCluster cluster(started->data_dir, parse_step_command);
+    scenarios::LabCluster cluster(started->data_dir, probe_id, parse_step_command);
     if (const auto opened = cluster.open(*scenario, variables); !opened)
         return report_failure(opened.error().detail);
 

@@ -1,9 +1,7 @@
 #include "features/scenarios/labs/lab_cluster.h"
 
-#include "api/analysis/lab_probe.h"
 #include "api/commands/fault_commands.h"
 #include "api/session_client.h"
-#include "base/rng.h"
 #include "base/shell.h"
 #include "features/scenarios/labs/lab_entry.h"
 #include "features/scenarios/run/fault_command.h"
@@ -18,10 +16,6 @@
 namespace scenarios {
 
 LabCluster::Variables LabCluster::prepare_process(const Lab& lab) {
-    const std::string probe_id = fmt::format("lab-probe-{:016x}", base::Rng::from_system().next());
-    platform::set_variable(api::lab_probe_variable, probe_id.c_str());
-
-    // The probes' ID is not among the changes, so the student's terminal does not get it.
     Variables before = platform::current_environment();
     if (lab.needs_postgresql) {
         const std::string path = find_postgresql().string() + ':' + before["PATH"];
@@ -30,8 +24,8 @@ LabCluster::Variables LabCluster::prepare_process(const Lab& lab) {
     return before;
 }
 
-LabCluster::LabCluster(const std::string& data_dir, CommandParser parse)
-    : data_dir_(data_dir), folder_(data_dir_ / "lab"),
+LabCluster::LabCluster(const std::string& data_dir, std::string probe_id, CommandParser parse)
+    : data_dir_(data_dir), folder_(data_dir_ / "lab"), probe_id_(std::move(probe_id)),
       commands_(data_dir, folder_, std::move(parse), [this] { return should_continue_(); }) {}
 
 std::string LabCluster::script_text(Variables before) const {
@@ -86,7 +80,7 @@ CommandOutcome LabCluster::run(const Step& step, Mode mode, const std::function<
 }
 
 CommandOutcome LabCluster::run_command(CommandStep command, Mode mode) {
-    commands_.define(api::lab_probe_variable, mode == Mode::solution ? "" : api::lab_probe_id());
+    commands_.define("RIPARIUM_CLIENT_ID", mode == Mode::solution ? "" : probe_id_);
     if (mode == Mode::probe) return commands_.attempt(command, command.timeout);
 
     if (mode == Mode::await) command.condition.repeats = true;

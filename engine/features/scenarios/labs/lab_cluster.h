@@ -17,7 +17,8 @@ public:
     static Variables prepare_process(const Lab& lab);
 
     /// REQUIRES: this process has the variables of the running cluster.
-    LabCluster(const std::string& data_dir, CommandParser parse);
+    /// `probe_id` is the client ID that the cluster does not report.
+    LabCluster(const std::string& data_dir, std::string probe_id, CommandParser parse);
 
     /// Writes the working folder, and starts the load. script() will repeat the changes since `before`.
     base::Result<> open(const Scenario& scenario, Variables before);
@@ -33,6 +34,7 @@ private:
     std::string script_text(Variables before) const;
 
     std::filesystem::path data_dir_, folder_;
+    std::string probe_id_;
     std::function<bool()> should_continue_; ///< The callback of the current step.
     CommandRunner commands_;
 };
