@@ -1,12 +1,12 @@
 #include "app/ctl/blocking_session.h"
 
-#include "api/analysis/ineffective_configs.h"
 #include "api/commands/bulk_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/context_commands.h"
 #include "api/commands/resource_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/topic_commands.h"
+#include "api/documents/ineffective_configs.h"
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/external/production_guard.h"
 #include "app/ctl/output.h"

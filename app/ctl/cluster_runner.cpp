@@ -1,5 +1,5 @@
 #include "app/ctl/cluster_runner.h"
-#include "api/analysis/published_ports.h"
+#include "analysis/published_ports.h"
 #include "api/commands/lifecycle_commands.h"
 #include "api/rows/schema_registry_row.h"
 #include "base/json/members.h"

@@ -1,6 +1,6 @@
 #include "app/ctl/health_report.h"
 
-#include "api/json_names.h"
+#include "analysis/json_names.h"
 #include "api/rows/schema_registry_row.h"
 #include "app/ctl/commands/client_health_text.h"
 #include "app/ctl/output.h"

@@ -2,9 +2,9 @@
 // The part of `ripariumctl status` that the rows alone do not give: the applications, the best practices and
 // the result of --check. Source: decision 0162.
 
-#include "api/analysis/problems.h"
-#include "api/planner/best_practices.h"
+#include "analysis/problems.h"
 #include "app/ctl/blocking_session.h"
+#include "planner/best_practices.h"
 
 #include <boost/json/object.hpp>
 #include <set>

@@ -1,10 +1,10 @@
 #include "app/ctl/plan_text.h"
 
-#include "api/planner/plan_figures.h"
-#include "api/planner/plan_file.h"
 #include "app/ctl/input_file.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "planner/plan_figures.h"
+#include "planner/plan_file.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>

@@ -1,7 +1,7 @@
 #pragma once
 // Reads a plan file and describes a plan, for the commands that make, examine and run plans. Thread: main.
 
-#include "api/planner/placement.h"
+#include "planner/placement.h"
 
 namespace ctl {
 

@@ -1,6 +1,6 @@
 #include "app/ctl/reassignment_text.h"
 
-#include "api/json_names.h"
+#include "analysis/json_names.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 

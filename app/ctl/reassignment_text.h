@@ -1,7 +1,7 @@
 #pragma once
 // Describes a cluster's plan and its reassignments in progress. Pure functions.
 
-#include "api/analysis/problems.h"
+#include "analysis/problems.h"
 
 namespace ctl {
 

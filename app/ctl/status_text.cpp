@@ -1,9 +1,9 @@
 #include "app/ctl/status_text.h"
 
-#include "api/access/access_text.h"
-#include "api/analysis/internal.h"
-#include "api/analysis/replica_counts.h"
-#include "api/json_names.h"
+#include "analysis/json_names.h"
+#include "analysis/replica_counts.h"
+#include "analysis/text/access_text.h"
+#include "api/rows/internal.h"
 #include "api/rows/layout.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"

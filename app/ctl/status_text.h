@@ -1,7 +1,7 @@
 #pragma once
 // Formats the human-readable output of `ripariumctl status`. Pure.
 
-#include "api/analysis/problems.h"
+#include "analysis/problems.h"
 
 namespace ctl {
 

@@ -2,7 +2,7 @@
 // Feature is everything that one folder of features/ adds to the engine. Each member is optional.
 // Source: decision 0121.
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "api/rows/feature_settings.h"
 #include "session/contexts/service_check.h"
 #include "session/external/extension.h"

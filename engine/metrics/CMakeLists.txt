@@ -1,1 +1,1 @@
-riparium_library(metrics LINKS riparium_api)
+riparium_library(metrics LINKS riparium_analysis)

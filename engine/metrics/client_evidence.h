@@ -2,7 +2,7 @@
 // ticks of the ClientRegistry, which are seconds. One thread.
 #pragma once
 
-#include "api/analysis/client_health_rule.h"
+#include "analysis/client_health_rule.h"
 #include "metrics/metrics_aggregator.h"
 
 #include <set>

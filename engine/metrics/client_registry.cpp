@@ -1,7 +1,7 @@
 #include "metrics/client_registry.h"
 
-#include "api/analysis/internal.h"
-#include "api/json_names.h"
+#include "analysis/json_names.h"
+#include "api/rows/internal.h"
 
 namespace metrics {
 

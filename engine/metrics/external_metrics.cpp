@@ -1,7 +1,7 @@
 #include "metrics/external_metrics.h"
 
-#include "api/analysis/partition_state.h"
-#include "api/analysis/progress.h"
+#include "analysis/partition_state.h"
+#include "analysis/progress.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/scraped_metrics.h"
 

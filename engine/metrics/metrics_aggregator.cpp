@@ -1,6 +1,6 @@
 #include "metrics/metrics_aggregator.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "metrics/catalogue.h"
 
 #include <cmath>

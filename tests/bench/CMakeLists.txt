@@ -15,7 +15,7 @@ target_link_libraries(riparium_compaction_bench PRIVATE riparium_storage)
 # The speed at which the record browser decodes Avro.
 add_executable(riparium_decoding_bench EXCLUDE_FROM_ALL decoding.cpp)
 target_include_directories(riparium_decoding_bench PRIVATE "${CMAKE_SOURCE_DIR}")
-target_link_libraries(riparium_decoding_bench PRIVATE riparium_api riparium_serde)
+target_link_libraries(riparium_decoding_bench PRIVATE riparium_analysis riparium_serde)
 
 # The speed and the quality of reassignment plans; planner.py runs it.
 add_executable(riparium_planner_bench EXCLUDE_FROM_ALL planner.cpp)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that each Kafka config key is either read by the engine or listed in api/analysis/ineffective_configs.cpp."""
+"""Checks that each Kafka config key is either read by the engine or listed in api/documents/ineffective_configs.cpp."""
 import fnmatch
 import pathlib
 import re
@@ -21,7 +21,7 @@ class ConfigKeys(unittest.TestCase):
                    if file.parent != KEYS and file.name != 'broker_rules.cpp']
         read = {name for file in readers for name in re.findall(r'"([a-z0-9.]+)"', file.read_text())}
 
-        listing = re.sub(r'"\s+"', '', (ENGINE / 'api/analysis/ineffective_configs.cpp').read_text())
+        listing = re.sub(r'"\s+"', '', (ENGINE / 'api/documents/ineffective_configs.cpp').read_text())
         patterns = ' '.join(re.findall(r'",\s+"([^"]+)"\}', listing)).split()
         self.assertEqual([pattern for pattern in patterns if not fnmatch.filter(keys, pattern)], [])
 

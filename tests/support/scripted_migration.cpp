@@ -1,6 +1,6 @@
 #include "support/scripted_migration.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "support/scripted_session.h"
 
 namespace support {

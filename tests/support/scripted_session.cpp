@@ -1,6 +1,6 @@
 #include "support/scripted_session.h"
 
-#include "api/analysis/topic_analyzer.h"
+#include "analysis/topic_analyzer.h"
 #include "api/commands/layout_commands.h"
 #include "api/commands/monitoring_commands.h"
 #include "api/commands/schema_conversions.h"

@@ -1,7 +1,7 @@
 // End-to-end tests with the real engine: create and start a cluster, add a topic, then produce and read a
 // record. tests/interop covers external clients.
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/topic_commands.h"
 #include "app/sessions.h"

@@ -1,7 +1,7 @@
 // Compares the figures in the window with what the clients of the reference cluster have measured. By default
 // the cluster runs without the services that need a download. RIPARIUM_FULL_REFERENCE=1 includes them.
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "api/commands/fault_commands.h"
 #include "support/reference_window.h"
 #include "support/test_program.h"

@@ -1,6 +1,6 @@
 // The Analysis tab of a topic.
 
-#include "api/analysis/topic_analyzer.h"
+#include "analysis/topic_analyzer.h"
 #include "context.h"
 #include "support/scenes.h"
 #include "support/test_program.h"

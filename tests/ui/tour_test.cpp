@@ -1,7 +1,7 @@
 // Performs the README's window tour on a real cluster, and checks what it claims. If RIPARIUM_TOUR_FRAMES
 // names a folder, it goes slowly enough to watch, and saves the frames of the README's animation there.
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "app/sessions.h"
 #include "support/test_program.h"
 #include "ui/core/bridge/health.h"

@@ -1,7 +1,7 @@
 // ripariumctl client-config.
 
 #include "api/client_config.h"
-#include "api/analysis/published_ports.h"
+#include "analysis/published_ports.h"
 #include "api/commands/security_commands.h"
 #include "api/rows/schema_registry_row.h"
 #include "app/ctl/blocking_session.h"

@@ -1,10 +1,10 @@
 // ripariumctl clone: creates a local cluster that resembles another one.
 
-#include "api/analysis/internal.h"
-#include "api/analysis/resource_diff.h"
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "api/documents/dump_gaps.h"
+#include "api/documents/resource_diff.h"
+#include "api/rows/internal.h"
 #include "api/rows/schema_registry_row.h"
 #include "app/cluster_copy.h"
 #include "app/ctl/blocking_session.h"

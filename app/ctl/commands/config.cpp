@@ -1,6 +1,6 @@
 // ripariumctl config ...
 
-#include "api/analysis/destructive_configs.h"
+#include "api/commands/destructive_configs.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/commands/schemas_topic_guard.h"

@@ -1,8 +1,8 @@
 // ripariumctl apply, dump, compare and document: the commands for cluster files.
 
 #include "session/local/topology/document.h"
-#include "api/analysis/resource_diff.h"
 #include "api/documents/dump_gaps.h"
+#include "api/documents/resource_diff.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/document_schema.h"

@@ -1,6 +1,6 @@
 // ripariumctl group list, describe, delete and delete-offsets.
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "api/commands/bulk_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"

@@ -1,6 +1,6 @@
 // ripariumctl group reset.
 
-#include "api/analysis/offset_reset.h"
+#include "analysis/offset_reset.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"

@@ -1,6 +1,6 @@
 // ripariumctl broker, controller, maintenance, listeners, firewall and elect-leaders.
 
-#include "api/analysis/published_ports.h"
+#include "analysis/published_ports.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "api/commands/security_commands.h"

@@ -1,6 +1,5 @@
 // The ripariumctl reassign commands that run, list and control plans and single moves.
 
-#include "api/planner/plan_check.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/external/cleanup_process.h"
 #include "app/ctl/option_values.h"
@@ -9,6 +8,7 @@
 #include "app/ctl/progress.h"
 #include "app/ctl/reassignment_text.h"
 #include "app/ctl/table.h"
+#include "planner/plan_check.h"
 #include "platform/signals.h"
 #include "session/local/control/rows_json.h"
 

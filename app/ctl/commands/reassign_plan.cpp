@@ -1,12 +1,10 @@
 // ripariumctl reassign plan and what-if. Both only read the cluster.
 
-#include "api/analysis/internal.h"
-#include "api/analysis/replica_counts.h"
-#include "api/analysis/summary.h"
-#include "api/analysis/what_if.h"
+#include "analysis/replica_counts.h"
+#include "analysis/summary.h"
+#include "analysis/what_if.h"
 #include "api/commands/context_commands.h"
-#include "api/planner/plan_file.h"
-#include "api/planner/planner.h"
+#include "api/rows/internal.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -14,6 +12,8 @@
 #include "app/ctl/table.h"
 #include "base/clock.h"
 #include "base/json/members.h"
+#include "planner/plan_file.h"
+#include "planner/planner.h"
 
 #include <algorithm>
 #include <array>

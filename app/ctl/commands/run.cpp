@@ -2,7 +2,7 @@
 // signals, returns the command's exit code and cleans up.
 
 #include "app/ctl/commands/run.h"
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/aws/account_client.h"

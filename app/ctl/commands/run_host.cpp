@@ -1,7 +1,7 @@
 // The process that hosts the cluster of `ripariumctl run`.
 
-#include "api/access/access.h"
-#include "api/access/access_text.h"
+#include "analysis/access.h"
+#include "analysis/text/access_text.h"
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/commands/run.h"

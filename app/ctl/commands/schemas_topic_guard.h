@@ -1,7 +1,7 @@
 #pragma once
 // Warns before a command deletes the records of the topic `_schemas`. Main thread.
 
-#include "api/analysis/destructive_configs.h"
+#include "api/commands/destructive_configs.h"
 #include "app/ctl/output.h"
 
 #include <iostream>

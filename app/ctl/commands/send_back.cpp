@@ -1,7 +1,7 @@
 // ripariumctl send-back
 
-#include "api/analysis/dead_letter.h"
-#include "api/analysis/send_back_plan.h"
+#include "analysis/dead_letter.h"
+#include "analysis/send_back_plan.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/blocking_session.h"

@@ -1,14 +1,14 @@
 // ripariumctl topic ...
 
-#include "api/analysis/destructive_configs.h"
-#include "api/analysis/figures.h"
-#include "api/analysis/internal.h"
-#include "api/analysis/partition_state.h"
+#include "analysis/figures.h"
+#include "analysis/partition_state.h"
 #include "api/commands/bulk_commands.h"
 #include "api/commands/cleanup_commands.h"
 #include "api/commands/config_commands.h"
+#include "api/commands/destructive_configs.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
+#include "api/rows/internal.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/commands/schemas_topic_guard.h"

@@ -1,10 +1,10 @@
 // ripariumctl trace
 
-#include "api/analysis/excerpt.h"
-#include "api/analysis/internal.h"
-#include "api/analysis/trace_filter.h"
-#include "api/analysis/tracer.h"
+#include "analysis/excerpt.h"
+#include "analysis/trace_filter.h"
+#include "analysis/tracer.h"
 #include "api/commands/metadata_commands.h"
+#include "api/rows/internal.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"

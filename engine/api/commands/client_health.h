@@ -1,5 +1,5 @@
 #pragma once
-// The health of one client, as judged by api/analysis/client_health_rule.h. Values only; any thread.
+// The health of one client, as judged by analysis/client_health_rule.h. Values only; any thread.
 
 #include "api/events/security_events.h"
 #include "base/error_code.h"

@@ -1,13 +1,13 @@
 // The impacts of the commands whose declaration takes more than one expression.
 
-#include "api/analysis/destructive_configs.h"
-#include "api/analysis/resource_diff.h"
 #include "api/commands/bulk_commands.h"
+#include "api/commands/destructive_configs.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
 #include "api/commands/plan_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/topic_commands.h"
+#include "api/documents/resource_diff.h"
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,6 @@
 #pragma once
 // Commands that run a plan, on local and external clusters. A cluster has one plan at a time, whose progress
-// is ClusterRow::plan. api/planner makes the plans. Values only; any thread. Source: KIP-455; decision 0157.
+// is ClusterRow::plan. planner makes the plans. Values only; any thread. Source: KIP-455; decision 0157.
 
 #include "api/commands/command.h"
 #include "api/rows/rows.h"

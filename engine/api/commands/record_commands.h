@@ -1,8 +1,8 @@
 #pragma once
 // Commands that produce and read records, and their responses. Values only; any thread.
 
-#include "api/analysis/topic_statistics.h"
 #include "api/commands/command.h"
+#include "api/commands/topic_statistics.h"
 #include "api/rows/compression.h"
 #include "base/bytes.h"
 #include "base/partitioner.h"

@@ -81,7 +81,7 @@ struct ClusterResources {
     std::optional<std::vector<UserSpec>> users;
     std::optional<std::vector<Acl>> acls;
     std::optional<std::vector<Quota>> quotas;
-    /// Where a document declares each resource and field, by location_key() of api/analysis/resource_diff.h.
+    /// Where a document declares each resource and field, by location_key() of api/documents/resource_diff.h.
     /// A value such as "shop.yaml:12: topics[0].partitions" starts the errors about that field.
     std::map<std::string, std::string> locations{};
     std::optional<std::vector<SchemaSpec>> schemas{};

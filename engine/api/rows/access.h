@@ -1,5 +1,5 @@
 #pragma once
-// The facts that decide who can use a local cluster. api/access/access.h evaluates them. Values only; any
+// The facts that decide who can use a local cluster. analysis/access.h evaluates them. Values only; any
 // thread. Source: decision 0146.
 
 #include "api/rows/listeners.h"

@@ -1,6 +1,6 @@
 #pragma once
 // A snapshot of all rows by key. It accumulates the drained batches and is the input of the functions in
-// api/analysis. A value; any thread.
+// analysis. A value; any thread.
 
 // This must precede <compare>, which Qt 6.4's moc cannot parse as the first GCC 12 header.
 #include <map>

@@ -1,7 +1,7 @@
 // Cluster lifecycle and account updates. The steps of operations are in cluster_reconciler_steps.cpp.
 #include "aws/gateway/cluster_reconciler.h"
 
-#include "api/analysis/reach.h"
+#include "analysis/reach.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/record_commands.h"

@@ -6,8 +6,8 @@
 #include "api/commands/topic_commands.h"
 #include "aws/gateway/cluster_reconciler.h"
 
+#include "analysis/restart_readiness.h"
 #include "api/acl_text.h"
-#include "api/analysis/restart_readiness.h"
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"

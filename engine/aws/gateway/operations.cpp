@@ -1,6 +1,6 @@
 #include "aws/gateway/operations.h"
 
-#include "api/analysis/node_diagnosis.h"
+#include "analysis/node_diagnosis.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/msk/description.h"

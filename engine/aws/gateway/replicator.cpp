@@ -1,6 +1,6 @@
 #include "aws/gateway/replicator.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/topic_commands.h"
 #include "aws/gateway/authorization.h"

@@ -1,6 +1,6 @@
 #include "aws/msk/cost_report.h"
 
-#include "api/analysis/tier_sizes.h"
+#include "analysis/tier_sizes.h"
 #include "aws/msk/catalogue.h"
 #include "features/kafka_connect/api/connect_row.h"
 

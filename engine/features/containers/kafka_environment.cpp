@@ -1,6 +1,6 @@
 #include "features/containers/kafka_environment.h"
 
-#include "api/analysis/ineffective_configs.h"
+#include "api/documents/ineffective_configs.h"
 #include "base/text.h"
 #include "kafka/metadata/configs/configs.h"
 #include "session/contexts/jaas.h"

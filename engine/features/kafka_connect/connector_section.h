@@ -1,7 +1,7 @@
 #pragma once
 // The section "connectors" of a cluster document. Any thread.
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "session/local/document/resource_sections.h"
 
 namespace kafka_connect {

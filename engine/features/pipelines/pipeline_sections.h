@@ -1,8 +1,8 @@
 #pragma once
 // The sections "functions", "mappings" and "firehose" of a cluster document. Any thread.
 
-#include "api/analysis/resource_diff.h"
 #include "api/documents/pipeline_specs.h"
+#include "api/documents/resource_diff.h"
 #include "session/local/document/resource_sections.h"
 
 namespace pipelines {

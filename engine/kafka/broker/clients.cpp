@@ -1,6 +1,6 @@
 #include "kafka/broker/clients.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "io/net/connection.h"
 #include "io/net/faults/links.h"
 #include "kafka/metadata/image.h"

@@ -1,6 +1,6 @@
 #include "kafka/broker/process_lookups.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "io/net/faults/links.h"
 #include "io/net/peer_user.h"
 #include "kafka/capture/journal.h"

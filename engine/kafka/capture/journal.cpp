@@ -1,6 +1,6 @@
 #include "kafka/capture/journal.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 
 #include <algorithm>
 #include <utility>

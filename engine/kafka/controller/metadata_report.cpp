@@ -1,6 +1,6 @@
 // Reports changes of topics, brokers and configurations to the observer.
 
-#include "api/analysis/ineffective_configs.h"
+#include "api/documents/ineffective_configs.h"
 #include "base/log.h"
 #include "base/secrets/secrets.h"
 #include "kafka/controller/authorization_summary.h"

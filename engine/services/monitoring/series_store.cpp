@@ -1,6 +1,6 @@
 #include "services/monitoring/series_store.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "base/rng.h"
 #include "metrics/catalogue.h"
 

@@ -1,6 +1,6 @@
 #include "services/replication/cluster.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "kafka/wire/messages/list_offsets.h"
 #include "services/replication/checkpoint.h"
 

@@ -1,6 +1,6 @@
 #include "session/admin/record_admin.h"
 
-#include "api/analysis/topic_analyzer.h"
+#include "analysis/topic_analyzer.h"
 #include "api/commands/schema_conversions.h"
 #include "kafka/client/scan/record_times.h"
 #include "kafka/client/scan/schema_resolver.h"

@@ -1,6 +1,6 @@
 #include "session/local/cluster_context.h"
 
-#include "api/analysis/layout_edit.h"
+#include "analysis/layout_edit.h"
 #include "kafka/metadata/controller/controller.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"

@@ -1,7 +1,7 @@
 #include "session/local/cluster_state_aggregator.h"
 
-#include "api/analysis/partition_state.h"
-#include "api/analysis/restart_readiness.h"
+#include "analysis/partition_state.h"
+#include "analysis/restart_readiness.h"
 #include "session/local/snapshot_builder.h"
 #include "session/local/topic_row.h"
 

@@ -3,7 +3,7 @@
 // metadata image with the leader's offsets, and a broker's state joins its own report with the controller's.
 // Called from every loop; one mutex, held briefly.
 
-#include "api/analysis/reassignments.h"
+#include "analysis/reassignments.h"
 #include "api/feed.h"
 #include "api/rows/row_store.h"
 #include "base/clock.h"

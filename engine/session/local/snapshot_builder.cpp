@@ -1,6 +1,6 @@
 #include "session/local/snapshot_builder.h"
 
-#include "api/analysis/partition_state.h"
+#include "analysis/partition_state.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // Builds the monitor's snapshot of a cluster from its rows. That includes the partitions that leave requests
 // unanswered, which no broker can report because it does not receive those requests. One thread.
 
-#include "api/analysis/reach.h"
+#include "analysis/reach.h"
 #include "metrics/metrics_aggregator.h"
 
 namespace local {

@@ -1,7 +1,7 @@
 #include "session/router/resource_extension.h"
 
-#include "api/analysis/resource_diff.h"
 #include "api/commands/record_commands.h"
+#include "api/documents/resource_diff.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "session/router/template_service.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "session/admin/plans/plan_execution.h"
 
-#include "api/planner/plan_check.h"
 #include "api/rows/layout.h"
+#include "planner/plan_check.h"
 #include "support/test_program.h"
 
 namespace plan_execution_test {

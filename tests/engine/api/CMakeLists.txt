@@ -1,1 +1,1 @@
-riparium_tests(LABEL unit LINKS riparium_api)
+riparium_tests(LABEL unit LINKS riparium_analysis)

@@ -1,4 +1,4 @@
-#include "api/access/access.h"
+#include "analysis/access.h"
 #include "api/rows/schema_registry_row.h"
 #include "support/test_program.h"
 

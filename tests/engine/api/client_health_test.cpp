@@ -1,5 +1,5 @@
-#include "api/analysis/client_health_rule.h"
-#include "api/analysis/summary.h"
+#include "analysis/client_health_rule.h"
+#include "analysis/summary.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"
 

@@ -1,4 +1,4 @@
-#include "api/analysis/commit_rates.h"
+#include "analysis/commit_rates.h"
 
 #include "support/test_program.h"
 

@@ -1,10 +1,10 @@
 // Dead-letter headers, stack traces and sending back. The real libraries wrote the records in
 // data/dead_letters.
 
-#include "api/analysis/dead_letter.h"
+#include "analysis/dead_letter.h"
 
-#include "api/analysis/send_back_plan.h"
-#include "api/analysis/stack_trace.h"
+#include "analysis/send_back_plan.h"
+#include "analysis/stack_trace.h"
 #include "serde/record_draft.h"
 #include "support/test_program.h"
 

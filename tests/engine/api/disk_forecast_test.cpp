@@ -1,4 +1,4 @@
-#include "api/analysis/disk_forecast.h"
+#include "analysis/disk_forecast.h"
 
 #include "api/rows/layout.h"
 #include "support/test_program.h"

@@ -1,4 +1,4 @@
-#include "api/analysis/group_outcome.h"
+#include "analysis/group_outcome.h"
 #include "base/hash.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"

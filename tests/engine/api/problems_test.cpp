@@ -1,4 +1,4 @@
-#include "api/analysis/problems.h"
+#include "analysis/problems.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"
 

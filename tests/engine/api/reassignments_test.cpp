@@ -1,6 +1,6 @@
-#include "api/analysis/reassignments.h"
+#include "analysis/reassignments.h"
 
-#include "api/analysis/problems.h"
+#include "analysis/problems.h"
 #include "support/test_program.h"
 
 namespace reassignments_test {

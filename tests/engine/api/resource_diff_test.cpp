@@ -1,4 +1,4 @@
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "support/test_program.h"
 
 namespace {

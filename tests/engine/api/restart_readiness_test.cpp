@@ -1,5 +1,5 @@
 #ifndef Q_MOC_RUN
-#include "api/analysis/restart_readiness.h"
+#include "analysis/restart_readiness.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"
 #endif

@@ -1,7 +1,7 @@
 // Partition states during a failure must match what a client observes, not what the controller last recorded.
 // The interop test status_accuracy_test.py checks the same with real clients.
 
-#include "api/analysis/summary.h"
+#include "analysis/summary.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"
 

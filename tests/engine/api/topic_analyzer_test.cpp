@@ -1,4 +1,4 @@
-#include "api/analysis/topic_analyzer.h"
+#include "analysis/topic_analyzer.h"
 
 #include "support/test_program.h"
 

@@ -1,8 +1,8 @@
 // What a trace follows, how far it searches, and what it says about each record.
 
-#include "api/analysis/tracer.h"
+#include "analysis/tracer.h"
 
-#include "api/analysis/trace_filter.h"
+#include "analysis/trace_filter.h"
 #include "serde/filter.h"
 #include "support/test_program.h"
 

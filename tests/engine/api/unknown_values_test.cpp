@@ -1,8 +1,8 @@
 // A value that has not been read never becomes a default, a zero or "healthy" (decision 0147).
 
-#include "api/analysis/progress.h"
-#include "api/analysis/summary.h"
-#include "api/analysis/what_if.h"
+#include "analysis/progress.h"
+#include "analysis/summary.h"
+#include "analysis/what_if.h"
 #include "api/documents/dump_gaps.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"

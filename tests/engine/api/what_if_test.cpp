@@ -1,4 +1,4 @@
-#include "api/analysis/what_if.h"
+#include "analysis/what_if.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"
 

@@ -1,6 +1,6 @@
-#include "api/planner/best_practices.h"
-#include "api/planner/planner.h"
 #include "api/rows/layout.h"
+#include "planner/best_practices.h"
+#include "planner/planner.h"
 #include "support/test_program.h"
 
 using namespace api;

@@ -1,4 +1,4 @@
-#include "api/planner/plan_file.h"
+#include "planner/plan_file.h"
 #include "seeded_clusters.h"
 #include "support/test_program.h"
 

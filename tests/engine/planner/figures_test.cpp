@@ -1,4 +1,4 @@
-#include "api/analysis/what_if.h"
+#include "analysis/what_if.h"
 #include "engine/api/row_fixtures.h"
 #include "seeded_clusters.h"
 #include "support/test_program.h"

@@ -1,9 +1,9 @@
 #pragma once
 // Builds placements for the planner's tests and benchmark, and measures plans without the planner's code.
 
-#include "api/planner/planner.h"
 #include "api/rows/layout.h"
 #include "base/rng.h"
+#include "planner/planner.h"
 
 #include <algorithm>
 #include <cmath>

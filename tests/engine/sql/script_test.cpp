@@ -1,5 +1,5 @@
 #ifndef Q_MOC_RUN
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "features/sql/api/sql_commands.h"
 #include "features/sql/api/sql_completion.h"
 #include "features/sql/api/sql_settings.h"

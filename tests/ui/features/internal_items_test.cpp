@@ -1,4 +1,4 @@
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "page_fixture.h"
 #include "support/test_program.h"
 #include "tables.h"

@@ -1,7 +1,7 @@
 // The recorded past of a cluster, its steps and their sentences.
 
-#include "api/analysis/replica_counts.h"
-#include "api/analysis/summary.h"
+#include "analysis/replica_counts.h"
+#include "analysis/summary.h"
 #include "support/test_program.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/features/canvas/canvas_state.h"

@@ -1,7 +1,7 @@
 // The Schemas page, its dialogs, and the schema registry in other parts of the window.
 
-#include "api/analysis/destructive_configs.h"
 #include "api/client_config.h"
+#include "api/commands/destructive_configs.h"
 #include "api/rows/schema_registry_row.h"
 #include "support/scenes.h"
 #include "support/test_program.h"

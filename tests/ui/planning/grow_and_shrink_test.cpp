@@ -1,7 +1,7 @@
 // Grows a real cluster from 3 to 15 brokers and shrinks it back by mouse alone, while a producer with
 // acks=all writes to it.
 
-#include "api/analysis/replica_counts.h"
+#include "analysis/replica_counts.h"
 #include "api/commands/topic_commands.h"
 #include "app/sessions.h"
 #include "support/test_program.h"

@@ -1,7 +1,7 @@
 // Planned changes, their panel and their dialogs, over scripted sessions.
 
 #include "api/commands/topic_commands.h"
-#include "api/planner/plan_file.h"
+#include "planner/plan_file.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "ui/core/bridge/replay.h"

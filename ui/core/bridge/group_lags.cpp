@@ -1,6 +1,6 @@
 #include "ui/core/bridge/group_lags.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/bridge/monotonic_time.h"
 
 #include <algorithm>

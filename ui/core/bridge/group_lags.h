@@ -2,7 +2,7 @@
 // The total lag and the commit rates of each consumer group over the last few minutes. They are computed from
 // the rows that the brokers report, so an idle cluster costs nothing. UI thread.
 
-#include "api/analysis/commit_rates.h"
+#include "analysis/commit_rates.h"
 #include "ui/core/bridge/lag_history.h"
 
 #include <QString>

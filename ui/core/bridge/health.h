@@ -2,8 +2,8 @@
 // A cluster's current problems and health summary. They are recomputed from the rows when those change, at
 // most four times per second. Clients, groups and best practices are checked every two seconds. UI thread.
 
-#include "api/analysis/summary.h"
-#include "api/planner/best_practices.h"
+#include "analysis/summary.h"
+#include "planner/best_practices.h"
 #include "ui/core/bridge/session_bridge.h"
 
 namespace ui {

@@ -1,7 +1,7 @@
 #include "ui/core/bridge/internal_items.h"
 
-#include "api/analysis/internal.h"
-#include "api/analysis/summary.h"
+#include "analysis/summary.h"
+#include "api/rows/internal.h"
 #include "ui/core/style/format.h"
 
 #include <QRegularExpression>

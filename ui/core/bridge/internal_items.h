@@ -1,8 +1,8 @@
 #pragma once
-// The one switch that shows internal topics, groups, clients and partitions (api/analysis/internal.h), and
+// The one switch that shows internal topics, groups, clients and partitions (api/rows/internal.h), and
 // their readable names. Every list, count and chart asks here. UI thread.
 
-#include "api/analysis/reach.h"
+#include "analysis/reach.h"
 
 #include <QObject>
 

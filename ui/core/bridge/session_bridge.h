@@ -3,7 +3,7 @@
 // routes responses to their callbacks. It lives on the UI thread and drains from one single-shot timer (see
 // Pace).
 
-#include "api/analysis/reach.h"
+#include "analysis/reach.h"
 #include "api/rows/row_store.h"
 #include "api/session.h"
 

@@ -1,6 +1,6 @@
 #include "ui/core/models/access_text.h"
 
-#include "api/access/access_text.h"
+#include "analysis/text/access_text.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>

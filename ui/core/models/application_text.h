@@ -1,7 +1,7 @@
 #pragma once
 // Display text for the health of clients and consumer groups. UI thread.
 
-#include "api/analysis/problems.h"
+#include "analysis/problems.h"
 
 #include <QStringList>
 

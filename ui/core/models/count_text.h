@@ -1,8 +1,8 @@
 #pragma once
-// How the window writes counts of partitions, replicas and leaders (api/analysis/replica_counts.h). While
+// How the window writes counts of partitions, replicas and leaders (analysis/replica_counts.h). While
 // Show internal is on, each text has the total instead of two numbers. UI thread.
 
-#include "api/analysis/replica_counts.h"
+#include "analysis/replica_counts.h"
 
 #include <QString>
 

@@ -1,6 +1,6 @@
 #include "ui/core/models/event_text.h"
 
-#include "api/analysis/ineffective_configs.h"
+#include "api/documents/ineffective_configs.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/metric_text.h"

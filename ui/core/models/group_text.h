@@ -1,7 +1,7 @@
 #pragma once
 // Display text for consumer group events: rebalances, their causes and coordinator changes. UI thread.
 
-#include "api/analysis/group_outcome.h"
+#include "analysis/group_outcome.h"
 #include "api/events/group_events.h"
 #include "ui/core/style/colors.h"
 

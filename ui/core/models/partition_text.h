@@ -1,8 +1,8 @@
 #pragma once
 // Labels, colors and explanations for partition states. UI thread.
 
-#include "api/analysis/node_diagnosis.h"
-#include "api/analysis/partition_state.h"
+#include "analysis/node_diagnosis.h"
+#include "analysis/partition_state.h"
 #include "ui/core/style/colors.h"
 
 #include <QString>

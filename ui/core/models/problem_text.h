@@ -2,8 +2,8 @@
 // Display text for cluster problems and what-if predictions: titles, details and links to remedies. UI
 // thread.
 
-#include "api/analysis/problems.h"
-#include "api/analysis/what_if.h"
+#include "analysis/problems.h"
+#include "analysis/what_if.h"
 #include "ui/core/models/application_text.h"
 
 #include <QString>

@@ -1,7 +1,7 @@
 #pragma once
 // The display state of one partition replica: its broker, role and lag. A value type. UI thread.
 
-#include "api/analysis/partition_state.h"
+#include "analysis/partition_state.h"
 
 #include <QList>
 #include <QMetaType>

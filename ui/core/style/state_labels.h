@@ -1,7 +1,7 @@
 #pragma once
 // The labels and colors of cluster, node and load generator states. UI thread.
 
-#include "api/analysis/summary.h"
+#include "analysis/summary.h"
 #include "api/commands/load_generator_commands.h"
 #include "ui/core/style/colors.h"
 

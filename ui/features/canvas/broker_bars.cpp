@@ -1,7 +1,7 @@
 #include "ui/features/canvas/broker_bars.h"
 
-#include "api/analysis/figures.h"
-#include "api/planner/plan_figures.h"
+#include "analysis/figures.h"
+#include "planner/plan_figures.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/style/format.h"

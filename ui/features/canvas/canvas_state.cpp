@@ -1,8 +1,8 @@
 #include "ui/features/canvas/canvas_state.h"
 
-#include "api/analysis/figures.h"
-#include "api/analysis/reassignments.h"
-#include "api/analysis/summary.h"
+#include "analysis/figures.h"
+#include "analysis/reassignments.h"
+#include "analysis/summary.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/count_text.h"

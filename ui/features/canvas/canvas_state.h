@@ -2,8 +2,8 @@
 // What the canvas shows, derived from the rows and the planned changes. Painting and dragging use only these
 // values, so their cost does not grow with the number of partitions. UI thread. Source: decision 0158.
 
-#include "api/analysis/partition_state.h"
-#include "api/analysis/replica_counts.h"
+#include "analysis/partition_state.h"
+#include "analysis/replica_counts.h"
 #include "ui/core/style/colors.h"
 
 #include <QStringList>

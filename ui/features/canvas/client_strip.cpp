@@ -1,6 +1,6 @@
 #include "ui/features/canvas/client_strip.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/application_text.h"

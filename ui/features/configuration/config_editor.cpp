@@ -1,6 +1,6 @@
 #include "ui/features/configuration/config_editor.h"
 
-#include "api/analysis/destructive_configs.h"
+#include "api/commands/destructive_configs.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"

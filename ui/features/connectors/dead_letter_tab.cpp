@@ -1,6 +1,6 @@
 #include "ui/features/connectors/dead_letter_tab.h"
 
-#include "api/analysis/dead_letter.h"
+#include "analysis/dead_letter.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"

@@ -1,8 +1,8 @@
 #include "ui/features/dashboards/chart_content.h"
 
-#include "api/planner/placement.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/catalogue.h"
+#include "planner/placement.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"

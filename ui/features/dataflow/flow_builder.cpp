@@ -1,6 +1,6 @@
 #include "ui/features/dataflow/flow_builder.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "base/topics/service_topics.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/partition_text.h"

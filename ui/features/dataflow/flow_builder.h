@@ -1,7 +1,7 @@
 #pragma once
 // Builds the data flow graph from what is known about a cluster. Pure; any thread. Rationale: decision 0093.
 
-#include "api/analysis/partition_state.h"
+#include "analysis/partition_state.h"
 #include "api/commands/traffic_commands.h"
 #include "api/commands/wire_commands.h"
 #include "api/rows/rows.h"

@@ -1,6 +1,6 @@
 #include "ui/features/dataflow/flow_sources.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/health.h"

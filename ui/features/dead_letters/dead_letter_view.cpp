@@ -1,7 +1,7 @@
 #include "ui/features/dead_letters/dead_letter_view.h"
 
-#include "api/analysis/excerpt.h"
-#include "api/analysis/stack_trace.h"
+#include "analysis/excerpt.h"
+#include "analysis/stack_trace.h"
 #include "ui/core/widgets/form_layout.h"
 
 #include <QApplication>

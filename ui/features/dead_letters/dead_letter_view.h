@@ -3,7 +3,7 @@
 
 #include "ui/core/panes/page_parts.h"
 
-#include "api/analysis/dead_letter.h"
+#include "analysis/dead_letter.h"
 
 class QCheckBox;
 class QPlainTextEdit;

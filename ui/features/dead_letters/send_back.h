@@ -1,7 +1,7 @@
 #pragma once
 // Sends dead letters back to the topics that their headers name. UI thread.
 
-#include "api/analysis/send_back_plan.h"
+#include "analysis/send_back_plan.h"
 
 #include <functional>
 

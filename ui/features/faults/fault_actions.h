@@ -2,7 +2,7 @@
 // The actions that inject and undo faults in a local cluster. The Faults menu, the canvas context menus and
 // the command palette all use them. UI thread.
 
-#include "api/analysis/what_if.h"
+#include "analysis/what_if.h"
 #include "ui/core/panes/page_actions.h"
 
 namespace ui {

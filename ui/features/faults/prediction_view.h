@@ -2,7 +2,7 @@
 // Shows a what-if prediction as lines marked with a cross (offline or refusing writes), an exclamation mark
 // (stalled) or a check mark (available). UI thread.
 
-#include "api/analysis/what_if.h"
+#include "analysis/what_if.h"
 
 #include <QWidget>
 #include <vector>

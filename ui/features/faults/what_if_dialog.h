@@ -2,7 +2,7 @@
 // The what-if dialog. For the failure of a chosen AZ, broker or controller, it predicts the outcome for each
 // partition and lists the affected consumer groups. It updates while it is open. UI thread.
 
-#include "api/analysis/what_if.h"
+#include "analysis/what_if.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/panes/dialog_frame.h"
 

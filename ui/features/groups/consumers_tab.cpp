@@ -1,6 +1,6 @@
 #include "ui/features/groups/consumers_tab.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/features/groups/group_page_text.h"
 
 #include <set>

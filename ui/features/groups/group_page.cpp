@@ -1,6 +1,6 @@
 #include "ui/features/groups/group_page.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"

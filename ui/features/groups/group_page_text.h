@@ -1,7 +1,7 @@
 #pragma once
 // Shared helpers for a consumer group's state text and offsets. UI thread.
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/style/colors.h"

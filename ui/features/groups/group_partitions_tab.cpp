@@ -1,7 +1,7 @@
 #include "ui/features/groups/group_partitions_tab.h"
 
-#include "api/analysis/group_outcome.h"
-#include "api/analysis/progress.h"
+#include "analysis/group_outcome.h"
+#include "analysis/progress.h"
 #include "ui/core/models/group_text.h"
 #include "ui/features/dashboards/chart_set.h"
 #include "ui/features/groups/group_page_text.h"

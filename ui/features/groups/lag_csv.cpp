@@ -1,6 +1,6 @@
 #include "ui/features/groups/lag_csv.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
 

@@ -1,7 +1,7 @@
 #include "ui/features/groups/reset_group_dialog.h"
 
-#include "api/analysis/offset_reset.h"
-#include "api/analysis/progress.h"
+#include "analysis/offset_reset.h"
+#include "analysis/progress.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"

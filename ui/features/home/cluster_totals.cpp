@@ -1,6 +1,6 @@
 #include "ui/features/home/cluster_totals.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"

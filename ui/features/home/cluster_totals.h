@@ -1,7 +1,7 @@
 #pragma once
 // The totals at the top of the Overview page. They follow a replay. UI thread.
 
-#include "api/analysis/disk_forecast.h"
+#include "analysis/disk_forecast.h"
 #include "ui/core/bridge/session_bridge.h"
 #include "ui/features/dashboards/stat_strip.h"
 

@@ -1,6 +1,6 @@
 #include "ui/features/home/connect_dialog.h"
 
-#include "api/analysis/published_ports.h"
+#include "analysis/published_ports.h"
 #include "api/client_config.h"
 #include "api/commands/topic_commands.h"
 #include "api/rows/schema_registry_row.h"

@@ -1,6 +1,6 @@
 #include "ui/features/home/overview_charts.h"
 
-#include "api/analysis/summary.h"
+#include "analysis/summary.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/state_labels.h"

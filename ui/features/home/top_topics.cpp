@@ -1,6 +1,6 @@
 #include "ui/features/home/top_topics.h"
 
-#include "api/analysis/figures.h"
+#include "analysis/figures.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/tabular.h"

@@ -1,6 +1,6 @@
 #include "ui/features/load_generators/load_generator_text.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>

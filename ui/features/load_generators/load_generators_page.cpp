@@ -1,6 +1,6 @@
 #include "ui/features/load_generators/load_generators_page.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/state_labels.h"

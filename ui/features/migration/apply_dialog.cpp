@@ -1,6 +1,6 @@
 #include "ui/features/migration/apply_dialog.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"

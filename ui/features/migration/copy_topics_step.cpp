@@ -1,6 +1,6 @@
 #include "ui/features/migration/copy_topics_step.h"
 
-#include "api/analysis/tier_sizes.h"
+#include "analysis/tier_sizes.h"
 #include "base/topics/service_topics.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/panes/page_parts.h"

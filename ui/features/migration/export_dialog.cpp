@@ -1,7 +1,7 @@
 #include "ui/features/migration/export_dialog.h"
 
-#include "api/analysis/resource_diff.h"
 #include "api/documents/dump_gaps.h"
+#include "api/documents/resource_diff.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"

@@ -2,8 +2,8 @@
 // Display text for the resources of clusters and documents, for plans and for differences. Pure functions; UI
 // thread.
 
-#include "api/analysis/resource_diff.h"
 #include "api/commands/resource_commands.h"
+#include "api/documents/resource_diff.h"
 #include "ui/core/models/lines_model.h"
 
 #include <QStringList>

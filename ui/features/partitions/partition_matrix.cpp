@@ -1,7 +1,7 @@
 #include "ui/features/partitions/partition_matrix.h"
 
-#include "api/analysis/internal.h"
-#include "api/planner/placement.h"
+#include "api/rows/internal.h"
+#include "planner/placement.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/models/partition_text.h"

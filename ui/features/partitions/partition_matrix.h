@@ -3,7 +3,7 @@
 // has zoomed, and a fault changes only their look. Arrow keys, Home and End move the cursor, the Page keys go
 // to another broker, Enter selects, and Ctrl+wheel, +, - and 0 zoom. UI thread.
 
-#include "api/analysis/replica_counts.h"
+#include "analysis/replica_counts.h"
 #include "ui/core/models/replica_chip.h"
 #include "ui/features/partitions/matrix_layout.h"
 

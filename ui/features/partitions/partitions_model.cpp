@@ -1,6 +1,6 @@
 #include "ui/features/partitions/partitions_model.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"

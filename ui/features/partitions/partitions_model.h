@@ -2,7 +2,7 @@
 // Table model of the partitions of one topic or the whole cluster. It mirrors the bridge's store, signals
 // only the changed cells and coalesces large updates. UI thread.
 
-#include "api/analysis/partition_state.h"
+#include "analysis/partition_state.h"
 #include "ui/core/bridge/session_bridge.h"
 #include "ui/core/models/replica_chip.h"
 

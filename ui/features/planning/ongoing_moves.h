@@ -1,7 +1,7 @@
 #pragma once
 // Shows the reassignments in progress, whichever tool has started them. UI thread.
 
-#include "api/analysis/reassignments.h"
+#include "analysis/reassignments.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <QPushButton>

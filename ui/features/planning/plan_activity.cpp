@@ -1,6 +1,6 @@
 #include "ui/features/planning/plan_activity.h"
 
-#include "api/analysis/replica_counts.h"
+#include "analysis/replica_counts.h"
 #include "api/commands/plan_commands.h"
 
 #include <QDateTime>

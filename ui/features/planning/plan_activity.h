@@ -2,7 +2,7 @@
 // What the window shows of a cluster's reassignments: the current plan, the moves in progress, and the new
 // brokers that a balance could fill. It follows the rows at most twice per second. UI thread.
 
-#include "api/analysis/reassignments.h"
+#include "analysis/reassignments.h"
 #include "ui/core/bridge/session_bridge.h"
 
 #include <set>

@@ -1,6 +1,6 @@
 #include "ui/features/planning/plan_apply.h"
 
-#include "api/planner/plan_file.h"
+#include "planner/plan_file.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"

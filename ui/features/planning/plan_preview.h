@@ -1,7 +1,7 @@
 #pragma once
 // Computes what the window shows of a list of planned changes. Pure; any thread. Source: decision 0158.
 
-#include "api/planner/planner.h"
+#include "planner/planner.h"
 
 #include <QString>
 #include <memory>

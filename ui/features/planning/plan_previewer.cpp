@@ -1,6 +1,6 @@
 #include "ui/features/planning/plan_previewer.h"
 
-#include "api/analysis/summary.h"
+#include "analysis/summary.h"
 #include "ui/core/bridge/run_in_pool.h"
 
 namespace ui {

@@ -2,7 +2,7 @@
 // The menus and dialogs that add to PlannedChanges. Each action then shows the canvas, where the user reviews
 // and applies the changes. `window` is the parent of dialogs and messages. UI thread.
 
-#include "api/planner/planner.h"
+#include "planner/planner.h"
 #include "ui/core/panes/pane_registry.h"
 
 class QMenu;

@@ -1,6 +1,6 @@
 #include "ui/features/planning/planning_dialogs.h"
 
-#include "api/analysis/layout_edit.h"
+#include "analysis/layout_edit.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/planning/plan_text.h"
 #include "ui/features/planning/planned_changes.h"

@@ -2,7 +2,7 @@
 // The small dialogs that each add one change to PlannedChanges. Their choices are those after the changes
 // that are already planned. UI thread.
 
-#include "api/planner/planner.h"
+#include "planner/planner.h"
 #include "ui/core/panes/dialog_frame.h"
 
 namespace ui {

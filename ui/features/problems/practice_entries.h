@@ -1,7 +1,7 @@
 #pragma once
 // Presents the findings of the best-practice check in the Problems tab, each with its fix. UI thread.
 
-#include "api/planner/best_practices.h"
+#include "planner/best_practices.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/features/problems/problem_list.h"
 

@@ -1,6 +1,6 @@
 #include "ui/features/produce/draft_sender.h"
 
-#include "api/analysis/partition_state.h"
+#include "analysis/partition_state.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/style/format.h"
 #include "ui/features/produce/produce_history.h"

@@ -3,7 +3,7 @@
 // has a subject, the records are encoded with its schema, unless they come from that topic or the user opts
 // out. UI thread.
 
-#include "api/analysis/send_back_plan.h"
+#include "analysis/send_back_plan.h"
 #include "serde/record_file.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/produce/sending.h"

@@ -1,6 +1,6 @@
 #include "ui/features/records/record_actions.h"
 
-#include "api/analysis/dead_letter.h"
+#include "analysis/dead_letter.h"
 #include "serde/record_writer.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/panes/page_parts.h"

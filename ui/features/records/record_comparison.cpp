@@ -1,6 +1,6 @@
 #include "ui/features/records/record_comparison.h"
 
-#include "api/analysis/record_diff.h"
+#include "analysis/record_diff.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/page_parts.h"

@@ -1,6 +1,6 @@
 #include "ui/features/records/record_export.h"
 
-#include "api/analysis/scan_warnings.h"
+#include "analysis/scan_warnings.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/reasons.h"

@@ -1,6 +1,6 @@
 #include "ui/features/records/record_export_dialog.h"
 
-#include "api/analysis/dead_letter.h"
+#include "analysis/dead_letter.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/layouts.h"

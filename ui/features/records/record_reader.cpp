@@ -1,6 +1,6 @@
 #include "ui/features/records/record_reader.h"
 
-#include "api/analysis/scan_warnings.h"
+#include "analysis/scan_warnings.h"
 #include "api/rows/schema_registry_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/reasons.h"

@@ -1,6 +1,6 @@
 #include "ui/features/records/records_model.h"
 
-#include "api/analysis/dead_letter.h"
+#include "analysis/dead_letter.h"
 #include "serde/json_matches.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/record_text.h"

@@ -1,7 +1,7 @@
 #include "ui/features/security/acl_preview.h"
 
 #include "api/acl_text.h"
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/page_parts.h"

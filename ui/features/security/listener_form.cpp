@@ -1,6 +1,6 @@
 #include "ui/features/security/listener_form.h"
 
-#include "api/analysis/published_ports.h"
+#include "analysis/published_ports.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/page_parts.h"
 

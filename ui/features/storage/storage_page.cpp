@@ -1,6 +1,6 @@
 #include "ui/features/storage/storage_page.h"
 
-#include "api/analysis/figures.h"
+#include "analysis/figures.h"
 #include "api/commands/storage_commands.h"
 #include "api/rows/layout.h"
 #include "ui/core/bridge/health.h"

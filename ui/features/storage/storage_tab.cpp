@@ -1,6 +1,6 @@
 #include "ui/features/storage/storage_tab.h"
 
-#include "api/analysis/tier_sizes.h"
+#include "analysis/tier_sizes.h"
 #include "api/rows/layout.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/panes/page_parts.h"

@@ -1,6 +1,6 @@
 #include "ui/features/storage/tier_lines.h"
 
-#include "api/analysis/tier_sizes.h"
+#include "analysis/tier_sizes.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/style/format.h"
 #include "ui/features/storage/tier_bar.h"

@@ -1,6 +1,6 @@
 #include "ui/features/topics/configure_topics_dialog.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 #include "ui/features/configuration/config_rules.h"

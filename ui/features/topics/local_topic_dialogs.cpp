@@ -1,8 +1,8 @@
 #include "ui/features/topics/local_topic_dialogs.h"
 
-#include "api/analysis/destructive_configs.h"
 #include "api/bad_record.h"
 #include "api/commands/cleanup_commands.h"
+#include "api/commands/destructive_configs.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"

@@ -1,6 +1,6 @@
 #include "ui/features/topics/topics_model.h"
 
-#include "api/analysis/figures.h"
+#include "analysis/figures.h"
 #include "api/rows/layout.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"

@@ -2,7 +2,7 @@
 // Table model of all topics, sorted by name. It mirrors the bridge's store and signals only the changed
 // cells, so it scales to 10,000 topics. UI thread.
 
-#include "api/analysis/partition_state.h"
+#include "analysis/partition_state.h"
 #include "ui/core/bridge/session_bridge.h"
 #include "ui/features/topics/keyed_rows.h"
 

@@ -1,7 +1,7 @@
 #include "ui/features/trace/trace_entries.h"
 
-#include "api/analysis/excerpt.h"
-#include "api/analysis/trace.h"
+#include "analysis/excerpt.h"
+#include "analysis/trace.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
 #include "ui/features/records/format_text.h"

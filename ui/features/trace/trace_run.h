@@ -2,7 +2,7 @@
 // Connects an api::Tracer to a cluster, and words its results on a pool thread. It starts at once, and its
 // destructor cancels the scans. UI thread.
 
-#include "api/analysis/tracer.h"
+#include "analysis/tracer.h"
 #include "ui/features/trace/trace_entries.h"
 
 #include <QTimer>

@@ -1,7 +1,7 @@
 #include "ui/features/trace/trace_view.h"
 
-#include "api/analysis/dead_letter.h"
-#include "api/analysis/trace_filter.h"
+#include "analysis/dead_letter.h"
+#include "analysis/trace_filter.h"
 #include "serde/filter.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/panes/dialog_frame.h"

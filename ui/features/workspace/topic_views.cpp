@@ -1,7 +1,7 @@
 #include "ui/features/workspace/topic_views.h"
 
-#include "api/analysis/figures.h"
-#include "api/analysis/partition_state.h"
+#include "analysis/figures.h"
+#include "analysis/partition_state.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"

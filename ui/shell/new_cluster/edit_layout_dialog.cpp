@@ -1,6 +1,6 @@
 #include "ui/shell/new_cluster/edit_layout_dialog.h"
 
-#include "api/analysis/layout_edit.h"
+#include "analysis/layout_edit.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"

@@ -1,7 +1,7 @@
 #include "ui/shell/new_cluster/layout_draft.h"
 
-#include "api/analysis/layout_edit.h"
-#include "api/planner/placement.h"
+#include "analysis/layout_edit.h"
+#include "planner/placement.h"
 #include "ui/core/style/format.h"
 
 #include <QScopedValueRollback>

@@ -1,6 +1,6 @@
 // ripariumctl load-generator ...: the producers and consumers that run in a local cluster's process.
 
-#include "api/json_names.h"
+#include "analysis/json_names.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"

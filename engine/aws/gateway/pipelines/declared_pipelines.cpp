@@ -1,8 +1,8 @@
 #include "aws/gateway/pipelines/declared_pipelines.h"
 
-#include "api/analysis/resource_diff.h"
 #include "api/documents/cluster_addresses.h"
 #include "api/documents/pipeline_specs.h"
+#include "api/documents/resource_diff.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"

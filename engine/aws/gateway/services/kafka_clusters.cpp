@@ -1,5 +1,5 @@
 // MSK operations that create, describe, tag and delete clusters.
-#include "api/analysis/reach.h"
+#include "analysis/reach.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"

@@ -1,5 +1,5 @@
 // MSK configurations and their revisions. UpdateClusterConfiguration applies one to a cluster.
-#include "api/analysis/ineffective_configs.h"
+#include "api/documents/ineffective_configs.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/types/kafka.h"

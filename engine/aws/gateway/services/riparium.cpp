@@ -1,8 +1,8 @@
 // Riparium's own service, for what AWS has no API for: account settings, adopting clusters created in the UI,
 // policy linting, export and import. Cost estimates are in riparium_cost.cpp.
 #include "aws/types/riparium.h"
+#include "analysis/reach.h"
 #include "api/acl_text.h"
-#include "api/analysis/reach.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/quota_commands.h"
 #include "api/commands/security_commands.h"

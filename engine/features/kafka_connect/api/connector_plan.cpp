@@ -1,6 +1,6 @@
 #include "features/kafka_connect/api/connector_plan.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 
 #include <algorithm>
 #include <cctype>

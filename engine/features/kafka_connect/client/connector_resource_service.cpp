@@ -1,7 +1,7 @@
 #include "features/kafka_connect/client/connector_resource_service.h"
 
-#include "api/analysis/resource_diff.h"
 #include "api/documents/dump_gaps.h"
+#include "api/documents/resource_diff.h"
 #include "features/kafka_connect/api/connector_commands.h"
 #include "features/kafka_connect/api/connector_plan.h"
 #include "features/kafka_connect/client/transport/connect_json.h"

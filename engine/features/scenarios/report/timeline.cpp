@@ -1,6 +1,6 @@
 #include "features/scenarios/report/timeline.h"
 
-#include "api/json_names.h"
+#include "analysis/json_names.h"
 #include "base/enum_names.h"
 #include "features/scenarios/api/step_file.h"
 #include "features/scenarios/report/request_text.h"

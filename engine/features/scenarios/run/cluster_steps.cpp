@@ -1,6 +1,6 @@
 #include "features/scenarios/run/cluster_steps.h"
 
-#include "api/analysis/partition_state.h"
+#include "analysis/partition_state.h"
 #include "api/commands/fault_commands.h"
 #include "features/scenarios/run/fault_command.h"
 #include "features/scenarios/run/quota_changes.h"

@@ -1,8 +1,8 @@
 #include "features/scenarios/run/cluster_tracker.h"
 
-#include "api/analysis/internal.h"
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "api/events/events.h"
+#include "api/rows/internal.h"
 
 #include <algorithm>
 

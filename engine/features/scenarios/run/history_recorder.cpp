@@ -1,7 +1,7 @@
 #include "features/scenarios/run/history_recorder.h"
 
-#include "api/analysis/internal.h"
 #include "api/commands/bulk_commands.h"
+#include "api/rows/internal.h"
 #include "api/session_client.h"
 #include "features/scenarios/audit/input_feed.h"
 #include "kafka/capture/journal.h"

@@ -1,6 +1,6 @@
 #include "features/scenarios/run/scenario_runner.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "api/rows/layout.h"
 #include "features/scenarios/report/timeline.h"
 #include "features/scenarios/run/instances.h"

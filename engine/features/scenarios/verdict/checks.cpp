@@ -1,6 +1,6 @@
 #include "features/scenarios/verdict/checks.h"
 
-#include "api/json_names.h"
+#include "analysis/json_names.h"
 #include "features/scenarios/verdict/advice.h"
 #include "features/scenarios/verdict/members.h"
 #include "features/scenarios/verdict/record_causes.h"

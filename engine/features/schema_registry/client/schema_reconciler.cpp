@@ -1,6 +1,6 @@
 #include "features/schema_registry/client/schema_reconciler.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "features/schema_registry/client/confluent_json.h"
 #include "features/schema_registry/client/schema_graph.h"
 #include "serde/schema/compatibility.h"

@@ -1,6 +1,6 @@
 #include "features/sql/api/sql_declarations.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "features/sql/api/sql_settings.h"
 
 #include <algorithm>

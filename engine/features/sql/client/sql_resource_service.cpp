@@ -1,8 +1,8 @@
 #include "features/sql/client/sql_resource_service.h"
 
-#include "api/analysis/resource_diff.h"
 #include "api/commands/metadata_commands.h"
 #include "api/documents/dump_gaps.h"
+#include "api/documents/resource_diff.h"
 #include "base/log.h"
 #include "features/sql/client/script_plan.h"
 

@@ -1,7 +1,7 @@
 // APIs served from the metadata image: Metadata (API 3), DescribeAcls (29), DescribeConfigs (32),
 // DescribeCluster (60), ListConfigResources (74), DescribeTopicPartitions (75).
 
-#include "api/analysis/ineffective_configs.h"
+#include "api/documents/ineffective_configs.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
 #include "kafka/broker/controller_channel/controller_channel.h"

@@ -1,6 +1,6 @@
 #include "session/admin/plans/cluster_reader.h"
 
-#include "api/analysis/internal.h"
+#include "api/rows/internal.h"
 #include "kafka/client/admin/bulk.h"
 #include "kafka/client/admin/topics.h"
 #include "kafka/client/concurrently.h"

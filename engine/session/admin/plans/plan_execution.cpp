@@ -1,7 +1,7 @@
 #include "session/admin/plans/plan_execution.h"
 
-#include "api/analysis/partition_state.h"
-#include "api/planner/planner.h"
+#include "analysis/partition_state.h"
+#include "planner/planner.h"
 
 #include <algorithm>
 #include <fmt/format.h>

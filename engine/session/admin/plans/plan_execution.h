@@ -9,8 +9,8 @@
 // - A reassignment with another target is never changed or cancelled.
 // - A broker is removed only while it has no replica.
 
-#include "api/analysis/reassignments.h"
-#include "api/planner/placement.h"
+#include "analysis/reassignments.h"
+#include "planner/placement.h"
 #include "session/admin/plans/plan_record.h"
 
 #include <deque>

@@ -1,7 +1,7 @@
 #include "session/admin/plans/plan_rounds.h"
 
 #include "api/commands/config_commands.h"
-#include "api/planner/plan_check.h"
+#include "planner/plan_check.h"
 #include "session/admin/permissions.h"
 
 #include <fmt/format.h>

@@ -5,8 +5,8 @@
 // first and removed last. Arguments must outlive an operation. Thread: the client's. Source: KIP-73; decision
 // 0116.
 
-#include "api/planner/placement.h"
 #include "kafka/client/cluster_client.h"
+#include "planner/placement.h"
 #include "session/admin/plans/plan_record.h"
 
 namespace admin {

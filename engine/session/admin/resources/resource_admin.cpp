@@ -1,7 +1,7 @@
 #include "session/admin/resources/resource_admin.h"
 
-#include "api/analysis/resource_diff.h"
 #include "api/documents/pipeline_specs.h"
+#include "api/documents/resource_diff.h"
 #include "kafka/client/admin/topics.h"
 #include "kafka/client/admin/users.h"
 #include "session/admin/awaitables.h"

@@ -1,9 +1,9 @@
 #include "session/admin/resources/resource_reader.h"
 
 #include "api/acl_text.h"
-#include "api/analysis/internal.h"
-#include "api/analysis/resource_diff.h"
 #include "api/documents/dump_gaps.h"
+#include "api/documents/resource_diff.h"
+#include "api/rows/internal.h"
 #include "kafka/client/admin/users.h"
 #include "kafka/metadata/configs/configs.h"
 #include "session/admin/config_admin.h"

@@ -1,6 +1,6 @@
 #include "session/admin/resources/resource_requests.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "session/admin/security_admin.h"
 
 #include <algorithm>

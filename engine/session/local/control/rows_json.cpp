@@ -1,8 +1,8 @@
 #include "session/local/control/rows_json.h"
 
-#include "api/analysis/ineffective_configs.h"
-#include "api/analysis/summary.h"
-#include "api/json_names.h"
+#include "analysis/json_names.h"
+#include "analysis/summary.h"
+#include "api/documents/ineffective_configs.h"
 #include "api/rows/remote_store.h"
 #include "base/enum_names.h"
 #include "base/json/reader.h"

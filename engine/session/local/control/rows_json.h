@@ -2,7 +2,7 @@
 // Converts rows and events to the JSON of `ripariumctl status` and `events`. Enums become strings and unknown
 // values are omitted. Pure functions.
 
-#include "api/analysis/problems.h"
+#include "analysis/problems.h"
 #include "api/events/events.h"
 
 #include <boost/json/object.hpp>

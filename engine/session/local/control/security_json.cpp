@@ -1,8 +1,8 @@
 #include "session/local/control/security_json.h"
 
-#include "api/access/access_text.h"
+#include "analysis/json_names.h"
+#include "analysis/text/access_text.h"
 #include "api/acl_text.h"
-#include "api/json_names.h"
 
 #include <boost/json.hpp>
 

@@ -1,7 +1,7 @@
 #pragma once
 // Converts security events and listeners to the JSON that `ripariumctl` prints. Pure functions.
 
-#include "api/access/access.h"
+#include "analysis/access.h"
 #include "api/events/security_events.h"
 #include "api/rows/security.h"
 

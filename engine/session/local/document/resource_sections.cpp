@@ -1,8 +1,8 @@
 #include "session/local/document/resource_sections.h"
 
 #include "api/acl_text.h"
-#include "api/analysis/internal.h"
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
+#include "api/rows/internal.h"
 #include "base/extensions.h"
 #include "base/secrets/secrets.h"
 #include "base/text.h"

@@ -1,7 +1,7 @@
 #include "session/local/services/access_service.h"
 
-#include "api/access/access.h"
-#include "api/access/access_text.h"
+#include "analysis/access.h"
+#include "analysis/text/access_text.h"
 #include "base/log.h"
 #include "io/net/tls/tls.h"
 #include "kafka/node/refusals.h"

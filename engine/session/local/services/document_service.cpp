@@ -1,9 +1,9 @@
 #include "session/local/services/document_service.h"
 
 #include "api/acl_text.h"
-#include "api/analysis/resource_diff.h"
 #include "api/commands/security_commands.h"
 #include "api/documents/pipeline_specs.h"
+#include "api/documents/resource_diff.h"
 #include "base/log.h"
 #include "base/shell.h"
 #include "base/text.h"

@@ -1,6 +1,6 @@
 #include "session/local/services/layout_service.h"
 
-#include "api/analysis/layout_edit.h"
+#include "analysis/layout_edit.h"
 #include "base/log.h"
 #include "session/admin/plans/plan_journal.h"
 #include "session/local/security/at_rest.h"

@@ -1,6 +1,6 @@
 #include "session/local/services/static_config_service.h"
 
-#include "api/analysis/ineffective_configs.h"
+#include "api/documents/ineffective_configs.h"
 #include "api/rows/remote_store.h"
 #include "base/log.h"
 #include "base/secrets/secrets.h"

@@ -1,9 +1,9 @@
 #include "session/local/services/topology_service.h"
 
-#include "api/analysis/partition_state.h"
-#include "api/analysis/reassignments.h"
+#include "analysis/partition_state.h"
+#include "analysis/reassignments.h"
 #include "api/commands/storage_commands.h"
-#include "api/planner/planner.h"
+#include "planner/planner.h"
 #include "session/local/topology/kafka_export.h"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "session/local/topology/document.h"
 
-#include "api/analysis/resource_diff.h"
+#include "api/documents/resource_diff.h"
 #include "api/rows/remote_store.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"

@@ -1,8 +1,8 @@
 #include "session/local/topology/membership.h"
 
-#include "api/analysis/layout_edit.h"
-#include "api/planner/placement.h"
+#include "analysis/layout_edit.h"
 #include "base/log.h"
+#include "planner/placement.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "session/local/topology/node_plan.h"
 
-#include "api/analysis/layout_edit.h"
+#include "analysis/layout_edit.h"
 #include "api/rows/remote_store.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/controller.h"

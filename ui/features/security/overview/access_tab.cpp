@@ -1,7 +1,7 @@
 #include "ui/features/security/overview/access_tab.h"
 
-#include "api/access/access.h"
-#include "api/access/access_text.h"
+#include "analysis/access.h"
+#include "analysis/text/access_text.h"
 #include "ui/core/models/access_text.h"
 
 #include <algorithm>

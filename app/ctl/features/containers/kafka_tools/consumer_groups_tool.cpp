@@ -1,6 +1,6 @@
 // kafka-consumer-groups. As in Kafka, a missing or active group is an error with the exit code 0.
 
-#include "api/analysis/offset_reset.h"
+#include "analysis/offset_reset.h"
 #include "app/ctl/features/containers/kafka_tools/tool_call.h"
 #include "app/ctl/option_values.h"
 #include "base/text.h"

@@ -1,6 +1,6 @@
 #include "features/kafka_connect/client/analysis/diagnosis.h"
 
-#include "api/analysis/stack_trace.h"
+#include "analysis/stack_trace.h"
 #include "base/text.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "features/kafka_connect/client/analysis/sink_position.h"
 
-#include "api/analysis/progress.h"
+#include "analysis/progress.h"
 #include "base/text.h"
 
 #include <algorithm>

@@ -1,0 +1,1 @@
+riparium_library(analysis LINKS riparium_api)

@@ -1,0 +1,197 @@
+#include "analysis/reassignments.h"
+
+#include "analysis/partition_state.h"
+#include "analysis/summary.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace api {
+namespace {
+
+/// Finds out why moves cannot finish.
+class MoveDiagnosis {
+public:
+    explicit MoveDiagnosis(const RowStore& rows) : rows_(rows), reach_(rows) {
+        for (const auto& [key, row] : rows.partitions) {
+            for (const std::int32_t broker : row.adding) {
+                received_rate_[broker] += row.bytes_in_rate;
+                sent_rate_[row.leader] += row.bytes_in_rate;
+            }
+
+            // Kafka counts what the in-sync followers fetch against the leader's throttle too.
+            if (!row.adding.empty())
+                sent_rate_[row.leader] += row.bytes_in_rate * static_cast<double>(std::ssize(row.isr) - 1);
+        }
+    }
+
+    std::optional<StuckMove> of(const PartitionRow& row) const {
+        if (row.leader < 0 || !reach_.is_reachable(row.leader)) return StuckMove{StuckCause::no_leader};
+
+        const std::vector<std::int32_t> awaited = awaited_replicas(row);
+        for (const std::int32_t broker : awaited)
+            if (const auto cause = obstacle(broker, row.leader)) return StuckMove{*cause, broker};
+
+        if (!row.move_stalled || awaited.empty()) return std::nullopt;
+        for (const std::int32_t broker : awaited) {
+            if (exceeds_throttle(received_rate_, broker) || exceeds_throttle(sent_rate_, row.leader))
+                return StuckMove{StuckCause::throttle_too_low, broker};
+        }
+        return StuckMove{StuckCause::no_progress, awaited.front()};
+    }
+
+private:
+    using Rates = std::map<std::int32_t, double>;
+
+    std::optional<StuckCause> obstacle(std::int32_t broker, std::int32_t leader) const {
+        const auto found = rows_.brokers.find({broker});
+        if (found == rows_.brokers.end()) return StuckCause::target_offline;
+
+        const BrokerRow& row = found->second;
+        if (row.state == NodeState::offline || row.frozen) return StuckCause::target_offline;
+        if (!reach_.writes(broker) || reach_.is_volume_full(broker)) return StuckCause::target_disk_full;
+        if (!reach_.follows(broker, leader)) return StuckCause::target_cut_off;
+        if (!reach_.online(broker)) return StuckCause::target_offline;
+        return std::nullopt;
+    }
+
+    bool exceeds_throttle(const Rates& rates, std::int32_t broker) const {
+        const std::optional<PlanProgress>& plan = rows_.cluster.plan;
+        if (!plan || has_ended(plan->state) || plan->limits.throttle <= 0) return false;
+        return rates.contains(broker) && rates.at(broker) >= static_cast<double>(plan->limits.throttle);
+    }
+
+    const RowStore& rows_;
+    Reach reach_;
+    /// By broker, the bytes per second that producers cause in moving partitions.
+    Rates received_rate_;
+    Rates sent_rate_;
+};
+
+std::optional<double> fraction_copied_by_all(const PartitionRow& row) {
+    if (row.adding.empty()) return 1.0;
+
+    double sum = 0;
+    for (const std::int32_t broker : row.adding) {
+        const std::optional<double> fraction = fraction_copied(row, broker);
+        if (!fraction) return std::nullopt;
+        sum += *fraction;
+    }
+    return sum / static_cast<double>(row.adding.size());
+}
+
+OngoingMove ongoing_move_of(const PartitionRow& row) {
+    OngoingMove move{.key = row.key, .leader = row.leader, .adding = row.adding, .removing = row.removing};
+    for (const std::int32_t broker : row.replicas) {
+        if (!contains(row.adding, broker)) move.from.push_back(broker);
+        if (!contains(row.removing, broker)) move.to.push_back(broker);
+    }
+
+    const std::int64_t copies = std::ssize(row.adding);
+    if (!row.size_unknown && row.size <= INT64_MAX / (copies + 1)) move.bytes = row.size * copies;
+    move.copied = fraction_copied_by_all(row);
+    return move;
+}
+
+} // namespace
+
+std::optional<double> fraction_copied(const PartitionRow& row, std::int32_t broker) {
+    if (contains(row.isr, broker)) return 1.0;
+
+    const auto replica = std::ranges::find(row.progress, broker, &ReplicaProgress::broker);
+    if (row.offsets_unknown || replica == row.progress.end() || replica->log_end_offset < 0)
+        return std::nullopt;
+
+    const auto length = static_cast<double>(row.log_end_offset - row.log_start_offset);
+    const auto present = static_cast<double>(replica->log_end_offset - row.log_start_offset);
+    return length <= 0 ? 1.0 : std::clamp(present / length, 0.0, 1.0);
+}
+
+std::vector<OngoingMove> ongoing_moves(const RowStore& rows) {
+    std::vector<OngoingMove> moves;
+    std::optional<MoveDiagnosis> diagnosis;
+    for (const auto& [key, row] : rows.partitions) {
+        if (!is_moving(row)) continue;
+        if (!diagnosis) diagnosis.emplace(rows);
+
+        moves.push_back(ongoing_move_of(row));
+        moves.back().stuck = diagnosis->of(row);
+    }
+    return moves;
+}
+
+bool are_moves_known(const RowStore& rows) {
+    if (!are_topics_known(rows)) return false;
+    if (!rows.cluster.external) return true;
+
+    const auto& data = rows.cluster.external->data;
+    return data.contains(DataKind::reassignments) &&
+           data.at(DataKind::reassignments).availability == Availability::available;
+}
+
+base::Result<> check_plan_ended(const PlanProgress& plan) {
+    if (has_ended(plan.state)) return {};
+
+    const bool needs_user = plan.state == PlanState::paused || plan.state == PlanState::interrupted;
+    return base::Error(
+        base::ErrorCategory::refused,
+        fmt::format("Nothing was changed, because another plan has not ended. {}, or cancel it. "
+                    "'ripariumctl reassign list' shows it.",
+                    needs_user ? "Resume it" : "Wait for it"));
+}
+
+std::string stuck_text(const StuckMove& stuck) {
+    switch (stuck.cause) {
+    case StuckCause::no_leader:
+        return "there is no leader to copy from";
+    case StuckCause::target_offline:
+        return fmt::format("broker {} is offline", stuck.broker);
+    case StuckCause::target_cut_off:
+        return fmt::format("broker {} cannot reach the leader", stuck.broker);
+    case StuckCause::target_disk_full:
+        return fmt::format("the disk of broker {} is full", stuck.broker);
+    case StuckCause::throttle_too_low:
+        return fmt::format("producers write faster than the throttle lets broker {} copy", stuck.broker);
+    case StuckCause::no_progress:
+        break;
+    }
+    return fmt::format("broker {} is not catching up", stuck.broker);
+}
+
+std::string stuck_advice(const StuckMove& stuck) {
+    switch (stuck.cause) {
+    case StuckCause::no_leader:
+        return "Start a broker that has an in-sync replica.";
+    case StuckCause::target_offline:
+        return "Start that broker, or cancel the reassignment.";
+    case StuckCause::target_cut_off:
+        return "Restore the network, or cancel the reassignment.";
+    case StuckCause::target_disk_full:
+        return "Free or add storage, or cancel the reassignment.";
+    case StuckCause::throttle_too_low:
+        return "Raise the throttle.";
+    case StuckCause::no_progress:
+        break;
+    }
+    return "Raise the replication throttle above the producers' rate, or cancel the reassignment.";
+}
+
+void CatchUpWatch::observe(std::optional<std::int64_t> missing, std::int64_t now_ms) {
+    const bool has_advanced = !missing || !missing_at_start_ || *missing < *missing_at_start_;
+    if (!has_advanced && now_ms - period_start_ms_ < patience_ms) return;
+
+    is_stalled_ = !has_advanced;
+    missing_at_start_ = missing;
+    period_start_ms_ = now_ms;
+}
+
+void CatchUpWatch::observe(const PartitionRow& row, std::int64_t now_ms) {
+    std::optional<std::int64_t> largest_lag;
+    for (const ReplicaProgress& replica : row.progress) {
+        if (replica.lag >= 0 && contains(row.adding, replica.broker) && !contains(row.isr, replica.broker))
+            largest_lag = std::max(largest_lag.value_or(0), replica.lag);
+    }
+    observe(largest_lag, now_ms);
+}
+
+} // namespace api

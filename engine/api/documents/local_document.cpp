@@ -1,0 +1,295 @@
+// The functions of resource_diff.h that fit any cluster into the limits of a local one.
+
+#include "api/documents/pipeline_specs.h"
+#include "api/documents/resource_diff.h"
+#include "api/rows/remote_store.h"
+#include "api/rows/schema_registry_row.h"
+
+#include <algorithm>
+#include <fmt/ranges.h>
+#include <set>
+
+namespace api {
+namespace {
+
+constexpr std::size_t local_name_limit = 64;
+constexpr std::int32_t local_broker_id_limit = 99;
+
+/// The prefixes of the broker settings that shape what clients see. The others describe the machines.
+constexpr std::string_view portable_broker_settings[] = {"auto.create.topics.enable",
+                                                         "auto.leader.rebalance.enable",
+                                                         "compression.",
+                                                         "default.replication.factor",
+                                                         "delete.topic.enable",
+                                                         "group.max.",
+                                                         "group.min.",
+                                                         "log.cleaner.delete.",
+                                                         "log.cleaner.max.",
+                                                         "log.cleaner.min.",
+                                                         "log.cleanup.policy",
+                                                         "log.local.retention.",
+                                                         "log.message.timestamp.",
+                                                         "log.retention.",
+                                                         "log.roll.",
+                                                         "log.segment.bytes",
+                                                         "message.max.bytes",
+                                                         "min.insync.replicas",
+                                                         "num.partitions",
+                                                         "offsets.retention.minutes",
+                                                         "replica.fetch.max.bytes",
+                                                         "replica.lag.time.max.ms",
+                                                         "transaction.max.timeout.ms",
+                                                         "unclean.leader.election.enable"};
+
+bool is_portable_setting(std::string_view key) {
+    return std::ranges::any_of(portable_broker_settings,
+                               [key](std::string_view prefix) { return key.starts_with(prefix); });
+}
+
+/// The prefixes of the topic configs that Kafka 4.0 removed, and of those of Confluent and Redpanda.
+constexpr std::string_view foreign_topic_configs[] = {"message.format.version",
+                                                      "message.downconversion.enable",
+                                                      "message.timestamp.difference.max.ms",
+                                                      "confluent.",
+                                                      "redpanda.",
+                                                      "retention.local.target.",
+                                                      "initial.retention.local.target.",
+                                                      "write.caching"};
+
+bool is_foreign_config(std::string_view key) {
+    return std::ranges::any_of(foreign_topic_configs,
+                               [key](std::string_view prefix) { return key.starts_with(prefix); });
+}
+
+std::string local_name(std::string name, std::string_view fallback) {
+    for (char& c : name) {
+        if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z') && !(c >= '0' && c <= '9') && c != '_')
+            c = '-';
+    }
+    return name.empty() ? std::string(fallback) : name.substr(0, local_name_limit);
+}
+
+std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<std::string>& notes) {
+    std::vector<AzLayout> azs;
+    std::size_t next = 0;
+
+    for (const AzLayout& rack : racks) {
+        if (rack.brokers.empty()) continue;
+
+        const std::string name = local_name(rack.name, "a");
+        auto az = std::ranges::find(azs, name, &AzLayout::name);
+        if (az == azs.end() && azs.size() < max_local_azs) az = azs.insert(az, {name, {}});
+        if (az == azs.end()) {
+            az = azs.begin() + static_cast<std::ptrdiff_t>(next++ % max_local_azs);
+            notes.push_back(
+                fmt::format("A local cluster has at most {} AZs, so the brokers of rack {} are in {}.",
+                            max_local_azs, rack.name, az->name));
+        }
+
+        for (const BrokerLayout& broker : rack.brokers) az->brokers.push_back({.id = broker.id});
+    }
+
+    if (azs.empty()) azs.push_back({"a", {{.id = 1}}});
+    return azs;
+}
+
+void fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
+    if (layout.broker_count() > max_local_brokers) {
+        notes.push_back(fmt::format("A local cluster has at most {} brokers, not {}.", max_local_brokers,
+                                    layout.broker_count()));
+    }
+    while (layout.broker_count() > max_local_brokers) {
+        std::ranges::max_element(layout.azs, {}, [](const AzLayout& az) {
+            return az.brokers.size();
+        })->brokers.pop_back();
+    }
+
+    std::set<std::int32_t> ids;
+    for (const AzLayout& az : layout.azs)
+        for (const BrokerLayout& broker : az.brokers) ids.insert(broker.id);
+    if (ids.size() == layout.broker_count() && *ids.begin() >= 1 && *ids.rbegin() <= local_broker_id_limit)
+        return;
+
+    std::int32_t id = 0;
+    for (AzLayout& az : layout.azs)
+        for (BrokerLayout& broker : az.brokers) broker.id = ++id;
+    notes.push_back(fmt::format("The brokers were renumbered, because local broker IDs are 1 to {}.",
+                                local_broker_id_limit));
+}
+
+ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& name,
+                             std::vector<std::string>& notes) {
+    ClusterLayout layout = dump.layout.value_or(ClusterLayout());
+    layout.name = local_name(name, dump.layout ? dump.layout->name : "cluster");
+
+    // These belong to one machine.
+    layout.address_range = 0;
+    layout.listeners.reach = ListenerReach::machine;
+    layout.broker_config.erase("custom.advertised.listeners");
+
+    if (!dump.layout) {
+        layout.azs = local_azs(dump.azs, notes);
+        fit_brokers(layout, notes);
+    }
+    follow_tiered_topics(layout, dump.resources);
+
+    std::vector<std::string_view> omitted;
+    for (const auto& setting : dump.broker_config) {
+        if (is_portable_setting(setting.first))
+            layout.broker_config[setting.first] = setting.second;
+        else if (setting.first == remote_storage_system_key && setting.second == "true")
+            layout.tiered_storage = layout.tiered_storage.value_or(RemoteStoreConfig());
+        else if (!dump.layout)
+            omitted.push_back(setting.first);
+    }
+    if (!omitted.empty())
+        notes.push_back(fmt::format("These broker settings were left out: {}.", fmt::join(omitted, ", ")));
+
+    return layout;
+}
+
+void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
+    const auto brokers = static_cast<std::int16_t>(clone.document.layout->broker_count());
+    std::set<std::string> dropped;
+    for (TopicSpec& topic : *clone.document.resources.topics) {
+        if (topic.replication_factor > brokers) {
+            clone.notes.push_back(fmt::format("Topic {} has replication factor {} instead of {}.", topic.name,
+                                              brokers, topic.replication_factor));
+            topic.replication_factor = brokers;
+        }
+
+        // These list the replicas of a reassignment in the source cluster.
+        topic.config.erase("leader.replication.throttled.replicas");
+        topic.config.erase("follower.replication.throttled.replicas");
+        if (const auto foreign = dump.foreign_configs.find(topic.name);
+            foreign != dump.foreign_configs.end()) {
+            for (const std::string& key : foreign->second)
+                if (topic.config.erase(key) > 0) dropped.insert(key);
+        }
+    }
+
+    if (!dropped.empty()) {
+        clone.notes.push_back(
+            fmt::format("These topic configs are not supported locally and were left out: {}.",
+                        fmt::join(dropped, ", ")));
+    }
+}
+
+ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
+                                 const std::map<std::string, std::string>& config, bool is_document) {
+    ComparedBrokers brokers;
+    brokers.is_document = is_document;
+    for (const AzLayout& az : azs) brokers.count_by_az[local_name(az.name, "a")] += az.brokers.size();
+
+    for (const auto& setting : config) {
+        if (is_portable_setting(setting.first) ||
+            (setting.first == remote_storage_system_key && setting.second == "true"))
+            brokers.config.insert(setting);
+    }
+    return brokers;
+}
+
+} // namespace
+
+ComparedBrokers brokers_of(const ResourcesResponse& dump) {
+    return compared_brokers(dump.layout ? dump.layout->azs : dump.azs, dump.broker_config, false);
+}
+
+ComparedBrokers brokers_of(const ClusterLayout& layout) {
+    ComparedBrokers brokers = compared_brokers(layout.azs, layout.broker_config, true);
+    if (layout.tiered_storage) brokers.config[remote_storage_system_key] = "true";
+    return brokers;
+}
+
+std::string drop_foreign_configs(ClusterResources& resources) {
+    if (!resources.topics) return {};
+
+    std::set<std::string> dropped;
+    for (TopicSpec& topic : *resources.topics) {
+        std::erase_if(topic.config, [&](const auto& setting) {
+            if (!is_foreign_config(setting.first)) return false;
+            dropped.insert(setting.first);
+            return true;
+        });
+    }
+
+    if (dropped.empty()) return {};
+    // The message has no location, but is made safe to print.
+    return located_message(
+        {}, ResourceType::topic, {}, {},
+        fmt::format("A local cluster ignores these topic configs: {}.", fmt::join(dropped, ", ")));
+}
+
+LocalDocument document_of(const ResourcesResponse& dump, const std::string& name) {
+    LocalDocument result;
+    result.document.layout = closest_layout(dump, name, result.notes);
+    result.document.resources = dump.resources;
+    if (!dump.layout && dump.resources.templates) {
+        result.notes.push_back(
+            "The file has the context's templates. Check them for real records before you share it.");
+    }
+
+    std::set<std::string> foreign;
+    ClusterResources started = dump.resources;
+    if (std::string ignored = drop_foreign_configs(started); !ignored.empty())
+        result.notes.push_back(std::move(ignored));
+    if (started.topics) {
+        for (const TopicSpec& topic : *started.topics) {
+            if (const auto found = dump.foreign_configs.find(topic.name);
+                found != dump.foreign_configs.end()) {
+                for (const std::string& key : found->second)
+                    if (topic.config.contains(key)) foreign.insert(key);
+            }
+        }
+    }
+    if (!foreign.empty()) {
+        result.notes.push_back(fmt::format("To start the file locally, remove these topic configs: {}.",
+                                           fmt::join(foreign, ", ")));
+    }
+
+    return result;
+}
+
+LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
+    LocalDocument clone;
+    ClusterLayout& layout = clone.document.layout.emplace(closest_layout(dump, name, clone.notes));
+    ClusterResources& resources = clone.document.resources = dump.resources;
+    if (resources.topics) adapt_topics(dump, clone);
+
+    if (layout.tiered_storage && !layout.tiered_storage->location.empty()) {
+        layout.tiered_storage.emplace();
+        clone.notes.push_back(
+            "The clone keeps its remote segments in its data folder, not in the original's store.");
+    }
+
+    for (const ResourceList& list : resource_lists()) {
+        if (list.clone_note.empty()) continue;
+        if (list.size(resources) > 0) clone.notes.emplace_back(list.clone_note);
+        list.reset(resources);
+    }
+    // Applying the schemas would give them new IDs, so the caller copies them if the clone has a registry.
+    layout.features.set_enabled(schema_registry_setting, resources.schemas.has_value());
+    resources.schemas.reset();
+
+    // They are private, and a clone's masks do not apply to them.
+    if (!dump.layout && resources.templates) {
+        resources.templates.reset();
+        clone.notes.push_back(
+            "The context's templates were left out, because they may contain real records.");
+    }
+
+    if (has_pipelines(resources)) {
+        clone.notes.push_back("The Lambda mappings and Firehose streams were left out, because they would "
+                              "use the original's functions and buckets.");
+    }
+    for (const PipelineSection& section : pipeline_sections) (resources.*section.list).reset();
+
+    if (!dump.layout && resources.acls && !resources.acls->empty()) {
+        layout.broker_config["super.users"] = "User:ANONYMOUS";
+        clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "
+                              "enforce the ACLs for them, remove super.users from the cluster file.");
+    }
+    return clone;
+}
+
+} // namespace api

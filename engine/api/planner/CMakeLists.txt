@@ -1,1 +1,0 @@
-riparium_library(planner OPTIMISE LINKS riparium_api)

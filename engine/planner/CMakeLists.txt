@@ -1,0 +1,1 @@
+riparium_library(planner OPTIMISE LINKS riparium_analysis)
