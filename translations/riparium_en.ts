@@ -88,7 +88,7 @@
     </message>
 </context>
 <context>
-    <name>scenarios</name>
+    <name>engine</name>
     <message numerus="yes">
         <source>%n inputs were not compared, because records were deleted or compacted.</source>
         <translation>

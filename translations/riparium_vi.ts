@@ -1103,7 +1103,7 @@
     </message>
 </context>
 <context>
-    <name>scenarios</name>
+    <name>engine</name>
     <message>
         <source>The brokers restart one after another, as in the maintenance of Amazon MSK.</source>
         <translation>Các broker lần lượt khởi động lại, như khi Amazon MSK bảo trì.</translation>

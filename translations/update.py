@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Brings the texts of the window, the scenarios and the labs into the catalogs. Then translate the unfinished ones.
 
-lupdate reads neither scenarios::Text nor YAML, so it gets those texts in a temporary source file.
+lupdate reads neither api::Text nor YAML, so it gets those texts in a temporary source file.
 """
 import ast
 import json
@@ -15,8 +15,8 @@ from xml.etree import ElementTree
 import yaml
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-CONTEXT = 'scenarios'
-SOURCE_FOLDERS = ('engine/features/scenarios', 'app/ctl/features/scenarios')
+CONTEXT = 'engine'
+SOURCE_FOLDERS = ('engine/api', 'engine/analysis', 'engine/planner', 'engine/features/scenarios', 'app/ctl/features/scenarios')
 LAB_KEYS = {'title', 'summary', 'text', 'task', 'hint', 'question', 'choices', 'explanation', 'label', 'unit', 'wanted', 'found', 'say'}
 
 LITERALS = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'
@@ -44,7 +44,7 @@ def texts_in_yaml(node, keys, key=None):
         yield node.strip()
 
 
-def scenario_texts():
+def engine_texts():
     """All texts of CONTEXT, as texts_in_code() returns them."""
     texts = {}
     for folder, keys in ('scenarios', {'description', 'name'}), ('labs', LAB_KEYS):
@@ -79,7 +79,7 @@ def fill_english_plurals(path, texts):
 
 
 def main():
-    texts = scenario_texts()
+    texts = engine_texts()
     english, vietnamese = (ROOT / f'translations/riparium_{language}.ts' for language in ('en', 'vi'))
 
     with tempfile.NamedTemporaryFile('w', suffix='.cpp') as extracted:

@@ -12,12 +12,12 @@ namespace {
 
 struct RecordDiffer {
     using Part = RecordChange::Part;
-    using Text = std::optional<std::string_view>;
+    using ComparedText = std::optional<std::string_view>;
 
     std::size_t limit;
     RecordDiff diff{};
 
-    void add(Part part, std::string_view path, Text before, Text after) {
+    void add(Part part, std::string_view path, ComparedText before, ComparedText after) {
         diff.is_truncated = diff.changes.size() == limit;
         if (diff.is_truncated) return;
 

@@ -1,4 +1,4 @@
-# Script: writes OUTPUT, a C++ source that defines CONTEXT::NAME with the XML of that context in Qt's catalog CATALOG.
+# Script: writes OUTPUT, a C++ source that defines scenarios::NAME with the XML of CONTEXT in Qt's catalog CATALOG.
 file(READ "${CATALOG}" catalog)
 string(FIND "${catalog}" "<name>${CONTEXT}</name>" start)
 
@@ -11,4 +11,4 @@ endif()
 
 file(WRITE "${OUTPUT}" "#include <string_view>
 using namespace std::literals;
-namespace ${CONTEXT} { extern constinit const std::string_view ${NAME} = R\"embedded(<context>${messages}</context>)embedded\"sv; }\n")
+namespace scenarios { extern constinit const std::string_view ${NAME} = R\"embedded(<context>${messages}</context>)embedded\"sv; }\n")

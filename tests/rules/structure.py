@@ -104,7 +104,8 @@ def check_described_enums(sources):
     """An enumerator that BOOST_DESCRIBE_ENUM omits would be printed as "unknown"."""
     for path, (_, code) in sources.items():
         for name, listed in re.findall(r'BOOST_DESCRIBE_ENUM\((\w+),([^)]*)', code):
-            library = ''.join(it for other, (_, it) in sources.items() if library_folder(other) == library_folder(path))
+            homes = library_folder(path), ('engine', 'api')
+            library = ''.join(it for home in homes for other, (_, it) in sources.items() if library_folder(other) == home)
             declared = re.search(rf'^enum class {name}\b[^{{]*{{([^}}]*)', library, re.M)[1]
             for missing in sorted(set(re.findall(r'\w+', declared)) - set(re.findall(r'\w+', listed))):
                 yield f'{path}: {name}::{missing} is not described'

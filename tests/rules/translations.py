@@ -30,12 +30,12 @@ def wrong_terms(english, vietnamese):
             yield f'write "{word}" instead of "{found[0]}"'
 
 
-def untranslated_scenario_texts(root):
+def untranslated_engine_texts(root):
     catalog = ElementTree.parse(root / 'translations/riparium_vi.ts')
-    messages = catalog.iterfind('context[name="scenarios"]/message')
+    messages = catalog.iterfind('context[name="engine"]/message')
     translated = {it.findtext('source') for it in messages if not it.find('translation').get('type')}
 
-    for source in runpy.run_path(str(root / 'translations/update.py'))['scenario_texts']():
+    for source in runpy.run_path(str(root / 'translations/update.py'))['engine_texts']():
         if source not in translated:
             yield f'"{source}": run translations/update.py, and translate it'
 
@@ -54,7 +54,7 @@ def violations(root):
         if message.get('numerus') and not all(form and not re.search(r'\w\(e?s\)', form) for form in forms.get(source, [''])):
             yield f'"{source}": write both English forms in riparium_en.ts'
 
-    yield from untranslated_scenario_texts(root)
+    yield from untranslated_engine_texts(root)
 
 
 if __name__ == '__main__':

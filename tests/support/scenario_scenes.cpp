@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 namespace support {
 namespace {
 
-scenarios::Text sceneText(const char* text) {
-    return scenarios::Text::verbatim(text);
+api::Text sceneText(const char* text) {
+    return api::Text::verbatim(text);
 }
 
 ui::ClusterContext& showScenarioForm(WindowFixture& f) {

@@ -7,6 +7,6 @@ set(catalog "${CMAKE_SOURCE_DIR}/translations/riparium_vi.ts")
 set(script "${CMAKE_SOURCE_DIR}/packaging/cmake/EmbedCatalog.cmake")
 set(output "${CMAKE_CURRENT_BINARY_DIR}/vietnamese_catalog.cpp")
 add_custom_command(OUTPUT "${output}" DEPENDS "${catalog}" "${script}" VERBATIM
-                   COMMAND "${CMAKE_COMMAND}" "-DCATALOG=${catalog}" "-DOUTPUT=${output}" -DCONTEXT=scenarios
+                   COMMAND "${CMAKE_COMMAND}" "-DCATALOG=${catalog}" "-DOUTPUT=${output}" -DCONTEXT=engine
                            -DNAME=vietnamese_catalog -P "${script}")
 target_sources(riparium_scenarios PRIVATE "${output}")

@@ -78,7 +78,7 @@ private slots:
         std::vector<const char*> rows;
         const auto list = [&](const std::string&, const scenarios::Auditor::LineSink& sink) {
             for (const char* id : rows) (void)sink(id);
-            return base::Result<void, scenarios::Text>();
+            return base::Result<void, api::Text>();
         };
         scenarios::Auditor auditor(session, {.input_topic = "orders", .list_outputs = "rows"}, list,
                                    should_continue);

@@ -33,8 +33,8 @@ class InstancesTest : public QObject {
 
     static Listing list(const std::string& command, base::Duration limit = std::chrono::minutes(2)) {
         Listing listing;
-        const auto take = [&](std::string_view line) -> base::Result<void, scenarios::Text> {
-            if (line == "y") return scenarios::Text::verbatim("That is no ID.");
+        const auto take = [&](std::string_view line) -> base::Result<void, api::Text> {
+            if (line == "y") return api::Text::verbatim("That is no ID.");
             ++listing.count;
             listing.last = line;
             return {};

@@ -10,7 +10,7 @@ namespace {
 /// A lab of one step. Each time the session waits, the student makes the next move, and leaves after the
 /// last.
 struct ScriptedLab : scenarios::LabEnvironment, scenarios::LabStudent {
-    using Text = scenarios::Text;
+    using Text = api::Text;
 
     scenarios::Lab lab;
     std::deque<QString> moves; ///< A request, or "=" and the new value.

@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(changes(false), 2);
 
         scenario.steps = {{scenarios::ProvokeStep{scenarios::ProvokeStep::Incident::offset_out_of_range},
-                           scenarios::Text::verbatim("A harmless name")}};
+                           api::Text::verbatim("A harmless name")}};
         VERIFY_CONTAINS(ui::lastingChanges({scenario}, "orders", false, rows).join(u' '),
                         "deletes all records of orders"_L1);
     }
@@ -131,7 +131,7 @@ private slots:
     }
 
     void the_advice_precedes_a_stack_trace_and_a_story_is_told_once() {
-        using scenarios::Text;
+        using api::Text;
         support::WindowFixture f;
         ui::ScenarioSection section({.name = "bad-records"}, {}, &f.window());
         for (const char* name : {"alive", "delivery"}) {

@@ -51,7 +51,7 @@ std::span<const Unit> unitsOf(Quantity kind) {
     return {};
 }
 
-QString translated(const char* word) {
+QString translatedUnit(const char* word) {
     return QCoreApplication::translate("Quantity", word);
 }
 
@@ -59,7 +59,7 @@ const Unit* findUnitByName(Quantity kind, const QString& typed) {
     const QString name = typed.toLower();
     for (const Unit& unit : unitsOf(kind)) {
         const bool written =
-            translated(unit.written).toLower() == name || QString::fromLatin1(unit.written).toLower() == name;
+            translatedUnit(unit.written).toLower() == name || QString::fromLatin1(unit.written).toLower() == name;
         if (written || QString::fromLatin1(unit.names).split(QLatin1Char(' ')).contains(name)) return &unit;
     }
     return nullptr;
@@ -113,7 +113,7 @@ QString quantityText(Quantity kind, qint64 value) {
     const bool half = value % best->factor != 0;
     const bool oneDay = time && whole == 1 && !half && best == &durations[4];
     return QString::number(whole) + (half ? QStringLiteral(".5 ") : QStringLiteral(" ")) +
-           translated(oneDay ? one_day : best->written);
+           translatedUnit(oneDay ? one_day : best->written);
 }
 
 QString unlimitedText() {

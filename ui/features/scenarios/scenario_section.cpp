@@ -1,10 +1,10 @@
 #include "ui/features/scenarios/scenario_section.h"
 
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/widgets/status_pill.h"
 #include "ui/features/scenarios/card_parts.h"
-#include "ui/features/scenarios/scenario_text.h"
 
 #include <QDateTime>
 #include <QToolButton>
@@ -24,12 +24,12 @@ std::pair<QString, style::Tone> scenarioStateMark(scenarios::State state) {
     return {u"⚠"_s, style::Tone::warning};
 }
 
-void addScenarioParagraph(QLayout& column, const scenarios::Text& text, const QString& heading = {}) {
+void addScenarioParagraph(QLayout& column, const api::Text& text, const QString& heading = {}) {
     if (text.empty()) return;
 
     QWidget* parent = column.parentWidget();
     if (!heading.isEmpty()) column.addWidget(makeCardLabel(heading, parent, style::Text::strong));
-    column.addWidget(makeCardText(scenarioText(text), parent));
+    column.addWidget(makeCardText(translated(text), parent));
 }
 
 } // namespace
@@ -56,7 +56,7 @@ ScenarioSection::ScenarioSection(const scenarios::ScenarioStarted& scenario, Rep
     QVBoxLayout* column = beginColumn(body_, 6);
     for (QVBoxLayout* part : {failures_, notes_, checks_}) column->addLayout(part);
     column->addWidget(makeCardLabel(tr("Steps"), body_, style::Text::strong));
-    for (const scenarios::Text& name : scenario.steps) steps_ << addRow(*column, name);
+    for (const api::Text& name : scenario.steps) steps_ << addRow(*column, name);
     addScenarioParagraph(*notes_, startWarning_);
 }
 
@@ -94,9 +94,9 @@ void ScenarioSection::showState(StatusPill& pill, scenarios::State state) {
                                                    : colors.warning);
 }
 
-ScenarioSection::Row ScenarioSection::addRow(QVBoxLayout& list, const scenarios::Text& title) {
+ScenarioSection::Row ScenarioSection::addRow(QVBoxLayout& list, const api::Text& title) {
     const Row row{makeLabel(u"·"_s, body_, style::Text::body, style::Tone::muted),
-                  makeCardLabel(scenarioText(title), body_, style::Text::body, style::Tone::muted),
+                  makeCardLabel(translated(title), body_, style::Text::body, style::Tone::muted),
                   makeCardLabel({}, body_, style::Text::caption, style::Tone::muted)};
     row.mark->setAccessibleName(tr("Pending"));
     row.detail->hide();
@@ -113,7 +113,7 @@ ScenarioSection::Row ScenarioSection::addRow(QVBoxLayout& list, const scenarios:
     return row;
 }
 
-void ScenarioSection::showRow(const Row& row, scenarios::State state, const scenarios::Text& detail) {
+void ScenarioSection::showRow(const Row& row, scenarios::State state, const api::Text& detail) {
     const auto [mark, tone] = scenarioStateMark(state);
     row.mark->setText(mark);
     row.mark->setToolTip(stateTitle(state));
@@ -121,7 +121,7 @@ void ScenarioSection::showRow(const Row& row, scenarios::State state, const scen
     style::setTone(row.mark, tone);
 
     style::setTone(row.title, state == scenarios::State::skipped ? style::Tone::muted : style::Tone::normal);
-    setOptionalText(row.detail, scenarioText(detail).trimmed());
+    setOptionalText(row.detail, translated(detail).trimmed());
 }
 
 QWidget* ScenarioSection::showStep(const scenarios::StepChanged& changed) {
@@ -137,7 +137,7 @@ void ScenarioSection::addCheck(const scenarios::CheckResult& check) {
     if (checks_->count() == 0) checks_->addWidget(makeCardLabel(tr("Checks"), body_, style::Text::strong));
 
     const bool isFinding = check.state > scenarios::State::passed;
-    showRow(addRow(*checks_, check.title), check.state, isFinding ? scenarios::Text() : check.detail);
+    showRow(addRow(*checks_, check.title), check.state, isFinding ? api::Text() : check.detail);
     if (isFinding) addFinding(check);
 }
 
@@ -145,12 +145,12 @@ void ScenarioSection::addFinding(const scenarios::CheckResult& check) {
     const bool hasFailed = check.state == scenarios::State::failed;
     hasWarning_ |= !hasFailed;
 
-    const QString heading = tr("%1. Expected: %2").arg(stateTitle(check.state), scenarioText(check.title));
+    const QString heading = tr("%1. Expected: %2").arg(stateTitle(check.state), translated(check.title));
     QFrame* box = makeCardBox(heading, hasFailed ? u"bad"_s : u"warning"_s, body_);
     (hasFailed ? failures_ : notes_)->addWidget(box);
 
     // The application's last output follows the first line. It can be long, so the advice comes first.
-    const QString detail = scenarioText(check.detail);
+    const QString detail = translated(check.detail);
     const QString output = check.name == "alive" ? detail.section(u'\n', 1) : QString();
     if (!detail.isEmpty()) box->layout()->addWidget(makeCardText(detail.chopped(output.size()), box));
 
@@ -205,7 +205,7 @@ void ScenarioSection::finish(const scenarios::ScenarioResult& result) {
     if (result.not_covered.empty()) return;
     QFrame* box = makeCardBox(tr("Not covered"), {}, body_);
     notes_->addWidget(box);
-    for (const scenarios::Text& gap : result.not_covered) addScenarioParagraph(*box->layout(), gap);
+    for (const api::Text& gap : result.not_covered) addScenarioParagraph(*box->layout(), gap);
 }
 
 } // namespace ui

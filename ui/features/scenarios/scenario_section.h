@@ -42,14 +42,14 @@ private:
         QLabel *mark, *title, *detail;
     };
     static QString stateTitle(scenarios::State state);
-    static void showRow(const Row& row, scenarios::State state, const scenarios::Text& detail);
-    Row addRow(QVBoxLayout& list, const scenarios::Text& title);
+    static void showRow(const Row& row, scenarios::State state, const api::Text& detail);
+    Row addRow(QVBoxLayout& list, const api::Text& title);
     void addFinding(const scenarios::CheckResult& check);
     void addStory(QWidget& box, const scenarios::CheckResult& check);
     qint64 wallMs(double seconds) const { return startedMs_ + qRound64(seconds * 1000); }
 
     const qint64 startedMs_;
-    const scenarios::Text startWarning_;
+    const api::Text startWarning_;
     const ReplayCallback replay_;
     QToolButton* toggle_;
     StatusPill* verdict_;

@@ -1,9 +1,9 @@
 #include "ui/shell/labs/lab_card.h"
 
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/wrap_layout.h"
 #include "ui/features/scenarios/card_parts.h"
-#include "ui/features/scenarios/scenario_text.h"
 
 #include <QProgressBar>
 #include <QScrollBar>
@@ -152,7 +152,7 @@ void LabCard::onExited(const QString& error) {
 }
 
 void LabCard::onEvent(const scenarios::LabStarted& started) {
-    labTitle_->setText(scenarioText(started.title));
+    labTitle_->setText(translated(started.title));
     steps_ = started.steps;
     questions_ = started.questions;
 
@@ -169,8 +169,8 @@ void LabCard::onEvent(const scenarios::LabRestoring& restoring) {
 
 void LabCard::onEvent(const scenarios::LabStepStarted& step) {
     const int index = step.index;
-    beginView(stepCaption(index), scenarioText(step.title), index);
-    content_->insertWidget(1, makeCardMarkdown(scenarioText(step.text), this));
+    beginView(stepCaption(index), translated(step.title), index);
+    content_->insertWidget(1, makeCardMarkdown(translated(step.text), this));
     offer(tr("Preparing the step…"));
 }
 
@@ -181,14 +181,14 @@ void LabCard::onEvent(const scenarios::LabQuestionAsked& question) {
         ++questionsAsked_;
     }
 
-    QWidget* box = addBox(question.is_quiz ? tr("Question") : tr("Predict"), scenarioText(question.text));
+    QWidget* box = addBox(question.is_quiz ? tr("Question") : tr("Predict"), translated(question.text));
     box->layout()->addWidget(choices_ = new QWidget(box));
     QVBoxLayout* list = beginColumn(choices_, 6);
 
     choiceTexts_.clear();
     scenarios::LabRequest answer{scenarios::LabRequest::Kind::answer};
-    for (const scenarios::Text& choice : question.choices) {
-        const QString text = scenarioText(choice);
+    for (const api::Text& choice : question.choices) {
+        const QString text = translated(choice);
         choiceTexts_ << text;
         ++answer.choice;
 
@@ -204,14 +204,14 @@ void LabCard::onEvent(const scenarios::LabQuestionAsked& question) {
 }
 
 void LabCard::onEvent(const scenarios::LabTaskGiven& task) {
-    QWidget* box = addBox(tr("Task"), scenarioText(task.text), u"info"_s);
+    QWidget* box = addBox(tr("Task"), translated(task.text), u"info"_s);
     addCopyableCode(*box, qt(task.paste).trimmed(), "labCopyText");
     hint_->setEnabled(true);
     offerTask();
 }
 
 void LabCard::onEvent(const scenarios::LabHintGiven& hint) {
-    QWidget* box = addBox(tr("Hint"), scenarioText(hint.text));
+    QWidget* box = addBox(tr("Hint"), translated(hint.text));
     if (!hint.commands.empty()) addLabCaption(*box, tr("In a terminal"));
     addLabCommands(*box, hint.commands);
     chainCardTabOrder(*this);
@@ -219,14 +219,14 @@ void LabCard::onEvent(const scenarios::LabHintGiven& hint) {
 
 void LabCard::onEvent(const scenarios::LabAttemptJudged& attempt) {
     delete attempt_;
-    attempt_ = attempt.is_mistake ? addBox(tr("Not quite"), scenarioText(attempt.advice), u"warning"_s)
+    attempt_ = attempt.is_mistake ? addBox(tr("Not quite"), translated(attempt.advice), u"warning"_s)
                                   : addBox(tr("Not done yet"), {});
 
     for (const scenarios::LabFinding& finding : attempt.findings) {
-        QStringList lines{tr("Found: %1").arg(scenarioText(finding.found))};
-        if (!finding.wanted.empty()) lines << tr("Expected: %1").arg(scenarioText(finding.wanted));
+        QStringList lines{tr("Found: %1").arg(translated(finding.found))};
+        if (!finding.wanted.empty()) lines << tr("Expected: %1").arg(translated(finding.wanted));
 
-        addLabCaption(*attempt_, scenarioText(finding.label));
+        addLabCaption(*attempt_, translated(finding.label));
         attempt_->layout()->addWidget(makeCardText(lines.join(u'\n'), attempt_));
     }
     if (!check_->isHidden()) offerTask();
@@ -249,21 +249,21 @@ void LabCard::onEvent(const scenarios::LabTaskDone&) {
 void LabCard::onEvent(const scenarios::LabMeasured& measured) {
     if (!measurements_) return;
 
-    const QString value = u"%1 %2"_s.arg(qt(measured.value), scenarioText(measured.unit)).trimmed();
-    addLabCaption(*measurements_, scenarioText(measured.label));
+    const QString value = u"%1 %2"_s.arg(qt(measured.value), translated(measured.unit)).trimmed();
+    addLabCaption(*measurements_, translated(measured.label));
     measurements_->layout()->addWidget(makeCardCode(value, this));
 }
 
 void LabCard::onEvent(const scenarios::LabAnswerJudged& judged) {
-    const QString text = tr("**Correct answer:** %1").arg(scenarioText(judged.answer)) + u"\n\n"_s +
-                         scenarioText(judged.explanation);
+    const QString text = tr("**Correct answer:** %1").arg(translated(judged.answer)) + u"\n\n"_s +
+                         translated(judged.explanation);
     const QWidget* box = judged.correct ? addBox(tr("You were right"), text)
                                         : addBox(tr("You chose another answer"), text, u"warning"_s);
     style::setTone(box->findChild<QLabel*>(), judged.correct ? style::Tone::ok : style::Tone::warning);
 }
 
 void LabCard::onEvent(const scenarios::LabCommandFailed& failed) {
-    addCopyableCode(*addBox(tr("A command failed"), {}, u"bad"_s), scenarioText(failed.text), "labCopyError");
+    addCopyableCode(*addBox(tr("A command failed"), {}, u"bad"_s), translated(failed.text), "labCopyError");
     if (!measurements_) offer(tr("To reset this step, leave the lab and resume it."), {solve_, check_});
 }
 

@@ -1,6 +1,7 @@
 #include "ui/shell/labs/labs_page.h"
 
 #include "features/scenarios/api/lab_events.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/status_pill.h"
@@ -9,7 +10,6 @@
 #include "ui/features/scenarios/card_parts.h"
 #include "ui/features/scenarios/ctl_process.h"
 #include "ui/features/scenarios/file_approval.h"
-#include "ui/features/scenarios/scenario_text.h"
 #include "ui/shell/labs/lab_dock.h"
 #include "ui/shell/main_window.h"
 
@@ -98,7 +98,7 @@ void LabsPage::load(QWidget* list, const QString& file) {
             const auto lab = scenarios::decode_lab_entry(line.toStdString());
             if (!lab) continue;
 
-            const QString title = scenarioText(lab->title);
+            const QString title = translated(lab->title);
             list->layout()->addWidget(file.isEmpty()
                                           ? makeRow(*lab, qt(lab->name), u"%1. %2"_s.arg(number++).arg(title))
                                           : makeRow(*lab, file, title));
@@ -157,7 +157,7 @@ Card* LabsPage::makeRow(const scenarios::LabEntry& lab, const QString& name, con
 
     card->body()->setSpacing(2);
     card->body()->addLayout(heading);
-    card->body()->addWidget(makeNote(scenarioText(lab.summary).remove(u'`'), card));
+    card->body()->addWidget(makeNote(translated(lab.summary).remove(u'`'), card));
     if (commands.size() > downloads.size()) {
         card->body()->addWidget(
             makeNote(tr("Run this in a terminal first:"), card, style::Text::body, style::Tone::warning));

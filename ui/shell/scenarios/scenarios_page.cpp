@@ -3,6 +3,7 @@
 #include "features/scenarios/api/scenario_file.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/editors/open_editors.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/page_parts.h"
@@ -11,7 +12,6 @@
 #include "ui/features/scenarios/lasting_changes.h"
 #include "ui/features/scenarios/recorded_faults.h"
 #include "ui/features/scenarios/scenario_form.h"
-#include "ui/features/scenarios/scenario_text.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/scenarios/scenario_dock.h"
 
@@ -165,7 +165,7 @@ void ScenariosPage::refresh() {
     const std::string name = scenario_->text();
     const auto known = std::ranges::find(builtIn_, name, &scenarios::Scenario::name);
     choices_->setHint(scenario_, name == "all" ? tr("Each built-in scenario that applies to the application.")
-                                 : known != builtIn_.end() ? scenarioText(known->description)
+                                 : known != builtIn_.end() ? translated(known->description)
                                                            : qt(name));
     choices_->setHint(target_, target()
                                    ? tr("The faults affect all its clients, and the records stay in it.")

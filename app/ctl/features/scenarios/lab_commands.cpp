@@ -23,7 +23,7 @@ namespace ctl {
 
 namespace {
 
-scenarios::Translator lab_translator(const Invocation& call) {
+api::Translator lab_translator(const Invocation& call) {
     const char* const locale = std::getenv("LANG");
     return scenarios::catalog_translator(
         call.value("--language").value_or(locale ? locale : "").substr(0, 2));
@@ -84,7 +84,7 @@ int lab_run(const Invocation& call) {
         return report_failure(opened.error().detail);
 
     const bool teaches = call.command_name == "lab run";
-    const scenarios::Translator translator = lab_translator(call);
+    const api::Translator translator = lab_translator(call);
     LabTerminal terminal(*scenario, {translator, call.wants_json(), teaches});
     if (teaches) {
         terminal.send(scenarios::LabStarted{entry.title, entry.summary, entry.steps, entry.questions,
@@ -120,7 +120,7 @@ int lab_list(const Invocation& call) {
         labs.push_back(*found);
     }
 
-    const scenarios::Translator translator = lab_translator(call);
+    const api::Translator translator = lab_translator(call);
     Table table{"NAME", "MINUTES", "PROGRESS", "TITLE", "NEEDS"};
     std::string lines;
     for (const scenarios::Scenario& scenario : labs) {

@@ -13,9 +13,9 @@ namespace ctl {
 namespace {
 
 struct LabEventPrinter {
-    using Text = scenarios::Text;
+    using Text = api::Text;
 
-    const scenarios::Translator& translator;
+    const api::Translator& translator;
     std::size_t steps;
 
     std::string line(const Text& text) const { return text.translated(translator) + '\n'; }

@@ -8,7 +8,7 @@ namespace ctl {
 class LabTerminal : public scenarios::LabStudent {
 public:
     struct Options {
-        scenarios::Translator translator;
+        api::Translator translator;
         bool prints_json = false;
         bool reads_input = true;
     };

@@ -107,7 +107,7 @@ void apply_check_options(const Invocation& call, scenarios::Checks& checks) {
     for (const std::string& command : call.values("--check")) {
         const scenarios::CommandStep step{
             .kind = scenarios::CommandStep::Kind::shell, .command = command, .folder = "."};
-        checks.commands.push_back({step, scenarios::Text::verbatim(command)});
+        checks.commands.push_back({step, api::Text::verbatim(command)});
     }
 }
 

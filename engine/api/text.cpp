@@ -1,4 +1,4 @@
-#include "features/scenarios/api/text.h"
+#include "api/text.h"
 
 #include "base/json/fields.h"
 #include "base/text.h"
@@ -8,7 +8,7 @@
 #include <climits>
 #include <fmt/format.h>
 
-namespace scenarios {
+namespace api {
 
 constexpr auto enum_names(Text::Kind) {
     return std::array{"verbatim", "message", "list"};
@@ -93,4 +93,4 @@ void Text::fields(base::JsonFields& f) {
     f.if_set("arguments", arguments_);
 }
 
-} // namespace scenarios
+} // namespace api

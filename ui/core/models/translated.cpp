@@ -1,12 +1,12 @@
-#include "ui/features/scenarios/scenario_text.h"
+#include "ui/core/models/translated.h"
 
 #include <QCoreApplication>
 
 namespace ui {
 
-QString scenarioText(const scenarios::Text& text) {
+QString translated(const api::Text& text) {
     const auto lookUp = [](const std::string& source, int count) {
-        return QCoreApplication::translate(scenarios::translation_context, source.c_str(), nullptr, count)
+        return QCoreApplication::translate(api::translation_context, source.c_str(), nullptr, count)
             .toStdString();
     };
     return QString::fromStdString(text.translated(lookUp));
