@@ -18,44 +18,44 @@ namespace {
 
 // ---- reading
 
-base::Result<> watch_commits(BlockingSession& session, api::CommitCheck& check) {
-    using Milliseconds = std::chrono::milliseconds;
-    const base::Instant start = std::chrono::steady_clock::now();
+/// The rows of an external cluster are as old as its last poll.
+base::Result<> read_commits(BlockingSession& session, api::RowStore& rows) {
+    const auto response = session.request<api::GroupsResponse>(api::DescribeGroups{});
+    if (!response) return response.error();
 
-    for (base::Duration watched{}; watched < Milliseconds(check.wait_ms());) {
-        std::this_thread::sleep_for(Milliseconds(api::CommitCheck::poll_interval_ms));
-        watched = std::chrono::steady_clock::now() - start;
-
-        const auto groups = session.request<api::GroupsResponse>(api::DescribeGroups{});
-        if (!groups) return groups.error();
-        const auto ends = session.request<api::OffsetsResponse>(check.end_offsets_request());
-        if (!ends) return ends.error();
-        check.observe(*groups, *ends);
+    for (const api::Group& group : response->groups) {
+        const auto row = rows.groups.find({group.id});
+        if (row != rows.groups.end() && !group.details_unknown) row->second.offsets = group.offsets;
     }
     return {};
 }
 
-base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocation& call,
-                                                                 const api::RowStore& rows,
+base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocation& call, api::RowStore rows,
                                                                  std::span<const api::Client> clients,
                                                                  const HealthOptions& options) {
-    api::BacklogQuery query(api::lagging_groups(rows, clients), base::SystemClock().wall_ms());
-    if (query.groups().empty()) return std::vector<api::StalledGroup>();
+    if (rows.cluster.external)
+        rows.cluster.external->data[api::DataKind::groups].interval_ms = 0; // See read_commits().
+
+    api::GroupWatch watch(options.commit_wait_ms);
+    watch.observe(rows, clients, base::SystemClock().wall_ms());
+    if (!watch.next_request()) return watch.stalled();
 
     const auto selection = select_cluster(call);
     if (!selection) return selection.error();
-
-    // This session has a timeout, and does not answer from the last poll.
     BlockingSession session(*selection, BlockingSession::Rows::without, std::chrono::seconds(10));
-    while (const auto request = query.next_request()) {
-        const auto response = session.request<api::OffsetsResponse>(*request);
+
+    while (const auto request = watch.next_request()) {
+        const auto response = session.request<api::RecordTimesResponse>(*request);
         if (!response) return response.error();
-        query.add_response(*response);
+        watch.add_response(*request, *response);
     }
 
-    api::CommitCheck check(rows, query, options.commit_wait_ms);
-    if (const auto watched = watch_commits(session, check); !watched) return watched.error();
-    return check.stalled();
+    while (watch.awaits_commits()) {
+        std::this_thread::sleep_for(std::chrono::seconds(1));
+        if (const auto read = read_commits(session, rows); !read) return read.error();
+        watch.observe(rows, clients, base::SystemClock().wall_ms());
+    }
+    return watch.stalled();
 }
 
 std::vector<api::Problem> read_all_problems(const Invocation& call, BlockingSession& cluster,

@@ -8,10 +8,12 @@ namespace {
 /// Clients recover from a leader change well within this time, so anything shorter is not reported.
 constexpr std::int32_t persistent_s = 3;
 /// How long a failure is reported after the client has gone, so that the user can find why it exited.
-constexpr std::int64_t after_exit_s = 60;
+/// The client is listed for that long.
+constexpr std::int64_t after_exit_s = 300;
+/// How long a client without a connection is assumed to keep trying an unreachable broker.
+constexpr std::int64_t unseen_retries_s = 60;
 /// A producer that got an error may send nothing until it refreshes its metadata (metadata.max.age.ms).
 constexpr std::int64_t metadata_max_age_s = 300;
-constexpr std::int64_t stalled_s = 60;
 /// The longest default delay between attempts to connect: librdkafka's, with its jitter.
 constexpr std::int64_t max_reconnect_delay_s = 15;
 
@@ -91,7 +93,7 @@ ClientHealth judge_silence(const ClientEvidence& client, const TopicEvidence& to
 ClientHealth judge_stall(const ClientEvidence& client, const StallEvidence& stall) {
     const bool waits = stall.wait_age_s < persistent_s;
     const bool retries = stall.carried_records && stall.in_metadata &&
-                         stall.wait_age_s < (client.connected ? metadata_max_age_s : after_exit_s);
+                         stall.wait_age_s < (client.connected ? metadata_max_age_s : unseen_retries_s);
     if (stall.age_s < persistent_s || !(waits || (retries && !client.left))) return {};
 
     return {.state =
@@ -121,12 +123,10 @@ ClientHealth judge_lag(const GroupEvidence& group) {
     // A transaction marker at the end of a partition leaves a lag of 1 that no consumer removes.
     if (group.lag <= group.partitions) return {};
 
-    const bool stalled = group.idle_s >= stalled_s;
-    if (!stalled && !lag_grows(group.commits)) return {};
+    if (!lag_grows(group.commits)) return {};
 
-    // Brokers cannot distinguish a paused consumer from a blocked one, so lag alone is never a failure.
     return {.state = ClientState::degraded,
-            .cause = stalled ? ClientCause::lag_stalled : ClientCause::lag_growing,
+            .cause = ClientCause::lag_growing,
             .amount = group.lag,
             .group = group.group};
 }

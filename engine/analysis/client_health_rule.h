@@ -45,7 +45,6 @@ struct GroupEvidence {
     };
     std::string group;
     std::int64_t lag = 0, partitions = 0;
-    std::int64_t idle_s = 0;     ///< For how long it has had lag without progress.
     std::vector<Commit> commits; ///< The latest ones, oldest first and at least five seconds apart.
 };
 

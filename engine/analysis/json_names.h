@@ -45,8 +45,9 @@ BOOST_DESCRIBE_ENUM(RefusalCause, address_blocked, too_many_connections, too_slo
                     user_unknown, mechanism_other, password_wrong, token_invalid, login_expired, login_broken,
                     iam_refused, acl_missing, acl_denies, policy_missing, policy_denies, security_group)
 BOOST_DESCRIBE_ENUM(ListenerKind, plaintext, tls, scram, sasl_plaintext, iam)
-BOOST_DESCRIBE_ENUM(Verdict, not_running, healthy, maintenance, at_risk, records_lost, unknown,
-                    client_failing, no_controller, writes_refused, offline)
+BOOST_DESCRIBE_ENUM(Verdict, not_running, healthy, maintenance, at_risk, records_lost, unknown, no_controller,
+                    writes_refused, offline)
+BOOST_DESCRIBE_ENUM(ApplicationState, healthy, unknown, stopped, degraded, stalled, failing)
 BOOST_DESCRIBE_ENUM(PartitionState, healthy, under_replicated, at_min_isr, min_isr_unknown, writes_wait,
                     volume_full, under_min_isr, offline)
 BOOST_DESCRIBE_ENUM(NodeCondition, none, killed, stopped, frozen, power_lost, volume_lost, cut_off, disk_full,
@@ -55,12 +56,12 @@ BOOST_DESCRIBE_ENUM(Severity, info, warning, bad)
 BOOST_DESCRIBE_ENUM(ProblemKind, az_cut, link_impaired, broker_lost, controller_lost, no_active_controller,
                     quorum_at_minimum, disk_full, disk_nearly_full, disk_slow, volume_full,
                     remote_store_failing, remote_store_slow, remote_segment_damaged, partitions_offline,
-                    writes_refused, writes_wait, client_unhealthy, group_stalled, groups_abandoned,
-                    min_isr_unknown, under_replicated, at_min_isr, records_lost, records_truncated,
-                    coordinator_damaged, log_unreadable, hanging_transaction, reassignment_stuck,
-                    plan_blocked, plan_interrupted, plan_failed, restart_due, access_warning, key_disabled,
-                    certificate_expired, certificate_misplaced, certificate_expires, service_unavailable,
-                    service_jobs_failing, machine_overloaded)
+                    writes_refused, writes_wait, client_unhealthy, group_stalled, group_stopped,
+                    group_unknown, groups_abandoned, min_isr_unknown, under_replicated, at_min_isr,
+                    records_lost, records_truncated, coordinator_damaged, log_unreadable, hanging_transaction,
+                    reassignment_stuck, plan_blocked, plan_interrupted, plan_failed, restart_due,
+                    access_warning, key_disabled, certificate_expired, certificate_misplaced,
+                    certificate_expires, service_unavailable, service_jobs_failing, machine_overloaded)
 BOOST_DESCRIBE_ENUM(StuckCause, no_leader, target_offline, target_cut_off, target_disk_full, throttle_too_low,
                     no_progress)
 BOOST_DESCRIBE_ENUM(PlanState, running, paused, interrupted, cancelling, cancelled, completed, failed)

@@ -433,8 +433,7 @@ void add_client_problems(std::span<const Client> clients, std::span<const Stalle
 
     // The lag of a group is one problem, and so is an application that fails at every start.
     std::set<std::string_view> listed_groups, listed_ids;
-    for (const StalledGroup& group : groups)
-        if (!group.is_abandoned) listed_groups.insert(group.id);
+    for (const StalledGroup& group : groups) listed_groups.insert(group.id);
 
     std::vector<const Client*> unhealthy;
     for (const Client* client : candidates) {
@@ -455,17 +454,12 @@ void add_client_problems(std::span<const Client> clients, std::span<const Stalle
     if (listed > 0) problems.back().total = static_cast<std::int32_t>(unhealthy.size() - listed);
 }
 
-Problem group_problem(std::vector<StalledGroup> groups) {
-    const bool is_abandoned = groups.front().is_abandoned;
+Problem group_problem(ProblemKind kind, std::vector<StalledGroup> groups) {
     const std::size_t named = std::min(groups.size(), max_named_groups);
-
-    // A consumer that is still a member may only be paused.
-    const bool has_lost_consumers = std::ranges::count(groups, 0, &StalledGroup::members) > 0;
-    const Severity severity = has_lost_consumers ? Severity::bad : Severity::warning;
-
-    Problem problem{.kind = is_abandoned ? ProblemKind::groups_abandoned : ProblemKind::group_stalled,
-                    .severity = is_abandoned ? Severity::info : severity,
+    Problem problem{.kind = kind,
+                    .severity = kind == ProblemKind::groups_abandoned ? Severity::info : Severity::warning,
                     .total = static_cast<std::int32_t>(groups.size() - named)};
+
     std::ranges::stable_sort(groups, std::greater(), &StalledGroup::lag);
     groups.resize(named);
     problem.groups = std::move(groups);
@@ -473,12 +467,22 @@ Problem group_problem(std::vector<StalledGroup> groups) {
 }
 
 void add_group_problems(std::span<const StalledGroup> groups, std::vector<Problem>& problems) {
-    std::vector<StalledGroup> stalled, abandoned;
-    for (const StalledGroup& group : groups) (group.is_abandoned ? abandoned : stalled).push_back(group);
+    using enum StalledGroup::State;
+    static const std::map<StalledGroup::State, ProblemKind> kinds{{stalled, ProblemKind::group_stalled},
+                                                                  {stopped, ProblemKind::group_stopped},
+                                                                  {unknown, ProblemKind::group_unknown},
+                                                                  {abandoned, ProblemKind::groups_abandoned}};
 
-    if (!abandoned.empty()) problems.push_back(group_problem(std::move(abandoned)));
-    if (stalled.size() > max_named_groups) return problems.push_back(group_problem(std::move(stalled)));
-    for (const StalledGroup& group : stalled) problems.push_back(group_problem({group}));
+    std::map<StalledGroup::State, std::vector<StalledGroup>> by_state;
+    for (const StalledGroup& group : groups) by_state[group.state].push_back(group);
+
+    for (const auto& [state, alike] : by_state) {
+        if (state == abandoned || state == unknown || alike.size() > max_named_groups) {
+            problems.push_back(group_problem(kinds.at(state), alike));
+            continue;
+        }
+        for (const StalledGroup& group : alike) problems.push_back(group_problem(kinds.at(state), {group}));
+    }
 }
 
 } // namespace
@@ -526,7 +530,8 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
     std::ranges::stable_sort(problems, {}, [](const Problem& it) {
         // A broker that is fenced without an injected fault is an effect of the controllers' state.
         const bool follows = it.condition == NodeCondition::fenced && !it.fault;
-        return std::tuple(-static_cast<int>(it.severity), follows ? ProblemKind::quorum_at_minimum : it.kind);
+        return std::tuple(-static_cast<int>(it.severity), is_application_problem(it),
+                          follows ? ProblemKind::quorum_at_minimum : it.kind);
     });
     return problems;
 }

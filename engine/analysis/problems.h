@@ -35,6 +35,8 @@ enum class ProblemKind {
     writes_wait,            ///< An ISR member is not fetching: `partitions`, `causes`
     client_unhealthy,       ///< `client`, `since_ms`; `total` further clients are not listed.
     group_stalled,          ///< `groups`, largest lag first, and `total` more.
+    group_stopped,          ///< Likewise.
+    group_unknown,          ///< Likewise.
     groups_abandoned,       ///< Likewise.
     min_isr_unknown,        ///< Replicas are missing, and writes may be refused: `partitions`, `causes`
     under_replicated,       ///< Writes are still accepted: `partitions`, `causes`
@@ -112,7 +114,13 @@ inline bool is_notice(const Problem& problem) {
     return problem.severity == Severity::info;
 }
 
-/// Returns the most severe first, and causes before effects. Empty unless the cluster is running.
+/// Whether it is about a client, a group, a connector or a query, and not about the cluster.
+inline bool is_application_problem(const Problem& problem) {
+    return problem.client || !problem.groups.empty() || problem.kind == ProblemKind::service_jobs_failing;
+}
+
+/// Returns the most severe first, the cluster's before the applications', and causes before effects. Empty
+/// unless the cluster is running.
 std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients = {},
                                  std::span<const StalledGroup> groups = {});
 

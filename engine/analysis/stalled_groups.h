@@ -1,158 +1,120 @@
 #pragma once
-// Finds the consumer groups that have stopped consuming, from offsets alone. So it needs no connected client,
-// and works on any cluster. Times are milliseconds since 1970. Pure; any thread. Source: decision 0162.
+// The one rule for consumer groups that have stopped consuming. A partition is stalled if the next record
+// that the group can read has waited for a minute, and the group does not advance there. Markers, aborted
+// records and open transactions cannot be read. Times are milliseconds since 1970. Pure; any thread.
+// Source: decision 0162.
 
-#include "api/commands/wire_commands.h"
+#include "analysis/reach.h"
+#include "api/commands/group_commands.h"
+#include "api/commands/metric_commands.h"
 #include "api/rows/row_store.h"
-
 #include <array>
 #include <set>
 #include <span>
 
 namespace api {
 
-/// The retained records of an online partition that a group has not committed.
-struct UnreadRecords {
-    PartitionKey key;
-    std::int64_t offset = 0, lag = 0; ///< The first of them, and their number.
-    /// If not, the group may have started at any later offset, and only new records can show a stall.
-    bool has_commit = true;
-};
-
-/// A group that has unread records.
-struct LaggingGroup {
-    std::string id;
-    std::int32_t members = 0;
-    bool has_assignment = false;       ///< If not, `unread` may include a topic that it no longer reads.
-    bool has_client = false;           ///< A client of a local cluster is connected.
-    std::vector<UnreadRecords> unread; ///< Sorted by partition.
-};
-
-/// Omits the groups of one-off tools that have exited, and the topics that the members are not assigned.
-std::vector<LaggingGroup> lagging_groups(const RowStore& rows, std::span<const Client> clients);
-
-/// The age of a group's unread records.
-struct Backlog {
-    bool is_overdue = false;      ///< A record has waited for a minute.
-    bool is_long_overdue = false; ///< A record has waited for ten minutes.
-    bool is_growing = false;      ///< More have arrived since, and recently.
-    bool is_abandoned = false;    ///< A record has waited for a day.
-    bool is_undated = false;      ///< The timestamps do not tell when the records arrived.
-};
-
-/// Dates backlogs with ListOffsets, which needs no permission to read records. The caller sends each
-/// next_request() and passes its response to add_response().
-class BacklogQuery {
-public:
-    BacklogQuery(std::vector<LaggingGroup> groups, std::int64_t now_ms);
-
-    /// Returns nothing when the query is complete.
-    std::optional<FindOffsets> next_request() const;
-    void add_response(const OffsetsResponse& response);
-
-    const std::vector<LaggingGroup>& groups() const { return groups_; }
-    /// REQUIRES: the query is complete, and `unread` belongs to one of groups().
-    Backlog backlog_of(std::span<const UnreadRecords> unread) const;
-
-private:
-    enum Age : std::size_t { minute, future, half_minute, five_minutes, ten_minutes, day };
-    static constexpr std::array<std::int64_t, 6> ages_s{60, -60, 30, 300, 600, 86'400};
-    using Offsets = std::map<PartitionKey, std::int64_t>;
-
-    bool has_older_records(std::span<const UnreadRecords> unread, Age age) const;
-    bool has_newer_records(std::span<const UnreadRecords> unread, Age age) const;
-
-    std::vector<LaggingGroup> groups_;
-    std::int64_t now_ms_;
-    std::vector<Offsets> first_newer_; ///< By Age. A partition without a newer record is missing.
-};
-
 struct StalledGroup {
+    /// The last one that applies to any partition is the group's.
+    enum class State {
+        unknown,   ///< It does not advance, but its next record cannot be read.
+        stopped,   ///< It has no members and no connected client.
+        abandoned, ///< Likewise, and a record has waited for a day.
+        stalled,
+    };
+
     std::string id;
-    std::int32_t members = 0;
-    std::int64_t lag = 0;
-    bool is_abandoned = false; ///< It has no members and has read nothing for a day, which is only a notice.
-    /// Set if it still commits in other partitions. `lag` then counts only these.
-    std::vector<PartitionKey> blocked{};
+    State state = State::stalled;
+    std::int64_t lag = 0; ///< In `partitions`.
+    std::vector<PartitionKey> partitions{};
 };
 
-/// A group that is catching up has an old backlog too. It commits within this time, which is just above the
+/// A group that is catching up has old records too. It commits within this time, which is just above the
 /// default auto.commit.interval.ms.
 inline constexpr std::int64_t commit_wait_ms = 6'000;
 
-/// For a program that exits soon. Timestamps name the suspects, and watching them briefly confirms or clears
-/// them. The caller polls and calls observe() until it has watched for wait_ms().
-class CommitCheck {
+/// The ages of the records at which groups stand in one partition. Earlier offsets arrived earlier, so a
+/// binary search dates any number of groups.
+class RecordAges {
 public:
-    /// `query` must be complete, and outlive this object. A group gets `commit_interval_ms` to commit.
-    CommitCheck(const RowStore& rows, const BacklogQuery& query, std::int64_t commit_interval_ms);
-
-    static constexpr std::int64_t poll_interval_ms = 1000;
-    /// The total time to watch. It changes with each observe().
-    std::int64_t wait_ms() const;
-    FindOffsets end_offsets_request() const;
-    void observe(const GroupsResponse& groups, const OffsetsResponse& ends);
-
-    std::vector<StalledGroup> stalled() const;
-
-private:
-    struct Suspect {
-        LaggingGroup group; ///< Without the partitions in which it has committed since.
-        std::vector<GroupOffset> offsets;
-        std::map<PartitionKey, std::int64_t> overdue_ends; ///< Where its old backlogs ended at first.
-        std::set<std::string> current_topics;              ///< In these, it has committed recent records.
-        bool has_committed = false;
-        bool may_commit = false, may_grow = false;
+    enum class Age {
+        unknown, ///< The lookup has failed.
+        none,    ///< There is no record to read.
+        recent,
+        undated, ///< Its timestamp is missing or in the future.
+        overdue,
+        abandoned,
     };
 
-    bool has_new_records(const UnreadRecords& records) const;
-    Backlog backlog_of(std::span<const UnreadRecords> unread) const;
-    std::optional<StalledGroup> judge(const Suspect& suspect) const;
+    /// Sets the offsets of interest, and forgets what no longer holds. `end` is the high watermark.
+    void update(std::set<std::int64_t> offsets, std::int64_t end, std::int64_t now_ms);
+    /// Unset if every offset has an age that has not expired.
+    std::optional<std::int64_t> next_lookup() const;
+    void add(std::int64_t offset, Age age, std::int64_t expires_ms) { known_[offset] = {age, expires_ms}; }
+    /// Unset until enough has been looked up.
+    std::optional<Age> age_at(std::int64_t offset) const;
 
-    const BacklogQuery& query_;
-    std::int64_t commit_interval_ms_;
-    std::map<std::string, Suspect> suspects_;
-    std::map<PartitionKey, std::int64_t> ends_;
+private:
+    struct Lookup {
+        Age age{};
+        std::int64_t expires_ms = 0;
+    };
+
+    std::set<std::int64_t> offsets_;
+    std::map<std::int64_t, Lookup> known_;
+    std::int64_t end_ = 0, now_ms_ = 0;
 };
 
-/// For a program that stays connected. It learns a backlog's age by watching, so it needs a BacklogQuery only
-/// once, and only for a group that had stopped before.
+/// The caller calls observe() every few seconds, and then sends each next_request().
 class GroupWatch {
 public:
-    /// Call every few seconds.
+    /// A group that was behind before it was first observed gets `wait_ms` to commit.
+    explicit GroupWatch(std::int64_t wait_ms = commit_wait_ms) : commit_wait_ms_(wait_ms) {}
+
     void observe(const RowStore& rows, std::span<const Client> clients, std::int64_t now_ms);
+    /// One request for all groups. Groups that advance, and those that have been judged, need none.
+    std::optional<FindRecordTimes> next_request() const;
+    /// If the request has failed, pass an empty response.
+    void add_response(const FindRecordTimes& request, const RecordTimesResponse& response);
 
-    /// Returns each group that needs a BacklogQuery once. If that fails, watching decides alone.
-    std::vector<LaggingGroup> take_undated();
-    void add_backlogs(const BacklogQuery& query);
-
+    /// Whether a group that was behind at first still has time to commit. A short check ends when none has.
+    bool awaits_commits() const;
+    /// Sorted by ID.
     std::vector<StalledGroup> stalled() const;
 
 private:
-    struct Partition {
-        std::optional<std::int64_t> since_ms; ///< Since when it has had lag and no commit.
-        std::optional<std::int64_t> grew_ms;  ///< When the lag last rose in that time.
+    struct Position {
+        std::int64_t committed = 0; ///< Without a commit: where the partition ended when it was first seen.
+        std::int64_t offset = 0;    ///< The same, or the log start offset if that is higher.
         std::int64_t lag = 0;
+        std::int64_t since_ms = 0; ///< When it last advanced, or had nothing to read.
+        std::int64_t end_then = 0; ///< The high watermark at that time.
+        bool is_initial = false;   ///< It was behind when it was first seen, so `since_ms` is too late.
         std::array<std::int64_t, 2> last_waits_ms{}; ///< How long the last two commits took.
     };
     struct Watched {
-        LaggingGroup group;
-        std::vector<GroupOffset> offsets;
-        std::map<PartitionKey, Partition> partitions; ///< Those that have ever had lag.
+        bool is_running = false;         ///< It has members or a connected client.
+        bool may_commit = false;         ///< Also if its clients cannot be seen.
+        std::vector<std::string> topics; ///< Its last assignment.
+        std::map<PartitionKey, Position> positions;
         std::optional<std::int64_t> committed_ms;
-        std::map<std::string, std::int64_t> committed_ms_by_topic;
-        std::optional<Backlog> dated;
-        std::map<PartitionKey, std::int64_t> first_ends; ///< Where the partitions without a commit ended.
+        /// By topic: when it last committed a record that had arrived after the commit before.
+        std::map<std::string, std::int64_t> current_ms;
     };
 
-    void record_commits(Watched& watched, const GroupRow& row) const;
-    void record_lag(Watched& watched, LaggingGroup group) const;
-    Backlog backlog_of(const Partition& partition, const Backlog& dated) const;
-    std::optional<StalledGroup> judge(const Watched& watched) const;
+    void track(Watched& group, const GroupRow& row, const RowStore& rows, const Reach& reach) const;
+    void track_commit(Watched& group, const PartitionRow& partition, std::int64_t offset) const;
+    bool has_waited_too_long(const Position& position) const;
+    bool is_catching_up(const Watched& group, const PartitionKey& key, const Position& position) const;
+    bool may_still_commit(const Watched& group, const Position& position, StalledGroup::State state) const;
+    std::optional<RecordAges::Age> age_of(const PartitionKey& key, const Position& position) const;
+    std::optional<StalledGroup::State> state_in(const Watched& group, const PartitionKey& key) const;
 
-    std::map<std::string, Watched> groups_;
-    std::int64_t now_ms_ = 0;
+    std::int64_t commit_wait_ms_;
     std::int64_t poll_delay_ms_ = 0; ///< For how long a commit on an external cluster can go unseen.
+    std::int64_t now_ms_ = 0;
+    std::map<std::string, Watched> groups_;
+    std::map<PartitionKey, RecordAges> ages_;
 };
 
 } // namespace api

@@ -10,9 +10,6 @@ namespace {
 Verdict verdict_of(const Problem& problem) {
     if (problem.planned) return Verdict::maintenance;
     switch (problem.kind) {
-    case ProblemKind::client_unhealthy:
-    case ProblemKind::group_stalled:
-        return problem.severity == Severity::bad ? Verdict::client_failing : Verdict::healthy;
     case ProblemKind::partitions_offline:
         return Verdict::offline;
     case ProblemKind::writes_refused:
@@ -26,7 +23,6 @@ Verdict verdict_of(const Problem& problem) {
     case ProblemKind::records_lost:
         return Verdict::records_lost;
     case ProblemKind::service_unavailable:
-    case ProblemKind::service_jobs_failing:
     case ProblemKind::access_warning:
     case ProblemKind::plan_blocked:
     case ProblemKind::plan_interrupted:
@@ -35,6 +31,33 @@ Verdict verdict_of(const Problem& problem) {
     default:
         return problem.severity == Severity::info ? Verdict::healthy : Verdict::at_risk;
     }
+}
+
+ApplicationState application_state_of(const Problem& problem) {
+    switch (problem.kind) {
+    case ProblemKind::client_unhealthy:
+        if (problem.client->health.has_exited) return ApplicationState::stopped;
+        return problem.severity == Severity::bad ? ApplicationState::failing : ApplicationState::degraded;
+    case ProblemKind::service_jobs_failing:
+        return ApplicationState::failing;
+    case ProblemKind::group_stalled:
+        return ApplicationState::stalled;
+    case ProblemKind::group_stopped:
+        return ApplicationState::stopped;
+    case ProblemKind::group_unknown:
+        return ApplicationState::unknown;
+    default:
+        return ApplicationState::healthy;
+    }
+}
+
+bool is_lag_known(const ClusterRow& cluster) {
+    const auto is_read = [&](DataKind kind) {
+        const auto status = cluster.external->data.find(kind);
+        return status == cluster.external->data.end() ||
+               status->second.availability == Availability::available;
+    };
+    return !cluster.external || (is_read(DataKind::groups) && is_read(DataKind::offsets));
 }
 
 /// Whether the first poll of an external cluster's data is still running, or the last one has failed.
@@ -74,7 +97,7 @@ bool is_health_data_missing(const RowStore& rows) {
     });
 }
 
-Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems) {
+Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems, bool is_fragile) {
     Summary summary;
     const Reach reach(rows);
     for (const auto& [key, row] : rows.partitions) {
@@ -91,8 +114,16 @@ Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems) {
 
     const bool is_unknown =
         is_poll_unanswered(rows.cluster, DataKind::metadata) || is_quorum_unanswered(rows);
-    summary.verdict = is_unknown ? Verdict::unknown : Verdict::healthy;
-    for (const Problem& problem : problems) summary.verdict = std::max(summary.verdict, verdict_of(problem));
+    summary.verdict = is_unknown ? Verdict::unknown : is_fragile ? Verdict::at_risk : Verdict::healthy;
+    if (are_topics_known(rows) && is_lag_known(rows.cluster))
+        summary.applications = ApplicationState::healthy;
+
+    for (const Problem& problem : problems) {
+        if (is_application_problem(problem))
+            summary.applications = std::max(summary.applications, application_state_of(problem));
+        else
+            summary.verdict = std::max(summary.verdict, verdict_of(problem));
+    }
     return summary;
 }
 

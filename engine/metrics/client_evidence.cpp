@@ -65,7 +65,7 @@ void DenialHistory::add(std::int64_t tick, api::AccessRefused denial) {
     latest = std::move(denial);
 }
 
-void GroupHistory::add(std::int64_t tick, const api::GroupRow& row, std::int64_t lag, bool fetched) {
+void GroupHistory::add(std::int64_t tick, const api::GroupRow& row, std::int64_t lag) {
     std::uint64_t sum = 0; // Clients can commit any offset, so the sum may wrap.
     for (const api::GroupOffset& at : row.offsets) sum += static_cast<std::uint64_t>(at.offset);
     const auto now = static_cast<std::int64_t>(sum & (std::numeric_limits<std::int64_t>::max)());
@@ -76,21 +76,12 @@ void GroupHistory::add(std::int64_t tick, const api::GroupRow& row, std::int64_t
     evidence.partitions = std::ssize(row.offsets);
     const bool caught_up = lag <= evidence.partitions;
 
-    if (before >= 0 && now != before) {
-        ++commits;
-        // It decays with time, not with commits, because the members may commit in a burst.
-        usual_wait_s = std::max(usual_wait_s - waited_s - 1, waited_s + 1);
-    }
-    waited_s = caught_up || now != before ? 0 : waited_s + 1;
-
-    // librdkafka goes on fetching while the application hangs, so fetches do not excuse an overdue commit.
-    // A sink connector commits only when its buffer is full, and reports its own stalls.
-    const bool overdue = commits >= 2 && waited_s > 4 * usual_wait_s && !row.id.starts_with("connect-");
-    evidence.idle_s = overdue ? waited_s : fetched ? 0 : std::min(waited_s, evidence.idle_s + 1);
-
     auto& recent = evidence.commits;
     if (caught_up || now < before) recent.clear();
 
+    // A trend ends when the commits do. api::GroupWatch judges such a group.
+    constexpr std::int64_t max_commit_gap_s = 70;
+    if (!recent.empty() && tick - recent.back().time_s > max_commit_gap_s) recent.clear();
     if (before < 0 || now == before) return;
     if (!recent.empty() && tick - recent.back().time_s < min_commit_spacing_s) return;
     if (recent.size() == max_commits) recent.erase(recent.begin());
@@ -127,7 +118,6 @@ void ClientHistory::add(std::int64_t tick, std::int32_t broker, const ClientSamp
 
 void ClientHistory::add_flow(std::int64_t tick, const TopicKey& key, const FlowSample& flow) {
     if (flow.bytes > 0) activity_tick_ = tick;
-    if (flow.bytes > 0 && !key.second) fetched_tick_ = tick;
 
     if (topics_.size() >= max_topics && !topics_.contains(key)) {
         // A topic with errors stays for longer, because it explains a failure.

@@ -32,11 +32,8 @@ struct DenialHistory {
 struct GroupHistory {
     api::GroupEvidence evidence;
     std::int64_t offsets = -1; ///< The sum of the committed offsets.
-    std::int64_t commits = 0;
-    std::int64_t waited_s = 0;     ///< For how long it has had lag without a commit.
-    std::int64_t usual_wait_s = 0; ///< The longest recent wait that a commit ended.
-    /// Call once per tick. `fetched` says whether any of its clients received records.
-    void add(std::int64_t tick, const api::GroupRow& row, std::int64_t lag, bool fetched);
+    /// Call once per tick.
+    void add(std::int64_t tick, const api::GroupRow& row, std::int64_t lag);
 };
 
 /// The state of the cluster that concerns every client.
@@ -56,7 +53,6 @@ public:
     void set_connected(std::int32_t broker, bool connected, const ClusterConditions& cluster);
     /// The groups that it has recently taken part in or committed to.
     std::vector<std::string> groups(std::int64_t tick) const;
-    bool fetched_in(std::int64_t tick) const { return fetched_tick_ == tick; }
     /// `denials` may be null. The caller adds the groups.
     api::ClientEvidence evidence(std::int64_t tick, const ClusterConditions& cluster,
                                  const DenialHistory* denials) const;
@@ -83,7 +79,7 @@ private:
     std::map<std::int32_t, BrokerUse> uses_;
     std::vector<std::int32_t> known_brokers_; ///< According to the last metadata that it received.
     OccurrenceCounter misdirected_, throttles_;
-    std::int64_t seen_tick_ = -1, activity_tick_ = -1, fetched_tick_ = -1;
+    std::int64_t seen_tick_ = -1, activity_tick_ = -1;
     std::int32_t throttle_ms_ = 0;
     bool acks_all_ = true, left_ = false, auto_creates_topics_ = false;
 };

@@ -211,24 +211,17 @@ void ClientRegistry::update_conditions(const std::vector<api::Point>& points,
     for (const auto& [topic, outage] : cluster.outages)
         conditions_.outages.try_emplace(topic, outage, current_tick_).first->second.first = outage;
 
-    struct Progress {
-        double lag = 0;
-        bool fetched = false;
-    };
-    std::map<std::string, Progress> active;
+    std::map<std::string, double> active; // The lag of each group.
     for (const auto& [name, client] : clients_) {
-        for (const std::string& group : judged_groups(client))
-            active[group].fetched |= client.history.fetched_in(current_tick_);
+        for (const std::string& group : judged_groups(client)) active[group] = 0;
     }
     for (const auto& [series, value] : points) {
-        if (series.metric == "SumOffsetLag" && active.contains(series.group))
-            active[series.group].lag += value;
+        if (series.metric == "SumOffsetLag" && active.contains(series.group)) active[series.group] += value;
     }
     std::erase_if(conditions_.groups, [&](const auto& one) { return !active.contains(one.first); });
     for (const api::GroupRow& row : cluster.groups) {
         if (const auto it = active.find(row.id); it != active.end()) {
-            conditions_.groups[row.id].add(current_tick_, row, static_cast<std::int64_t>(it->second.lag),
-                                           it->second.fetched);
+            conditions_.groups[row.id].add(current_tick_, row, static_cast<std::int64_t>(it->second));
         }
     }
 }

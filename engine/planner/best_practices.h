@@ -51,6 +51,9 @@ struct PracticeFinding {
 struct PracticeReport {
     std::vector<PracticeFinding> findings; ///< Problems first.
     std::vector<Practice> unchecked;       ///< A value that they need is unknown.
+
+    /// Whether losing one broker or AZ would stop clients.
+    bool has_problems() const { return !findings.empty() && findings.front().is_problem; }
     bool operator==(const PracticeReport&) const = default;
 };
 

@@ -72,19 +72,25 @@ class GroupPagesTest : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_stable_group_that_has_stalled_says_so() {
+    void a_group_that_has_stopped_says_so() {
         GroupPagesFixture rig;
         ui::SessionBridge& bridge = rig.cluster->bridge();
-        ui::Health::of(bridge).pollClients();
-        QCOMPARE(ui::groupStateCell(bridge, busyGroup()).text, u"Stable"_s);
+        api::PartitionRow partition = bridge.partitions().at({"orders", 0});
+        partition.leader = 1;
+        partition.replicas = partition.isr = {1};
+        rig.session->next.partitions = {partition};
+        rig.session->next.brokers = {{.id = 1, .state = api::NodeState::online}};
+        rig.session->next.groups = {{"billing", "Empty", 0, {{"orders", 0, 400}}}};
+        rig.drain();
 
-        api::ClientsResponse response;
-        api::Client& member = response.clients.emplace_back();
-        member.health.group = "billing";
-        member.health.cause = api::ClientCause::lag_stalled;
-        rig.answer(rig.sent<api::DescribeClients>().back().first, response);
+        ui::Health::of(bridge);
+        QCOMPARE(ui::groupStateCell(bridge, emptyGroup()).text, u"Empty"_s);
+        QTRY_VERIFY(!rig.sent<api::FindRecordTimes>().empty());
 
-        QCOMPARE(ui::groupStateCell(bridge, busyGroup()).text, u"Stable, stalled"_s);
+        api::RecordTimesResponse response;
+        response.times.push_back({{"orders", 0, 400}, QDateTime::currentMSecsSinceEpoch() - 600'000});
+        rig.answer(rig.sent<api::FindRecordTimes>().back().first, response);
+        QCOMPARE(ui::groupStateCell(bridge, emptyGroup()).text, u"Empty, stopped"_s);
     }
 
     void groups_are_polled_while_the_page_is_visible_and_their_lag_is_summed() {

@@ -373,7 +373,7 @@ private slots:
         QCOMPARE(banner->message(),
                  u"Client shop is failing: shop may not write to topic restricted: no ACL allows it"_s);
         QCOMPARE(banner->findChild<QLabel*>()->textFormat(), Qt::PlainText);
-        QCOMPARE(ui::Health::of(f.cluster.bridge()).summary().verdict, api::Verdict::client_failing);
+        QCOMPARE(ui::Health::of(f.cluster.bridge()).summary().applications, api::ApplicationState::failing);
 
         banner->findChild<QPushButton*>()->click();
         support::settle(f);

@@ -10,8 +10,8 @@ namespace ctl {
 namespace {
 
 constexpr std::string_view client_state_names[] = {"disconnected", "healthy", "degraded", "failing"};
-constexpr std::string_view client_cause_names[] = {"none",        "denied",      "errors",   "no_response",
-                                                   "lag_stalled", "lag_growing", "retrying", "throttled"};
+constexpr std::string_view client_cause_names[] = {"none",        "denied",   "errors",   "no_response",
+                                                   "lag_growing", "retrying", "throttled"};
 
 } // namespace
 

@@ -699,7 +699,7 @@ Commands client_health_commands() {
          clients,
          {{"--client-id", "NAME", "List only this client ID"}, output_option},
          "A client is healthy, degraded, failing or disconnected. "
-         "The causes are denied, errors, no_response, lag_stalled, lag_growing, retrying and throttled.\n"
+         "The causes are denied, errors, no_response, lag_growing, retrying and throttled.\n"
          "  ripariumctl clients -o json"},
     };
 }

@@ -74,10 +74,12 @@ struct FindOffsets {
     bool skips_unavailable = false;
 };
 
-/// Finds the timestamp of the next record at each position. Response: RecordTimesResponse.
+/// Finds the timestamp of the next committed record at each position. Response: RecordTimesResponse.
 struct FindRecordTimes {
     static constexpr Effect effect = Effect::reads;
-    std::vector<GroupOffset> places;
+    std::vector<GroupOffset> places{};
+    /// If not 0, records that are younger than this may not be fetched, and then need no permission to read.
+    std::int64_t recent_ms = 0;
 };
 
 // ---- responses
@@ -116,13 +118,15 @@ struct OffsetsResponse {
     std::vector<GroupOffset> offsets;
 };
 
-/// Omits positions that have no readable record.
+/// Omits the positions that cannot be read.
 struct RecordTimesResponse {
     struct Time {
         GroupOffset place;
-        std::int64_t timestamp_ms = 0; ///< The record's timestamp.
+        std::int64_t timestamp_ms = 0; ///< The record's timestamp, or -1 if it has none.
     };
     std::vector<Time> times;
+    std::vector<GroupOffset> recent;    ///< See FindRecordTimes::recent_ms.
+    std::vector<GroupOffset> exhausted; ///< At most markers, aborted records and open transactions follow.
 };
 
 using GroupCommands =

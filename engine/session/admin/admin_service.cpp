@@ -92,12 +92,6 @@ Awaitable<base::Result<>> elect_leaders(ClusterClient& client, const api::ElectL
     return client.elect_leaders(command.kind == api::ElectionKind::unclean, std::move(partitions));
 }
 
-Awaitable<base::Result<api::RecordTimesResponse>> query_record_times(ClusterClient& client,
-                                                                     api::FindRecordTimes command) {
-    auto response = co_await find_record_times(client, std::move(command));
-    co_return std::move(response);
-}
-
 /// `query` refers to the client, which lives as long as `connection`.
 template <class Response>
 Awaitable<void> respond_with(ConnectionPtr connection, api::RequestId request_id,
@@ -251,7 +245,9 @@ void AdminService::register_record_commands(router::CommandRouter& router) {
 void AdminService::register_group_commands(router::CommandRouter& router) {
     add_query<api::DescribeGroups>(router, query_groups);
     add_query<api::FindOffsets>(router, find_offsets);
-    add_query<api::FindRecordTimes>(router, query_record_times);
+    add_query<api::FindRecordTimes>(router, [this](ClusterClient& client, api::FindRecordTimes command) {
+        return find_record_times(client, std::move(command), clock_.wall_ms());
+    });
     add_action<api::ResetGroup>(router, reset_group);
     add_action<api::DeleteGroupOffsets>(
         router, [](ClusterClient& client, const api::DeleteGroupOffsets& command) {

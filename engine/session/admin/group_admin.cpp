@@ -133,19 +133,42 @@ Awaitable<base::Result<api::OffsetsResponse>> find_offsets(client::ClusterClient
     co_return std::move(response);
 }
 
-Awaitable<api::RecordTimesResponse> find_record_times(const client::ClusterClient& client,
-                                                      api::FindRecordTimes command) {
-    std::set<client::RecordPlace> places;
-    for (const api::GroupOffset& place : command.places)
-        places.emplace(std::pair(place.topic, place.partition), place.offset);
-    const client::RecordTimestamps times = co_await client::read_timestamps(client, std::move(places));
+Awaitable<base::Result<api::RecordTimesResponse>>
+find_record_times(const client::ClusterClient& client, api::FindRecordTimes command, std::int64_t now_ms) {
+    client::OffsetListing recent;
+    if (command.recent_ms > 0) {
+        client::OffsetQuery query;
+        for (const api::GroupOffset& place : command.places)
+            query.partitions.emplace(place.topic, place.partition);
+        query.timestamp = now_ms - command.recent_ms;
+        query.waits_for_leaders = false;
+
+        auto listing = co_await client::list_many_offsets(client, std::move(query));
+        if (!listing) co_return listing.error();
+        recent = std::move(*listing);
+    }
 
     api::RecordTimesResponse response;
+    std::set<client::RecordPlace> places;
     for (const api::GroupOffset& place : command.places) {
-        const auto time = times.find({{place.topic, place.partition}, place.offset});
-        if (time != times.end()) response.times.push_back({place, time->second});
+        // ListOffsets returns the first match, so one record from the future says nothing about later ones.
+        const client::PartitionOffset& first = recent.found[{place.topic, place.partition}];
+        if (first.offset >= 0 && first.offset <= place.offset && first.timestamp <= now_ms)
+            response.recent.push_back(place);
+        else
+            places.emplace(std::pair(place.topic, place.partition), place.offset);
     }
-    co_return response;
+    if (places.empty()) co_return std::move(response);
+
+    const client::RecordTimestamps times = co_await client::read_timestamps(client, std::move(places));
+    for (const auto& [at, time_ms] : times) {
+        const api::GroupOffset place{at.first.first, at.first.second, at.second};
+        if (time_ms)
+            response.times.push_back({place, *time_ms});
+        else
+            response.exhausted.push_back(place);
+    }
+    co_return std::move(response);
 }
 
 Awaitable<base::Result<>> reset_group(const client::ClusterClient& client, const api::ResetGroup& command) {

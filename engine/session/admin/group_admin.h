@@ -15,8 +15,8 @@ client::Awaitable<base::Result<api::GroupsResponse>> describe_groups(const clien
                                                                      api::DescribeGroups command);
 client::Awaitable<base::Result<api::OffsetsResponse>> find_offsets(client::ClusterClient& client,
                                                                    api::FindOffsets command);
-client::Awaitable<api::RecordTimesResponse> find_record_times(const client::ClusterClient& client,
-                                                              api::FindRecordTimes command);
+client::Awaitable<base::Result<api::RecordTimesResponse>>
+find_record_times(const client::ClusterClient& client, api::FindRecordTimes command, std::int64_t now_ms);
 client::Awaitable<base::Result<>> reset_group(const client::ClusterClient& client,
                                               const api::ResetGroup& command);
 

@@ -41,13 +41,14 @@ private slots:
         QCOMPARE(judged({}), is_healthy);
         QCOMPARE(judged({.connected = false, .left = true}), is_disconnected);
     }
-    void a_denied_producer_fails_while_it_is_silent_and_for_a_minute_after_it_exits() {
+    void a_denied_producer_fails_while_it_is_silent_and_while_it_is_listed_after_it_exits() {
         const Judgement denied{ClientState::failing, ClientCause::denied};
         ClientEvidence client = denied_client(Operation::write, 100);
         QCOMPARE(judged(client), denied);
         client.connected = false;
+        client.denials.age_s = 300;
         QCOMPARE(judged(client), is_disconnected);
-        client.denials.age_s = 30;
+        client.denials.age_s = 180;
         QCOMPARE(judged(client), denied);
     }
     void an_incidental_denial_only_degrades_a_working_client_and_expires() {
@@ -124,19 +125,12 @@ private slots:
         client.stalls[0].wait_age_s = 60;
         QCOMPARE(judged(client), is_disconnected);
     }
-    void lag_counts_if_it_grows_or_stalls_and_not_because_it_is_large() {
+    void lag_counts_if_it_grows_and_not_because_it_is_large() {
         QCOMPARE(judged(consumer_with_lags(100, {500, 900, 1300, 1700})),
                  Judgement(ClientState::degraded, ClientCause::lag_growing));
         QCOMPARE(judged(consumer_with_lags(100, {9000, 9001, 9002, 9003})), is_healthy);
         QCOMPARE(judged(consumer_with_lags(100, {9000, 8000, 7000, 6000})), is_healthy);
         QCOMPARE(judged(consumer_with_lags(50'000, {0, 9000, 18'000, 27'000})), is_healthy);
-
-        ClientEvidence client = consumer_with_lags(0, {500});
-        client.groups[0].idle_s = 60;
-        QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::lag_stalled));
-
-        client.groups[0].lag = 3; // One transaction marker in each partition.
-        QCOMPARE(judged(client), is_healthy);
     }
     void planned_work_explains_retries_but_not_throttling_or_a_failure() {
         ClientEvidence client{.misdirected = every_second};
@@ -152,7 +146,7 @@ private slots:
         client.topics[0].success_age_s = 9;
         QCOMPARE(judged(client), Judgement(ClientState::failing, ClientCause::errors));
     }
-    void a_failing_client_leads_the_problems_and_the_verdict() {
+    void a_failing_client_leads_the_problems_and_leaves_the_cluster_healthy() {
         const RowStore rows = row_fixtures::three_azs();
         std::vector<Client> clients(30, Client{.health = {ClientState::degraded, ClientCause::throttled}});
         QCOMPARE(summary_of(rows, problems_of(rows, clients)).verdict, Verdict::healthy);
@@ -162,17 +156,8 @@ private slots:
         QCOMPARE(problems.size(), max_client_problems);
         QCOMPARE(problems.front().client->name.id, "shop");
         QCOMPARE(problems.back().total, 21);
-        QCOMPARE(summary_of(rows, problems).verdict, Verdict::client_failing);
-    }
-    void a_stalled_group_without_members_is_severe_even_among_many() {
-        const RowStore rows = row_fixtures::three_azs();
-        std::vector<StalledGroup> groups(30, StalledGroup{.id = "paused", .members = 1, .lag = 900});
-        QCOMPARE(problems_of(rows, {}, groups).front().severity, Severity::warning);
-
-        groups.push_back({.id = "crashed", .lag = 5});
-        const std::vector<Problem> problems = problems_of(rows, {}, groups);
-        QCOMPARE(problems.front().severity, Severity::bad);
-        QCOMPARE(summary_of(rows, problems).verdict, Verdict::client_failing);
+        QCOMPARE(summary_of(rows, problems).verdict, Verdict::healthy);
+        QCOMPARE(summary_of(rows, problems).applications, ApplicationState::failing);
     }
     void an_outage_comes_before_clients_and_an_exited_client_is_only_a_warning() {
         RowStore rows = row_fixtures::three_azs();

@@ -44,29 +44,6 @@ double value_of(const metrics::MetricsAggregator& aggregator, std::string_view m
 class MetricsTest : public QObject {
     Q_OBJECT
 private slots:
-    void prefetching_does_not_hide_a_group_that_has_stopped_committing() {
-        const auto idle_after = [](const char* group, std::int64_t interval_s, std::int64_t pause_s) {
-            metrics::GroupHistory history;
-            for (std::int64_t tick = 0; tick <= 3 * interval_s + pause_s; ++tick) {
-                const std::int64_t offset = std::min<std::int64_t>(3, tick / interval_s);
-                history.add(tick, {group, "Stable", 1, {{"orders", 0, offset}}}, 100, true);
-            }
-            return history.evidence.idle_s;
-        };
-
-        QCOMPARE(idle_after("billing", 5, 70), 70);
-        QCOMPARE(idle_after("billing", 120, 130), 0);
-        QCOMPARE(idle_after("connect-s3", 5, 70), 0);
-    }
-
-    void members_that_commit_in_rare_bursts_are_not_stalled() {
-        metrics::GroupHistory history;
-        for (std::int64_t tick = 6, offset = 0; tick < 1000; ++tick) {
-            offset += tick % 300 < 6;
-            history.add(tick, {"billing", "Stable", 6, {{"orders", 0, offset}}}, 100, true);
-            QCOMPARE(history.evidence.idle_s, 0);
-        }
-    }
 
     void a_silent_member_stays_in_its_group_while_a_rebalance_can_last() {
         metrics::ClientHistory waiting, assigned;

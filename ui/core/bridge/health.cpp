@@ -73,7 +73,7 @@ Health::Health(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::partitionsChanged, this, soon);
     connect(&bridge_, &SessionBridge::faultsChanged, this, soon);
     connect(&bridge_, &SessionBridge::reset, this, soon);
-    connect(&bridge_, &SessionBridge::reset, this, [this] { polling_ = false; });
+    connect(&bridge_, &SessionBridge::reset, this, [this] { polling_ = looksUpRecords_ = false; });
 
     auto* checkTimer = new QTimer(this);
     connect(checkTimer, &QTimer::timeout, this, &Health::pollClients);
@@ -113,37 +113,31 @@ void Health::setClients(std::vector<api::Client> clients) {
     emit clientsChanged();
 }
 
-bool Health::isGroupStalled(const std::string& id) const {
-    const auto isStalledGroup = [&](const api::StalledGroup& it) { return it.id == id && !it.is_abandoned; };
-    const auto isStalledMember = [&](const api::Client& it) {
-        return it.health.group == id && it.health.cause == api::ClientCause::lag_stalled;
-    };
-
-    return std::ranges::any_of(stalledGroups_, isStalledGroup) ||
-           std::ranges::any_of(clients_, isStalledMember);
+const api::StalledGroup* Health::stalledGroup(const std::string& id) const {
+    const auto found = std::ranges::lower_bound(stalledGroups_, id, {}, &api::StalledGroup::id);
+    return found != stalledGroups_.end() && found->id == id ? &*found : nullptr;
 }
 
 void Health::watchGroups() {
-    if (bridge_.cluster().state != api::ClusterState::running) return;
+    if (bridge_.cluster().state != api::ClusterState::running || looksUpRecords_) return;
 
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    groupWatch_.observe(bridge_.rows(), clients_, now);
-    const bool hadStalls = !std::exchange(stalledGroups_, groupWatch_.stalled()).empty();
-    if (hadStalls || !stalledGroups_.empty()) refresh();
-
-    dateBacklogs(std::make_shared<api::BacklogQuery>(groupWatch_.take_undated(), now));
+    groupWatch_.observe(bridge_.rows(), clients_, QDateTime::currentMSecsSinceEpoch());
+    lookUpRecords();
 }
 
-void Health::dateBacklogs(const std::shared_ptr<api::BacklogQuery>& query) {
-    const std::optional<api::FindOffsets> request = query->next_request();
-    if (!request) return groupWatch_.add_backlogs(*query);
+void Health::lookUpRecords() {
+    const std::optional<api::FindRecordTimes> request = groupWatch_.next_request();
+    looksUpRecords_ = request.has_value();
+    if (!request) {
+        const bool hadStalls = !std::exchange(stalledGroups_, groupWatch_.stalled()).empty();
+        if (hadStalls || !stalledGroups_.empty()) refresh();
+        return;
+    }
 
-    bridge_.submit(*request, this, [this, query](const api::ResponseBody& response) {
-        const auto* offsets = response.get_if<api::OffsetsResponse>();
-        if (!offsets) return;
-
-        query->add_response(*offsets);
-        dateBacklogs(query);
+    bridge_.submit(*request, this, [this, request](const api::ResponseBody& response) {
+        const auto* times = response.get_if<api::RecordTimesResponse>();
+        groupWatch_.add_response(*request, times ? *times : api::RecordTimesResponse());
+        lookUpRecords();
     });
 }
 
@@ -156,7 +150,7 @@ void Health::checkPractices() {
     const auto publish = [this](const api::PracticeReport& report) {
         checksPractices_ = false;
         const bool hasStopped = !checkedFingerprint_;
-        if (!hasStopped && std::exchange(practices_, report) != report) emit changed();
+        if (!hasStopped && std::exchange(practices_, report) != report) refresh();
     };
     checksPractices_ = true;
     runInPool([input = api::practice_input_of(bridge_.rows())] { return api::check_best_practices(input); },
@@ -168,7 +162,7 @@ void Health::refresh() {
     if (!timer_.isActive()) timer_.start();
     if (bridge_.cluster().state != api::ClusterState::running) {
         clients_.clear();
-        groupWatch_ = {};
+        groupWatch_ = api::GroupWatch();
         stalledGroups_.clear();
         practices_ = {};
         checkedFingerprint_.reset();
@@ -176,7 +170,7 @@ void Health::refresh() {
 
     if (summary_.verdict == api::Verdict::not_running) pollClients(); // It may just have started.
     problems_ = api::problems_of(bridge_.rows(), clients_, stalledGroups_);
-    summary_ = api::summary_of(bridge_.rows(), problems_);
+    summary_ = api::summary_of(bridge_.rows(), problems_, practices_.has_problems());
     emit changed();
 }
 

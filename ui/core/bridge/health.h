@@ -27,8 +27,8 @@ public:
     const std::vector<api::Client>& clients() const { return clients_; }
     /// The least healthy client with this client ID, or null if none is degraded or failing.
     const api::Client* unhealthyClient(const std::string& id) const;
-    /// Also true for the groups that a problem counts without naming them.
-    bool isGroupStalled(const std::string& id) const;
+    /// Null if the group advances. It also finds the groups that a problem counts without naming them.
+    const api::StalledGroup* stalledGroup(const std::string& id) const;
     /// Recomputes immediately instead of within 250 ms.
     void refresh();
     /// Requests clients() now instead of within two seconds.
@@ -46,7 +46,7 @@ private:
     explicit Health(SessionBridge& bridge);
     void setClients(std::vector<api::Client> clients);
     void watchGroups();
-    void dateBacklogs(const std::shared_ptr<api::BacklogQuery>& query);
+    void lookUpRecords();
 
     SessionBridge& bridge_;
     std::vector<api::Client> clients_;
@@ -54,6 +54,7 @@ private:
     std::vector<api::Problem> problems_;
     api::Summary summary_;
     api::GroupWatch groupWatch_;
+    bool looksUpRecords_ = false; ///< A response is outstanding.
     std::vector<api::StalledGroup> stalledGroups_;
     api::PracticeReport practices_;
     std::optional<std::size_t> checkedFingerprint_;

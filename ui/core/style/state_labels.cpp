@@ -80,8 +80,7 @@ QString displayName(api::Verdict verdict) {
         return Words::tr("Healthy");
     case api::Verdict::maintenance:
         return Words::tr("Maintenance");
-    case api::Verdict::client_failing:
-        return Words::tr("Client failing");
+
     case api::Verdict::at_risk:
         return Words::tr("At risk");
     case api::Verdict::records_lost:
@@ -169,7 +168,6 @@ const style::StateColors& stateColors(api::Verdict verdict) {
     case api::Verdict::records_lost:
     case api::Verdict::unknown:
         return c.warning;
-    case api::Verdict::client_failing:
     case api::Verdict::no_controller:
     case api::Verdict::writes_refused:
     case api::Verdict::offline:

@@ -45,14 +45,17 @@ FlowNode clientNode(const api::TopicTraffic& traffic) {
 }
 
 FlowNode groupNode(const QString& id, const FlowGroup& group) {
+    QString activity = DataFlow::tr("%n member(s)", nullptr, group.members);
+    if (group.isLagRising) activity = DataFlow::tr("rising");
+    if (group.stall) activity = translated(api::group_state_text(*group.stall).title);
+    const bool warns = group.stall ? group.stall != api::StalledGroup::State::abandoned : group.isLagRising;
+
     return {.id = u"group/"_s + id,
             .kind = FlowKind::group,
             .caption = group.isShareGroup ? DataFlow::tr("Share group") : DataFlow::tr("Consumer group"),
             .name = id,
-            .status = joinFacts({lagFact(group.lag(), group.isLagPartial()),
-                                 group.isLagRising ? DataFlow::tr("rising")
-                                                   : DataFlow::tr("%n member(s)", nullptr, group.members)}),
-            .health = group.isLagRising ? FlowHealth::warning : FlowHealth::ok,
+            .status = joinFacts({lagFact(group.lag(), group.isLagPartial()), activity}),
+            .health = warns ? FlowHealth::warning : FlowHealth::ok,
             .page = u"group"_s,
             .path = {id}};
 }
@@ -296,7 +299,9 @@ private:
 
         const QString topic =
             qt(resource && resource->kind == api::ResourceKind::topic ? resource->name : health.topic);
-        if (hasTopic(topic)) topicEdge(node, topic, !reads).health = FlowHealth::failed;
+        // A denied Metadata request does not tell whether the client reads or writes.
+        const bool hasDirection = reads || !resource || health.denial->operation == api::Operation::write;
+        if (hasDirection && hasTopic(topic)) topicEdge(node, topic, !reads).health = FlowHealth::failed;
         return node;
     }
 

@@ -2,6 +2,7 @@
 // Builds the data flow graph from what is known about a cluster. Pure; any thread. Rationale: decision 0093.
 
 #include "analysis/partition_state.h"
+#include "analysis/stalled_groups.h"
 #include "api/commands/traffic_commands.h"
 #include "api/commands/wire_commands.h"
 #include "api/rows/rows.h"
@@ -20,6 +21,7 @@ struct FlowGroup {
     std::set<std::string> clientIds; ///< Of its members, if they are known.
     int members = 0;
     bool isShareGroup = false, isLagRising = false;
+    std::optional<api::StalledGroup::State> stall{};
 
     /// The sum over all topics, including internal ones. Unset if none is known.
     std::optional<qint64> lag() const;

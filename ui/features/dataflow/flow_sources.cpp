@@ -86,6 +86,9 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
                                   ? std::ranges::any_of(Health::of(bridge).clients(), isBehind)
                                   : isLagRising(lags.find(row.id));
         FlowGroup& group = all[row.id] = {.members = row.members, .isLagRising = isRising};
+        if (const api::StalledGroup* stalled = Health::of(bridge).stalledGroup(row.id))
+            group.stall = stalled->state;
+
         for (const api::GroupOffset& place : row.offsets) {
             if (!group.topics.contains(place.topic)) {
                 const api::LagSum lag = api::lag_of(bridge.rows(), row.offsets, place.topic);

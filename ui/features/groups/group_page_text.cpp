@@ -52,12 +52,13 @@ QString groupStateHelp(const std::string& state) {
 LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group) {
     const QString state = groupStateText(group.state);
     const Health* health = Health::find(bridge);
-    if (!health || !health->isGroupStalled(group.id))
-        return pillCell(state, groupStateColors(group.state), groupStateHelp(group.state));
+    const api::StalledGroup* stalled = health ? health->stalledGroup(group.id) : nullptr;
+    if (!stalled) return pillCell(state, groupStateColors(group.state), groupStateHelp(group.state));
 
-    return pillCell(
-        GroupPageText::tr("%1, stalled").arg(state), style::colors().warning,
-        GroupPageText::tr("Records are waiting, but the group does not commit them. See Problems."));
+    const api::Description text = api::group_state_text(stalled->state);
+    const bool isNotice = stalled->state == api::StalledGroup::State::abandoned;
+    return pillCell(state + QLatin1StringView(", ") + translated(text.title),
+                    isNotice ? style::colors().neutral : style::colors().warning, translated(text.detail));
 }
 
 QString memberCount(std::size_t members) {

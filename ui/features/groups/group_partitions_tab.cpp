@@ -213,8 +213,10 @@ void GroupPartitionsTab::requestRecordTimes() {
 
             for (const api::GroupOffset& place : requested)
                 nextRecords_[{place.topic, place.partition}] = {place.offset, {}};
-            for (const auto& entry : result->times)
-                nextRecords_[{entry.place.topic, entry.place.partition}].timeMs = entry.timestamp_ms;
+            for (const auto& entry : result->times) {
+                if (entry.timestamp_ms >= 0)
+                    nextRecords_[{entry.place.topic, entry.place.partition}].timeMs = entry.timestamp_ms;
+            }
 
             showPartitions();
             emit timeLagChanged();

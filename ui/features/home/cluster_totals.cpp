@@ -17,7 +17,18 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum StatIndex { health, brokers, topics, partitions, underReplicated, records, produce, consume, storage };
+enum StatIndex {
+    health,
+    applications,
+    brokers,
+    topics,
+    partitions,
+    underReplicated,
+    records,
+    produce,
+    consume,
+    storage
+};
 
 struct Totals {
     double in = 0, out = 0;
@@ -90,7 +101,12 @@ style::Tone stateTone(api::ClusterState state) {
 style::Tone toneOf(api::Verdict verdict) {
     if (verdict == api::Verdict::healthy) return style::Tone::ok;
     if (verdict == api::Verdict::maintenance) return style::Tone::normal;
-    return verdict < api::Verdict::client_failing ? style::Tone::warning : style::Tone::bad;
+    return verdict < api::Verdict::no_controller ? style::Tone::warning : style::Tone::bad;
+}
+
+style::Tone toneOf(api::ApplicationState state) {
+    if (state == api::ApplicationState::healthy) return style::Tone::ok;
+    return state == api::ApplicationState::failing ? style::Tone::bad : style::Tone::warning;
 }
 
 /// Rounds a forecast to one or two digits of its largest unit, since it is only an estimate.
@@ -157,10 +173,19 @@ void showHealthTotals(StatStrip& strip, const Replay& moment, const std::vector<
     const bool isPlanned = summary.verdict == api::Verdict::maintenance;
     const bool hasOfflineBrokers = isRunning && summary.brokers_online < summary.brokers;
 
-    // The health of clients is not recorded.
+    // Applications and best practices are not recorded.
     const QString scope = moment.isLive() ? QString() : ClusterTotals::tr("(nodes only)");
-    QStringList why;
-    for (const api::Problem& it : problems) why << textOf(it, rows, moment.timeMs()).title;
+    QStringList why, applicationsWhy;
+    for (const api::Problem& it : problems)
+        (api::is_application_problem(it) ? applicationsWhy : why) << textOf(it, rows, moment.timeMs()).title;
+
+    if (isRunning && moment.isLive()) {
+        strip.set(applications, translated(api::application_state_text(summary.applications)), {},
+                  toneOf(summary.applications), applicationsWhy.join(u'\n'));
+    } else {
+        strip.set(applications, format::none, {}, style::Tone::muted);
+    }
+
     if (isMetadataStale(rows.cluster, moment.timeMs()))
         strip.set(health, ClusterTotals::tr("Stale"), {}, style::Tone::warning);
     else if (isRunning)
@@ -197,8 +222,8 @@ void showStorageTotal(StatStrip& strip, const Totals& t, const api::DiskForecast
 
 ClusterTotals::ClusterTotals(SessionBridge& bridge, QWidget* parent) : StatStrip(parent), bridge_(bridge) {
     for (const QString& caption :
-         {tr("Health"), tr("Brokers"), tr("Topics"), tr("Partitions"), tr("Under-replicated"), tr("Records"),
-          tr("Produce"), tr("Consume"), tr("Storage")})
+         {tr("Health"), tr("Applications"), tr("Brokers"), tr("Topics"), tr("Partitions"),
+          tr("Under-replicated"), tr("Records"), tr("Produce"), tr("Consume"), tr("Storage")})
         add(caption);
 
     connect(&bridge, &SessionBridge::partitionsChanged, this, [this](const auto& changed, const auto& gone) {

@@ -11,73 +11,89 @@ namespace client {
 namespace {
 
 constexpr std::int16_t max_fetch_by_name_version = 12; // later versions name topics by id
-constexpr std::int32_t small_batch_bytes = 4096;
 constexpr std::size_t max_partitions_per_time_fetch = 2000;
 
-using FetchOffsets = std::map<ClusterClient::TopicPartition, std::int64_t>;
+/// The places without a result, and how far each has been read.
+using PendingPlaces = std::map<RecordPlace, ScanPosition>;
+/// Those of one request, which can name a partition only once.
+using FetchedPlaces = std::map<ClusterClient::TopicPartition, PendingPlaces::iterator>;
 
-wire::FetchRequest first_batches_request(const FetchOffsets& offsets) {
+wire::FetchRequest next_batches_request(const FetchedPlaces& places, std::int32_t partition_bytes) {
     wire::FetchRequest request;
     request.min_bytes = 0; // Do not wait for new data.
+    request.max_bytes = 8 << 20;
+    request.isolation_level = 1; // read_committed
 
-    for (const auto& [key, offset] : offsets) {
+    for (const auto& [key, place] : places) {
         if (request.topics.empty() || request.topics.back().topic != key.first)
             request.topics.emplace_back().topic = key.first;
 
         auto& partition = request.topics.back().partitions.emplace_back();
         partition.partition = key.second;
-        partition.fetch_offset = offset;
-        partition.partition_max_bytes = offsets.size() == 1 ? 1 : small_batch_bytes;
+        partition.fetch_offset = place->second.next;
+        partition.partition_max_bytes = partition_bytes;
     }
     return request;
 }
 
-/// Adds what one request finds to `times`, and -1 for a place that another request cannot help.
-Awaitable<void> fetch_timestamps(Connection& leader, FetchOffsets offsets, RecordTimestamps& times) {
-    const auto agreed = leader.version_for(wire::FetchRequest::api);
-    if (!agreed) co_return;
+/// Returns whether the place needs no further request.
+bool take_timestamp(const wire::FetchResponse::PartitionData& data, const RecordPlace& place,
+                    ScanPosition& position, RecordTimestamps& times) {
+    if (data.error_code != 0) return true;
 
-    const wire::FetchRequest request = first_batches_request(offsets);
-    wire::FetchResponse response;
-    const auto done = co_await leader.call(request, response, std::min(*agreed, max_fetch_by_name_version));
-    if (!done) co_return;
+    ScanFilter filter;
+    filter.read_committed = true;
+    position.end = data.last_stable_offset >= 0 ? data.last_stable_offset : data.high_watermark;
+    const auto scan = scan_batches(data, filter, position);
+    if (!scan) return true;
 
-    for (const auto& topic : response.responses) {
-        for (const auto& data : topic.partitions) {
-            const auto asked = offsets.find({topic.topic, data.partition_index});
-            if (asked == offsets.end()) continue;
-            if (data.error_code != 0 || asked->second >= data.high_watermark) {
-                times[*asked] = -1;
-                continue;
-            }
-
-            ScanPosition position;
-            position.partition = data.partition_index;
-            position.next = asked->second;
-            position.end = max_time_ms;
-
-            const auto scan = scan_batches(data, ScanFilter(), position);
-            if (scan && !scan->found.empty()) times[*asked] = scan->found[0].timestamp_ms;
-        }
-    }
+    if (!scan->found.empty())
+        times[place] = scan->found.front().timestamp_ms;
+    else if (position.done())
+        times[place] = std::nullopt;
+    return times.contains(place);
 }
 
-/// Only the first batch of a response may exceed its limit (KIP-74), and a request names a partition once.
-/// So one request finds the small batches, and each remaining place gets its own.
+/// Only the first batch of a response may exceed its limit (KIP-74). So the first request finds the small
+/// batches, and each further one allows larger ones, and goes on behind markers and aborted records.
 Awaitable<void> read_timestamps_at(ClusterClient::State& state, net::Endpoint endpoint,
                                    std::vector<RecordPlace> places, RecordTimestamps& times) {
+    constexpr int max_requests = 32;
+    constexpr std::int32_t min_partition_bytes = 4096, max_partition_bytes = 1 << 20;
+
     const auto leader = co_await state.pooled_connection(state.record_connections, endpoint);
     if (!leader) co_return;
+    const auto agreed = (*leader)->version_for(wire::FetchRequest::api);
+    if (!agreed) co_return;
+    const std::int16_t version = std::min(*agreed, max_fetch_by_name_version);
 
-    FetchOffsets together;
-    for (const RecordPlace& place : places)
-        if (together.size() < max_partitions_per_time_fetch) together.insert(place);
-    if (together.size() > 1) co_await fetch_timestamps(**leader, together, times);
+    PendingPlaces pending;
+    for (const RecordPlace& place : places) pending[place].next = place.second;
 
-    std::vector<Awaitable<void>> fetches;
-    for (const RecordPlace& place : places)
-        if (!times.contains(place)) fetches.push_back(fetch_timestamps(**leader, {place}, times));
-    co_await run_concurrently(std::move(fetches));
+    std::int32_t partition_bytes = min_partition_bytes;
+    for (int sent = 0; sent < max_requests && !pending.empty(); ++sent) {
+        FetchedPlaces fetched;
+        for (auto at = pending.begin(); at != pending.end(); ++at)
+            if (fetched.size() < max_partitions_per_time_fetch) fetched.emplace(at->first.first, at);
+
+        const wire::FetchRequest request = next_batches_request(fetched, partition_bytes);
+        wire::FetchResponse response;
+        const auto done = co_await (*leader)->call(request, response, version);
+        if (!done) co_return;
+
+        const std::size_t pending_before = pending.size(), asked = fetched.size();
+        for (const auto& topic : response.responses) {
+            for (const auto& data : topic.partitions) {
+                const auto node = fetched.extract({topic.topic, data.partition_index});
+                if (node && take_timestamp(data, node.mapped()->first, node.mapped()->second, times))
+                    pending.erase(node.mapped());
+            }
+        }
+
+        const bool are_batches_larger =
+            pending_before - pending.size() <= std::max<std::size_t>(1, asked / 100);
+        if (are_batches_larger) partition_bytes = std::min(4 * partition_bytes, max_partition_bytes);
+    }
 }
 
 } // namespace
@@ -100,7 +116,6 @@ Awaitable<RecordTimestamps> read_timestamps(const ClusterClient& cluster, std::s
     }
     co_await run_concurrently(std::move(reads));
 
-    std::erase_if(times, [](const auto& entry) { return entry.second < 0; });
     co_return times;
 }
 

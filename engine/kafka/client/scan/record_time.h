@@ -9,10 +9,10 @@ namespace client {
 
 /// A partition and an offset in it.
 using RecordPlace = std::pair<ClusterClient::TopicPartition, std::int64_t>;
-using RecordTimestamps = std::map<RecordPlace, std::int64_t>;
+using RecordTimestamps = std::map<RecordPlace, std::optional<std::int64_t>>;
 
-/// Returns the timestamp of the first record at or after each place. Omits a place if there is no such record
-/// or timestamp, or if the leader is unavailable. It does not retry, because callers poll.
+/// Returns the timestamp of the first committed record at or after each place, or nullopt if there is none.
+/// Omits a place that cannot be read. It does not retry, because callers poll.
 Awaitable<RecordTimestamps> read_timestamps(const ClusterClient& cluster, std::set<RecordPlace> places);
 
 } // namespace client
