@@ -542,8 +542,9 @@ private slots:
         api::AccessRefused topic = refusal(api::RefusalCause::acl_missing);
         topic.api = "Metadata";
         topic.operation = api::Operation::describe;
-        const auto producer = ui::aclsFor(ui::accessToAllow(topic, {}, {}).value());
-        QCOMPARE(ui::aclText(producer.at(0)), u"alice may write to topic orders"_s);
+        const ui::Access undecided = ui::accessToAllow(topic, {}, {}).value();
+        QCOMPARE(undecided.intent, ui::ClientRole::unknown);
+        VERIFY_EMPTY(ui::aclsFor(undecided));
 
         api::AccessRefused group = topic;
         group.api = "FindCoordinator";

@@ -71,9 +71,11 @@ std::optional<Access> accessToAllow(const api::AccessRefused& refused,
     if (!isNeededByRole(refused)) return std::nullopt;
 
     const std::optional<ClientRole> role = roleOfDenial(refused);
-    Access access{.intent = group.empty() ? ClientRole::produce : ClientRole::consume,
+    Access access{.intent = ClientRole::unknown,
                   .principal = withoutAclWildcard(refused.principal, "User:*"),
                   .group = withoutAclWildcard(group)};
+
+    if (!group.empty()) access.intent = ClientRole::consume;
 
     for (const api::AccessRefused& other : denials) {
         const bool isSameClient = other.principal == refused.principal &&
@@ -98,6 +100,8 @@ std::vector<api::Acl> aclsFor(const Access& access) {
     };
 
     switch (access.intent) {
+    case ClientRole::unknown:
+        break;
     case ClientRole::produce:
         rules.allow(topic, {Operation::write, Operation::describe});
         if (!access.transactionalId.empty()) {

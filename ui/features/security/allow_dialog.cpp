@@ -42,6 +42,11 @@ AllowDialog::AllowDialog(ClusterContext& cluster, std::vector<api::Acl> known, c
     host_ = form().addLine(tr("Host"), {}, tr("any address"));
 
     form().require(principal_, tr("Enter a principal."));
+    form().addRule(role_, [this] {
+        return role_->number() == int(ClientRole::unknown)
+                   ? tr("The denied request does not show whether this client reads or writes.")
+                   : QString();
+    });
     for (QWidget* field : QWidgetList{topic_, group_, applicationId_})
         form().require(field, tr("Enter a name."));
 
@@ -88,6 +93,8 @@ void AllowDialog::propose(const api::Acl& acl) {
 }
 
 void AllowDialog::proposeRole(const Access& access) {
+    if (access.intent == ClientRole::unknown)
+        role_->insertItem(0, tr("Choose a role"), int(ClientRole::unknown));
     role_->choose(int(access.intent));
     principal_->setEditText(qt(access.principal));
     topic_->setEditText(qt(access.topic));
