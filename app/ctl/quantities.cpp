@@ -12,24 +12,6 @@
 
 namespace ctl {
 
-namespace {
-
-/// Parses a number with an optional unit suffix and multiplies it by the unit's factor.
-std::optional<double>
-parse_number_with_unit(std::string_view text,
-                       std::initializer_list<std::pair<std::string_view, double>> units) {
-    for (const auto& [suffix, factor] : units) {
-        if (!text.ends_with(suffix)) continue;
-        const auto value = number(text.substr(0, text.size() - suffix.size()));
-        if (value) return *value * factor;
-        return {};
-    }
-
-    return number(text);
-}
-
-} // namespace
-
 std::optional<double> number(std::string_view text) {
     double value = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -50,24 +32,15 @@ std::optional<std::int64_t> integer(std::string_view text) {
 }
 
 std::optional<double> milliseconds(std::string_view text) {
-    const auto with_unit = serde::parse_duration_ms(text);
+    const auto with_unit = base::parse_duration_ms(text);
     return with_unit ? with_unit : number(text);
 }
 
 std::optional<double> parse_percentage(std::string_view text) {
-    return parse_number_with_unit(text, {{"%", 0.01}});
-}
+    if (!text.ends_with('%')) return number(text);
 
-std::optional<double> bytes(std::string_view text) {
-    return parse_number_with_unit(text, {{"GB/s", 1e9},
-                                         {"MB/s", 1e6},
-                                         {"KB/s", 1e3},
-                                         {"kB/s", 1e3},
-                                         {"B/s", 1},
-                                         {"GB", 1e9},
-                                         {"MB", 1e6},
-                                         {"KB", 1e3},
-                                         {"kB", 1e3}});
+    const auto percent = number(text.substr(0, text.size() - 1));
+    return percent ? std::optional(*percent / 100) : std::nullopt;
 }
 
 std::optional<std::int64_t> parse_timestamp_ms(std::string_view text, std::int64_t now_ms, bool utc) {
@@ -82,12 +55,6 @@ std::string time_text(std::int64_t ms) {
     const auto at = static_cast<std::time_t>(begun);
     if (::localtime_r(&at, &local) == nullptr) return std::to_string(ms);
     return fmt::format("{:%Y-%m-%d %H:%M:%S}.{:03}", local, ms - begun * 1000);
-}
-
-std::string size_text(double size) {
-    return size >= 1e9   ? fmt::format("{:.2f} GB", size / 1e9)
-           : size >= 1e6 ? fmt::format("{:.1f} MB", size / 1e6)
-                         : fmt::format("{:.1f} kB", size / 1e3);
 }
 
 } // namespace ctl

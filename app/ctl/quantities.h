@@ -1,6 +1,8 @@
 #pragma once
 // Parses human-readable numbers, durations and sizes. Invalid input gives nullopt. Pure functions.
 
+#include "base/quantity.h"
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -14,8 +16,6 @@ std::optional<double> parse_whole_number(std::string_view text);
 std::optional<std::int64_t> integer(std::string_view text);
 /// Parses "20ms", "1.5s", "5min", "2h" or "7d". A number without a unit is in milliseconds.
 std::optional<double> milliseconds(std::string_view text);
-/// Parses "10MB/s" or "10GB". A number without a unit is in bytes.
-std::optional<double> bytes(std::string_view text);
 /// Converts a percentage to a fraction: "1%" becomes 0.01.
 std::optional<double> parse_percentage(std::string_view text);
 
@@ -24,7 +24,6 @@ std::optional<double> parse_percentage(std::string_view text);
 std::optional<std::int64_t> parse_timestamp_ms(std::string_view text, std::int64_t now_ms, bool utc = false);
 /// Formats a timestamp in local time, as "2026-05-04 10:00:00.123".
 std::string time_text(std::int64_t ms);
-/// Formats bytes, as "1.5 MB".
-std::string size_text(double size);
+using base::size_text;
 
 } // namespace ctl

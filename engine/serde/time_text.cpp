@@ -1,5 +1,6 @@
 #include "serde/time_text.h"
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "base/times.h"
 
@@ -76,23 +77,6 @@ std::int64_t instant_of_local_time(std::int64_t clock_ms) {
 
 } // namespace
 
-std::optional<double> parse_duration_ms(std::string_view text) {
-    static constexpr std::pair<std::string_view, std::int64_t> units[] = {{"ms", 1},
-                                                                          {"s", time_unit::second},
-                                                                          {"m", time_unit::minute},
-                                                                          {"min", time_unit::minute},
-                                                                          {"h", time_unit::hour},
-                                                                          {"d", time_unit::day}};
-
-    double count = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-    if (error != std::errc() || !(count >= 0)) return {};
-
-    for (const auto& [unit, ms] : units)
-        if (unit == std::string_view(end, text.data() + text.size())) return count * static_cast<double>(ms);
-    return {};
-}
-
 std::optional<WrittenTime> parse_date_time(std::string_view text,
                                            std::optional<std::int64_t> zone_offset_ms) {
     if (text.find('-') != 4) return {};
@@ -138,7 +122,7 @@ std::optional<WrittenTime> parse_written_time(std::string_view text, const TimeC
     if (!is_future && !in.skip("now-") && in.rest.ends_with("ago")) in.rest.remove_suffix(3);
 
     constexpr double max_distance_ms = 1e15;
-    const auto distance = parse_duration_ms(in.rest);
+    const auto distance = base::parse_duration_ms(in.rest);
     if (!distance || *distance > max_distance_ms) return {};
     return WrittenTime{now + static_cast<std::int64_t>(is_future ? *distance : -*distance), 1, offset};
 }

@@ -35,7 +35,8 @@ private slots:
         QCOMPARE(*ui::parseQuantity(Quantity::duration, QStringLiteral("1.5h")), 5'400'000);
         QCOMPARE(*ui::parseQuantity(Quantity::duration, QStringLiteral("604 800 000")), 604'800'000);
         QCOMPARE(*ui::parseQuantity(Quantity::duration, QStringLiteral("unlimited")), -1);
-        QCOMPARE(*ui::parseQuantity(Quantity::bytes, QStringLiteral("1 GB")), 1LL << 30);
+        QCOMPARE(*ui::parseQuantity(Quantity::bytes, QStringLiteral("1 GB")), 1'000'000'000);
+        QCOMPARE(*ui::parseQuantity(Quantity::bytes, QStringLiteral("1gib")), 1LL << 30);
         QVERIFY(!ui::parseQuantity(Quantity::bytes, QStringLiteral("9 PB")).has_value());
         QVERIFY(!ui::parseQuantity(Quantity::duration, QStringLiteral("99999999999999 weeks")).has_value());
         QVERIFY(!ui::parseQuantity(Quantity::duration, QStringLiteral("soon")).has_value());

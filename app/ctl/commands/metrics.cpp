@@ -556,7 +556,7 @@ int alarm_add(const Invocation& call) {
             "alarm add requires --metric, and one of --above, --at-least, --below and --at-most.");
     }
     const std::string_view option = *std::ranges::find_if(options, given);
-    const auto threshold = bytes(*call.value(option));
+    const auto threshold = base::parse_bytes(*call.value(option));
     if (!threshold) return usage_error(fmt::format("{} must be a number in the unit of the metric.", option));
     const auto what = selection_of(call, *call.value("--metric"));
     const auto period = parse_seconds_option(call, "--period", "10s"),

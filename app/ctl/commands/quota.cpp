@@ -86,8 +86,9 @@ base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
         }
 
         const auto equals = text.find('=');
-        const auto value =
-            equals == std::string::npos ? std::nullopt : bytes(std::string_view(text).substr(equals + 1));
+        const auto value = equals == std::string::npos
+                               ? std::nullopt
+                               : base::parse_bytes(std::string_view(text).substr(equals + 1));
         if (!value) {
             return invalid(
                 fmt::format("quota set requires LIMIT=VALUE, e.g. producer_byte_rate=10MB/s, not {}.", text));

@@ -1,5 +1,7 @@
 #include "ui/core/models/quantity.h"
 
+#include "base/quantity.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 #include <cmath>
@@ -11,30 +13,27 @@ namespace {
 
 struct Unit {
     const char* written; ///< The displayed spelling, before translation.
-    const char* names;   ///< Other accepted spellings, in lower case and separated by spaces.
     qint64 factor;
 };
 
 constexpr Unit durations[] = {
-    {"ms", "millisecond milliseconds", 1},
-    {"s", "sec second seconds", 1000},
-    {QT_TRANSLATE_NOOP("Quantity", "min"), "m minute minutes", 60'000},
-    {QT_TRANSLATE_NOOP("Quantity", "h"), "hour hours", 3'600'000},
-    {QT_TRANSLATE_NOOP("Quantity", "days"), "d day", 86'400'000},
-    {QT_TRANSLATE_NOOP("Quantity", "weeks"), "w week", 604'800'000},
+    {"ms", 1},
+    {"s", 1000},
+    {QT_TRANSLATE_NOOP("Quantity", "min"), 60'000},
+    {QT_TRANSLATE_NOOP("Quantity", "h"), 3'600'000},
+    {QT_TRANSLATE_NOOP("Quantity", "days"), 86'400'000},
+    {QT_TRANSLATE_NOOP("Quantity", "weeks"), 604'800'000},
 };
 constexpr const char* one_day = QT_TRANSLATE_NOOP("Quantity", "day");
-// Sizes are powers of two, even when the user types GB.
 constexpr Unit sizes[] = {
-    {"B", "byte bytes", 1},         {"KiB", "kb kib k", 1LL << 10}, {"MiB", "mb mib m", 1LL << 20},
-    {"GiB", "gb gib g", 1LL << 30}, {"TiB", "tb tib t", 1LL << 40},
+    {"B", 1}, {"KiB", 1LL << 10}, {"MiB", 1LL << 20}, {"GiB", 1LL << 30}, {"TiB", 1LL << 40},
 };
 // Traffic is counted in powers of ten.
 constexpr Unit rates[] = {
-    {"B/s", "b", 1},
-    {"kB/s", "kb k", 1000},
-    {"MB/s", "mb m", 1'000'000},
-    {"GB/s", "gb g", 1'000'000'000},
+    {"B/s", 1},
+    {"kB/s", 1000},
+    {"MB/s", 1'000'000},
+    {"GB/s", 1'000'000'000},
 };
 
 std::span<const Unit> unitsOf(Quantity kind) {
@@ -55,14 +54,11 @@ QString translatedUnit(const char* word) {
     return QCoreApplication::translate("Quantity", word);
 }
 
-const Unit* findUnitByName(Quantity kind, const QString& typed) {
-    const QString name = typed.toLower();
-    for (const Unit& unit : unitsOf(kind)) {
-        const bool written =
-            translatedUnit(unit.written).toLower() == name || QString::fromLatin1(unit.written).toLower() == name;
-        if (written || QString::fromLatin1(unit.names).split(QLatin1Char(' ')).contains(name)) return &unit;
-    }
-    return nullptr;
+/// Replaces a translated unit with its English spelling.
+QString englishUnit(const QString& typed) {
+    for (const Unit& unit : durations)
+        if (translatedUnit(unit.written) == typed.toLower()) return QString::fromLatin1(unit.written);
+    return typed;
 }
 
 } // namespace
@@ -73,31 +69,26 @@ std::optional<qint64> parseQuantity(Quantity kind, const QString& text) {
                                      plain.compare(unlimitedText(), Qt::CaseInsensitive) == 0))
         return -1;
 
-    static const QRegularExpression form(QStringLiteral("^(-?[0-9][0-9 ]*)(?:[.]([0-9]+))? *([\\p{L}/]*)$"));
-    const auto match = form.match(plain);
-    if (!match.hasMatch()) return std::nullopt;
+    // The window groups digits with spaces.
+    const QString compact = QString(plain).remove(u' ');
+    bool isNumber = false;
+    if (const qint64 number = compact.toLongLong(&isNumber); isNumber) return number;
 
-    QString whole = match.captured(1);
-    whole.remove(QLatin1Char(' '));
-    bool ok = false;
-    const qint64 number = whole.toLongLong(&ok);
-    if (!ok) return std::nullopt;
+    static const QRegularExpression letter(QStringLiteral("\\p{L}"));
+    const qsizetype unit = compact.indexOf(letter);
+    if (unit < 0 || kind == Quantity::number) return std::nullopt;
 
-    const QString fraction = match.captured(2);
-    const QString name = match.captured(3);
-    if (name.isEmpty()) return fraction.isEmpty() ? std::optional(number) : std::nullopt;
-
-    const Unit* unit = kind == Quantity::number ? nullptr : findUnitByName(kind, name);
-    if (!unit || number < 0 || number > std::numeric_limits<qint64>::max() / unit->factor - 1)
-        return std::nullopt;
-
-    const double part = fraction.isEmpty() ? 0.0 : (QStringLiteral("0.") + fraction).toDouble();
-    return number * unit->factor + std::llround(part * static_cast<double>(unit->factor));
+    const std::string english = (compact.left(unit) + englishUnit(compact.mid(unit))).toStdString();
+    const auto value =
+        kind == Quantity::duration ? base::parse_duration_ms(english) : base::parse_bytes(english);
+    return value ? std::optional<qint64>(std::llround(*value)) : std::nullopt;
 }
 
 QString quantityText(Quantity kind, qint64 value) {
     if (kind == Quantity::number) return QString::number(value);
     if (value < 0) return unlimitedText();
+
+    if (value > qint64{1} << 53) return QString::number(value); // With a unit, it would be parsed inexactly.
 
     const bool time = kind == Quantity::duration;
     const std::span<const Unit> units = unitsOf(kind);

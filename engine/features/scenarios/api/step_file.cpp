@@ -1,5 +1,6 @@
 #include "features/scenarios/api/step_file.h"
 
+#include "base/quantity.h"
 #include "features/scenarios/api/file_keys.h"
 #include "kafka/capture/rules.h"
 #include "kafka/wire/api_table.h"
@@ -20,7 +21,7 @@ namespace {
 struct MillisecondsFormat {
     static std::int64_t read(const DocumentField& field) {
         const auto ms =
-            field.is(DocumentNode::Kind::string) ? serde::parse_duration_ms(field.text()) : std::nullopt;
+            field.is(DocumentNode::Kind::string) ? base::parse_duration_ms(field.text()) : std::nullopt;
         if (ms && *ms <= 24 * 3600e3) return std::llround(*ms);
 
         field.fail("a duration of at most a day is expected here, such as 30s.");
