@@ -16,7 +16,7 @@ import yaml
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 CONTEXT = 'engine'
-SOURCE_FOLDERS = ('engine/api', 'engine/analysis', 'engine/planner', 'engine/features/scenarios', 'app/ctl/features/scenarios')
+SOURCE_FOLDERS = ('engine/api', 'engine/analysis', 'engine/planner', 'engine/features', 'app/ctl/features/scenarios')
 LAB_KEYS = {'title', 'summary', 'text', 'task', 'hint', 'question', 'choices', 'explanation', 'label', 'unit', 'wanted', 'found', 'say'}
 
 LITERALS = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'

@@ -1,12 +1,14 @@
 #include "app/ctl/health_report.h"
 
 #include "analysis/json_names.h"
+#include "analysis/text/problem_text.h"
 #include "api/rows/schema_registry_row.h"
 #include "app/ctl/commands/client_health_text.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "base/clock.h"
 #include "base/shell.h"
+#include "planner/planner_text.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -146,114 +148,62 @@ std::string practice_fix_command(const api::PracticeFinding& finding, const Heal
 
 // ---- text
 
-std::string practice_finding_text(const api::PracticeFinding& finding) {
-    const std::string topics =
-        (finding.topics.size() == 1 ? "topic " : "topics ") + first_names_text(finding.topics);
-
-    switch (finding.practice) {
-    case api::Practice::replication_factor:
-        return fmt::format("The replication factor is {} in {}. {}", finding.found, topics,
-                           finding.is_problem ? "Partitions go offline whenever a broker restarts."
-                                              : "Only one copy is left while a broker restarts.");
-    case api::Practice::min_isr:
-        return fmt::format("min.insync.replicas is not below the replication factor in {}. Writes with "
-                           "acks=all fail whenever a broker restarts.",
-                           topics);
-    case api::Practice::az_spread:
-        return fmt::format("All replicas of a partition are in one AZ in {}. It goes offline with that AZ.",
-                           topics);
-    case api::Practice::az_min_isr:
-        return fmt::format(
-            "Too many replicas of a partition share an AZ in {}. Writes with acks=all fail without that AZ.",
-            topics);
-    case api::Practice::az_count:
-        return fmt::format("The brokers are in only {}. Use three; on MSK, that needs a new cluster.",
-                           pluralize(finding.found, "AZ"));
-    case api::Practice::partitions_per_broker:
-        return fmt::format("Broker {} has {} replicas, and at most {} are recommended. {}", finding.broker,
-                           finding.found, finding.limit,
-                           finding.target > 0 ? fmt::format("Add {} and balance, or use larger brokers.",
-                                                            pluralize(finding.target, "broker"))
-                                              : "Other brokers have room.");
-    case api::Practice::replica_balance:
-        return fmt::format(
-            "Replicas are skewed: broker {} has {} of your topics' replicas, and another has {}.",
-            finding.broker, finding.found, finding.limit);
-    case api::Practice::leader_balance:
-        return fmt::format(
-            "Leaders are skewed: broker {} is the preferred leader of {} partitions, and another of {}.",
-            finding.broker, finding.found, finding.limit);
-    case api::Practice::disk_balance:
-        return fmt::format("Disk usage is skewed: broker {} has {} on disk, and another has {}.",
-                           finding.broker, size_text(static_cast<double>(finding.found)),
-                           size_text(static_cast<double>(finding.limit)));
-    case api::Practice::encryption:
-        return "This production cluster accepts plaintext connections. Enable TLS, and use it in the "
-               "context.";
-    case api::Practice::disk_space:
-        break;
-    }
-    return {};
-}
-
-std::string_view unchecked_practice_text(api::Practice practice) {
-    switch (practice) {
-    case api::Practice::min_isr:
-        return "min.insync.replicas, which has not been read for every topic";
-    case api::Practice::az_spread:
-        return "the spread over AZs, because a broker's rack is unknown";
-    case api::Practice::partitions_per_broker:
-        return "the partitions per broker, because their size is unknown (pass --broker-type)";
-    case api::Practice::disk_space:
-        return "disk space, which a broker has not reported";
-    case api::Practice::disk_balance:
-        return "the skew of disk usage, because a partition's size is unknown";
+/// Empty if no command does that.
+std::string remedy_command(api::Remedy remedy, const api::Problem& problem, const api::RowStore& rows) {
+    switch (remedy) {
+    case api::Remedy::partitions:
+        return "status --partitions";
+    case api::Remedy::what_if:
+        return fmt::format("what-if --broker {}", problem.node->id);
+    case api::Remedy::dismiss:
+        return "losses dismiss";
+    case api::Remedy::keys:
+        return "key list";
+    case api::Remedy::certificates:
+        return "certificate list";
+    case api::Remedy::transactions:
+        return "transaction find-hanging";
+    case api::Remedy::cancel_moves:
+    case api::Remedy::cancel_plan:
+        return "reassign cancel";
+    case api::Remedy::plan_throttle:
+        return "reassign resume --throttle RATE";
+    case api::Remedy::resume_plan:
+        return "reassign resume";
+    case api::Remedy::dismiss_plan:
+        return "reassign dismiss";
+    case api::Remedy::service:
+        return rows.cluster.features.status(problem.service).list_command;
+    case api::Remedy::grow_storage:
+        return fmt::format("broker resize {} --storage-gib N", problem.node->id);
+    case api::Remedy::client:
+        return "clients";
+    case api::Remedy::create_topic:
+        return "topic create " + pasteable_word(problem.client->health.topic);
+    case api::Remedy::group:
+        return problem.groups.size() == 1 ? "group describe " + pasteable_word(problem.groups.front().id)
+                                          : "group list";
     default:
-        return "skew, while a broker is down or replicas are moving";
+        return {};
     }
 }
 
-std::string application_problem_text(const api::Problem& problem) {
-    if (const auto& client = problem.client) {
-        return fmt::format(
-            "Client {}{} {}{}", client_label(client->name), client->health.has_exited ? " (exited)" : "",
-            health_cause_text(client->health),
-            problem.total > 0 ? fmt::format(" 'ripariumctl clients' lists {} more.", problem.total) : "");
+std::string problem_lines(const api::Problem& problem, const HealthReport& report,
+                          const api::RowStore& rows) {
+    std::string lines = fmt::format("  {}{}\n", api::is_notice(problem) ? "Notice: " : "",
+                                    printable(problem_message(problem, rows)));
+    for (const api::Remedy remedy : api::remedies_for(problem, rows.cluster)) {
+        const std::string command = remedy_command(remedy, problem, rows);
+        if (!command.empty())
+            lines += printable("    ripariumctl " + command + report.cluster_options) + '\n';
     }
-
-    std::vector<std::string> groups;
-    for (const api::StalledGroup& group : problem.groups)
-        groups.push_back(fmt::format("{} (lag {})", group.id, group.lag));
-    if (problem.total > 0) groups.push_back(fmt::format("{} more", problem.total));
-
-    if (api::is_notice(problem)) {
-        return fmt::format("Notice: groups without members are more than a day behind: {}. 'ripariumctl "
-                           "group delete' removes one.",
-                           fmt::join(groups, ", "));
-    }
-    if (groups.size() > 1)
-        return fmt::format("Groups have stalled: {}. Check their consumers.", fmt::join(groups, ", "));
-
-    std::vector<std::string> blocked;
-    for (const api::PartitionKey& key : problem.groups.front().blocked)
-        blocked.push_back(fmt::format("{}-{}", key.topic, key.partition));
-    if (!blocked.empty()) {
-        return fmt::format("Group {} has stalled in {}, but commits in its other partitions. Check whether "
-                           "its consumer fails on the next record.",
-                           groups.front(), first_names_text(blocked));
-    }
-
-    return fmt::format(
-        "Group {} has stalled: {}", groups.front(),
-        problem.groups.front().members > 0
-            ? "its members commit nothing. Check whether they are paused or blocked."
-            : "it has no members, and records keep arriving. Start its consumer, or delete the group.");
+    return lines;
 }
 
 std::string practice_lines(api::PracticeFinding finding, const HealthReport& report) {
     constexpr std::size_t max_topics = 20;
     const std::string line = fmt::format("  {}: {}\n", finding.is_problem ? "Problem" : "Advice",
-                                         printable(practice_finding_text(finding)));
+                                         printable(api::practice_text(finding).english()));
 
     std::string note;
     if (finding.topics.size() > max_topics) {
@@ -268,31 +218,32 @@ std::string practice_lines(api::PracticeFinding finding, const HealthReport& rep
 
 } // namespace
 
-std::string first_names_text(const std::vector<std::string>& names) {
-    constexpr std::size_t max_names = 3;
-    if (names.size() <= max_names) return fmt::format("{}", fmt::join(names, ", "));
-    return fmt::format("{} and {} more", fmt::join(std::span(names).first(max_names), ", "),
-                       names.size() - max_names);
+std::string problem_message(const api::Problem& problem, const api::RowStore& rows) {
+    return api::describe_problem(problem, rows.cluster, base::SystemClock().wall_ms()).english();
 }
 
 HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options) {
     const api::RowStore& rows = cluster.rows();
-    if (rows.cluster.state != api::ClusterState::running) return {.failures = {"not_running"}};
+    if (rows.cluster.state != api::ClusterState::running)
+        return {.summary = api::summary_of(rows, {}), .failures = {"not_running"}};
 
     HealthReport report{.cluster_options = cluster_options_of(call)};
     if (!cluster.is_external())
         for (const auto& [name, az] : rows.azs) report.local_azs.push_back(name);
 
-    for (api::Problem& problem : read_all_problems(call, cluster, options, report.applications_error)) {
+    report.problems = read_all_problems(call, cluster, options, report.applications_error);
+    for (const api::Problem& problem : report.problems)
         if (!api::is_notice(problem)) report.failures.insert(json_name(problem.kind));
-        if (problem.client || !problem.groups.empty()) report.applications.push_back(std::move(problem));
-    }
 
     api::PracticeInput input = api::practice_input_of(rows);
     if (options.recommended_partitions) input.recommended_partitions = options.recommended_partitions;
     report.practices = api::check_best_practices(input);
     for (const api::PracticeFinding& finding : report.practices.findings)
         if (finding.is_problem) report.failures.insert(json_name(finding.practice));
+
+    report.summary = api::summary_of(rows, report.problems, report.practices.has_problems());
+    if (!report.applications_error.empty())
+        report.summary.applications = std::max(report.summary.applications, api::ApplicationState::unknown);
 
     if (!rows.cluster.features.get<api::SchemaRegistryRow>().problem.empty())
         report.failures.insert("schema_registry");
@@ -301,16 +252,9 @@ HealthReport read_health(const Invocation& call, BlockingSession& cluster, const
     return report;
 }
 
-std::string with_health_report(std::string status, const HealthReport& report) {
-    // The verdict in the first line is only about the brokers and their data.
-    const bool has_problems =
-        !std::ranges::all_of(report.applications, api::is_notice) ||
-        std::ranges::any_of(report.practices.findings, &api::PracticeFinding::is_problem);
-    std::string out = std::move(status);
-    if (has_problems) out.insert(out.find('\n'), "  (problems below)");
-
-    for (const api::Problem& problem : report.applications)
-        out += printable(application_problem_text(problem)) + '\n';
+std::string health_report_text(const HealthReport& report, const api::RowStore& rows) {
+    std::string out = report.problems.empty() ? "" : "Problems\n";
+    for (const api::Problem& problem : report.problems) out += problem_lines(problem, report, rows);
     if (!report.applications_error.empty())
         out += "Cannot check the applications: " + printable(report.applications_error) + '\n';
 
@@ -318,17 +262,19 @@ std::string with_health_report(std::string status, const HealthReport& report) {
     for (const api::PracticeFinding& finding : report.practices.findings)
         practices += practice_lines(finding, report);
     for (const api::Practice practice : report.practices.unchecked)
-        practices += fmt::format("  Not checked: {}.\n", unchecked_practice_text(practice));
+        practices += fmt::format("  Not checked: {}.\n", api::unchecked_practice_text(practice).english());
 
     return practices.empty() ? out : out + "Best practices\n" + practices;
 }
 
-void add_health_json(boost::json::object& status, const HealthReport& report) {
+void add_health_json(boost::json::object& status, const HealthReport& report, const api::RowStore& rows) {
     boost::json::array applications;
-    for (const api::Problem& problem : report.applications) {
+    for (const api::Problem& problem : report.problems) {
+        if (!api::is_application_problem(problem)) continue;
+
         boost::json::object entry{{"kind", json_name(problem.kind)},
                                   {"severity", json_name(problem.severity)},
-                                  {"message", application_problem_text(problem)}};
+                                  {"message", problem_message(problem, rows)}};
         if (problem.client) entry["client_id"] = problem.client->name.id;
 
         boost::json::array& groups = entry["groups"].emplace_array();
@@ -343,7 +289,7 @@ void add_health_json(boost::json::object& status, const HealthReport& report) {
         boost::json::object entry{
             {"kind", json_name(finding.practice)},
             {"severity", json_name(finding.is_problem ? api::Severity::warning : api::Severity::info)},
-            {"message", practice_finding_text(finding)},
+            {"message", api::practice_text(finding).english()},
             {"topics", boost::json::value_from(finding.topics)}};
         if (const std::string command = practice_fix_command(finding, report); !command.empty())
             entry["fix"] = command;
@@ -355,6 +301,8 @@ void add_health_json(boost::json::object& status, const HealthReport& report) {
     for (const api::Practice practice : report.practices.unchecked)
         unchecked.emplace_back(json_name(practice));
 
+    status["health"] = json_name(report.summary.verdict);
+    status["applications"] = json_name(report.summary.applications);
     status["application_problems"] = std::move(applications);
     status["best_practices"] = std::move(findings);
     status["not_checked"] = std::move(unchecked);

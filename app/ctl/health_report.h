@@ -3,6 +3,7 @@
 // the result of --check. Source: decision 0162.
 
 #include "analysis/problems.h"
+#include "analysis/summary.h"
 #include "app/ctl/blocking_session.h"
 #include "planner/best_practices.h"
 
@@ -12,8 +13,9 @@
 namespace ctl {
 
 struct HealthReport {
-    std::vector<api::Problem> applications; ///< The problems of clients and groups.
-    std::string applications_error;         ///< Why some may be missing.
+    api::Summary summary;
+    std::vector<api::Problem> problems;
+    std::string applications_error; ///< Why problems of clients and groups may be missing.
     api::PracticeReport practices;
     std::set<std::string> failures;     ///< The names of what fails --check.
     std::string cluster_options;        ///< Select the same cluster in a suggested command.
@@ -25,14 +27,13 @@ struct HealthOptions {
     std::int64_t commit_wait_ms = api::commit_wait_ms;
 };
 
-/// Blocks for api::CommitCheck::wait_ms() if a group seems stalled. REQUIRES: `cluster` has its rows.
+/// Blocks for up to `commit_wait_ms` if a group seems stalled. REQUIRES: `cluster` has its rows.
 HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options);
 
-/// Adds the report to the result of status_text().
-std::string with_health_report(std::string status, const HealthReport& report);
-void add_health_json(boost::json::object& status, const HealthReport& report);
+/// The problems and the best practices, each with the commands that help.
+std::string health_report_text(const HealthReport& report, const api::RowStore& rows);
+void add_health_json(boost::json::object& status, const HealthReport& report, const api::RowStore& rows);
 
-/// Returns "a, b, c and 7 more".
-std::string first_names_text(const std::vector<std::string>& names);
+std::string problem_message(const api::Problem& problem, const api::RowStore& rows);
 
 } // namespace ctl

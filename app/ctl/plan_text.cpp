@@ -5,6 +5,7 @@
 #include "app/ctl/quantities.h"
 #include "planner/plan_figures.h"
 #include "planner/plan_file.h"
+#include "planner/planner_text.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
@@ -27,15 +28,11 @@ std::string figure_rate_text(std::optional<double> rate) {
     return rate ? size_text(*rate) + "/s" : "unknown";
 }
 
-std::string survival_text(const api::Survival& survival) {
+std::string survival_answer(const api::Survival& survival) {
     if (survival.verdict == api::Survival::Verdict::yes) return "yes";
     if (survival.verdict == api::Survival::Verdict::unknown) return "unknown";
 
-    const std::string loss =
-        survival.broker ? fmt::format("broker {}", *survival.broker) : "AZ " + survival.az;
-    const std::string damage =
-        survival.loses_quorum ? "the quorum" : pluralize(survival.failed_partitions, "partition");
-    return fmt::format("no ({}: {})", loss, damage);
+    return "no";
 }
 
 std::string planned_moves_table(const api::Placement& placement, std::vector<api::PartitionMove> moves) {
@@ -95,10 +92,16 @@ std::string planned_figures_table(const api::Placement& placement, const api::Cl
     table.row(
         {"Busiest broker", figure_rate_text(before.busiest_broker), figure_rate_text(after.busiest_broker)});
     table.row({"Most leaders", std::to_string(before.most_leaders), std::to_string(after.most_leaders)});
-    table.row(
-        {"Survives a broker failure", survival_text(before.broker_loss), survival_text(after.broker_loss)});
-    table.row({"Survives an AZ outage", survival_text(before.az_loss), survival_text(after.az_loss)});
-    return table.text();
+    table.row({"Survives a broker failure", survival_answer(before.broker_loss),
+               survival_answer(after.broker_loss)});
+    table.row({"Survives an AZ outage", survival_answer(before.az_loss), survival_answer(after.az_loss)});
+
+    std::string text = table.text();
+    for (const api::Survival& loss : {after.broker_loss, after.az_loss}) {
+        if (loss.verdict == api::Survival::Verdict::no)
+            text += printable(api::survival_text(loss).english()) + '\n';
+    }
+    return text;
 }
 
 std::string plan_estimate_text(std::int64_t ms) {
@@ -117,14 +120,7 @@ std::string plan_cost_text(const api::PlanCost& cost, const api::PlanLimits& lim
     if (cost.duration_ms) text += ", in " + plan_estimate_text(*cost.duration_ms);
     text += ".\n";
 
-    if (cost.is_throttle_too_low) {
-        text +=
-            "Warning: producers write faster than the throttle lets new replicas copy. Raise --throttle.\n";
-    }
-    if (cost.has_unchecked_disks) {
-        text +=
-            "Warning: some brokers do not report their free disk space. Check that the new replicas fit.\n";
-    }
+    for (const api::Text& warning : api::cost_warnings(cost)) text += "Warning: " + warning.english() + '\n';
     return text;
 }
 

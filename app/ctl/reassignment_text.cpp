@@ -56,20 +56,9 @@ std::string ongoing_moves_table(const std::vector<api::OngoingMove>& moves) {
                    fmt::to_string(fmt::join(move.from, ",")), fmt::to_string(fmt::join(move.to, ",")),
                    move.bytes ? size_text(static_cast<double>(*move.bytes)) : "?",
                    move.copied ? fmt::format("{}%", static_cast<int>(*move.copied * 100)) : "?",
-                   move.stuck ? "stuck: " + api::stuck_text(*move.stuck) : "copying"});
+                   move.stuck ? "stuck: " + api::stuck_text(*move.stuck).english() : "copying"});
     }
     return table.text();
-}
-
-std::string stuck_moves_text(const api::Problem& problem) {
-    const api::PartitionKey& first = problem.partitions.named.front();
-    const std::int64_t others = problem.partitions.count - 1;
-    const bool is_own_throttle = problem.stuck->cause == api::StuckCause::throttle_too_low;
-
-    return fmt::format("The reassignment of {}-{}{} is stuck: {}. {} See '{}'.\n", first.topic,
-                       first.partition, others > 0 ? " and " + pluralize(others, "other partition") : "",
-                       api::stuck_text(*problem.stuck), api::stuck_advice(*problem.stuck),
-                       is_own_throttle ? "reassign resume --throttle" : "reassign cancel");
 }
 
 } // namespace
@@ -104,22 +93,6 @@ std::string reassignment_list_text(const api::RowStore& rows) {
 
     const std::vector<api::OngoingMove> moves = api::ongoing_moves(rows);
     return text + (moves.empty() ? "No reassignment is in progress.\n" : ongoing_moves_table(moves));
-}
-
-std::string reassignment_problem_text(const api::Problem& problem) {
-    switch (problem.kind) {
-    case api::ProblemKind::reassignment_stuck:
-        return stuck_moves_text(problem);
-    case api::ProblemKind::plan_blocked:
-        return fmt::format("The plan is waiting. {}\n", printable(problem.detail));
-    case api::ProblemKind::plan_interrupted:
-        return "The plan was interrupted, so no further move starts, and its throttle stays. Run 'reassign "
-               "resume' "
-               "or 'reassign cancel'.\n";
-    default:
-        return fmt::format("The last plan failed. {} ('reassign dismiss' clears this warning)\n",
-                           printable(problem.detail));
-    }
 }
 
 std::string replica_change_text(const std::vector<std::int32_t>& adding,

@@ -15,9 +15,6 @@ std::string reassignment_status_text(const api::RowStore& rows);
 /// The output of `reassign list`.
 std::string reassignment_list_text(const api::RowStore& rows);
 
-/// For ProblemKind::reassignment_stuck and the problems of a plan.
-std::string reassignment_problem_text(const api::Problem& problem);
-
 /// "adding 3, removing 2". Empty if both lists are.
 std::string replica_change_text(const std::vector<std::int32_t>& adding,
                                 const std::vector<std::int32_t>& removing);

@@ -3,11 +3,13 @@
 #include "analysis/json_names.h"
 #include "analysis/replica_counts.h"
 #include "analysis/text/access_text.h"
+#include "analysis/text/cluster_text.h"
 #include "api/rows/internal.h"
 #include "api/rows/layout.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/reassignment_text.h"
+#include "base/text.h"
 #include "kafka/capture/rules.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/control/security_json.h"
@@ -23,8 +25,8 @@ using api::ProblemKind;
 
 struct ClusterStatus {
     const api::RowStore& rows;
-    const std::vector<api::Problem> problems = api::problems_of(rows);
-    const api::Summary summary = api::summary_of(rows, problems);
+    const std::vector<api::Problem>& problems;
+    const api::Summary& summary;
 
     bool has_no_active_controller() const {
         return std::ranges::count(problems, ProblemKind::no_active_controller, &api::Problem::kind) > 0;
@@ -120,123 +122,17 @@ std::string counts_text(const ClusterStatus& status) {
     return out + reassignment_status_text(status.rows);
 }
 
-/// The partitions that lost records, and how many.
-std::string losses_text(const std::vector<api::Problem>& problems) {
-    std::string out;
-    for (const api::Problem& problem : problems) {
-        if (problem.losses.empty()) continue;
-
-        const bool committed = problem.kind == ProblemKind::records_lost;
-        out += fmt::format("{} {}:", pluralize(problem.records, "record"),
-                           committed ? "lost that were acknowledged with acks=all"
-                                     : "cut that were never acknowledged with acks=all");
-        for (const api::PartitionLoss& loss : problem.losses)
-            out += fmt::format(" {}-{} {}", loss.key.topic, loss.key.partition, loss.records);
-        out += '\n';
-    }
-
-    return out.empty() ? out : out + "('losses dismiss' clears this warning)\n";
-}
-
-std::string link_text(const api::LinkState& link) {
-    if (link.cut) return "cut";
-    std::vector<std::string> parts;
-    if (link.latency_ms > 0) parts.push_back(fmt::format("{} ms late", link.latency_ms));
-    if (link.loss > 0) parts.push_back(fmt::format("loses {:g}%", link.loss * 100));
-    if (link.bandwidth > 0)
-        parts.push_back(fmt::format("at most {:g} MB/s", static_cast<double>(link.bandwidth) / 1e6));
-    return fmt::format("{}", fmt::join(parts, ", "));
-}
-
 std::string fault_text(const api::FaultRow& fault) {
-    using Kind = api::FaultKind;
-    if (fault.kind == Kind::az_cut) return fmt::format("AZ {}: cut off", fault.az);
-    if (fault.kind == Kind::rule) return "rule: " + capture::describe_rule(fault.rule);
-    if (fault.kind == Kind::link)
-        return fmt::format("link {} -> {}: {}", fault.az, fault.to_az, link_text(fault.link));
-
-    std::string what = enum_words(fault.kind);
-    if (constexpr std::string_view prefix = "node "; what.starts_with(prefix)) what.erase(0, prefix.size());
-    if (fault.kind == Kind::disk_slow || fault.kind == Kind::remote_store_slow)
-        what += fmt::format(" by {} ms", fault.disk_delay_ms);
-    return fault.node ? fmt::format("{} {}: {}", json_name(fault.node->kind), fault.node->id, what) : what;
+    return fault.kind == api::FaultKind::rule ? "rule: " + capture::describe_rule(fault.rule)
+                                              : api::fault_message(fault).english();
 }
 
-std::string affected_partitions(const api::Problem& problem) {
-    return fmt::format("{}", fmt::join(local::partition_names(problem.partitions), ", "));
+std::string verdict_words(api::Verdict verdict) {
+    return base::lower_case(api::verdict_text(verdict).english());
 }
 
-std::string certificate_problem_text(const api::Problem& problem, std::string_view what) {
-    if (!problem.node)
-        return fmt::format("The CA certificate {}: 'certificate reset' generates a new one.\n", what);
-    return fmt::format(
-        "The certificate of broker {0} {1}: import another, or 'certificate reset --broker {0}'.\n",
-        problem.node->id, what);
-}
-
-/// Describes the problems that the node and partition lines do not already show.
-std::string problem_text(const api::Problem& problem, const api::ClusterRow& cluster) {
-    api::ServiceStatus service = cluster.features.status(problem.service);
-    switch (problem.kind) {
-    case ProblemKind::no_active_controller:
-        return "No controller is active: no leaders are elected, and brokers serve stale metadata.\n";
-    case ProblemKind::min_isr_unknown:
-        return fmt::format("{} may refuse writes: replicas are out of sync, and min.insync.replicas has not "
-                           "been read. Check the permission DescribeConfigs, or try again.\n",
-                           pluralize(problem.partitions.count, "partition"));
-    case ProblemKind::reassignment_stuck:
-    case ProblemKind::plan_blocked:
-    case ProblemKind::plan_interrupted:
-    case ProblemKind::plan_failed:
-        return reassignment_problem_text(problem);
-    case ProblemKind::restart_due:
-        return "A rolling restart is unfinished: some nodes still use the old listeners or settings. Repeat "
-               "the 'config set --rolling' or 'listeners' command to finish it.\n";
-    case ProblemKind::machine_overloaded:
-        return fmt::format(
-            "The machine is overloaded: nodes waited for the CPU or the disk {} % of the time, so "
-            "requests and failure detection are slower. Stop other programs or reduce the load.\n",
-            problem.total);
-    case ProblemKind::service_unavailable:
-        service.title[0] = static_cast<char>(std::toupper(service.title[0]));
-        return service.title + " is unavailable. The brokers are not affected.\n";
-    case ProblemKind::service_jobs_failing:
-        return fmt::format("Failing {}: {}. Find them with: {}\n", service.jobs, problem.total,
-                           service.list_command);
-    case ProblemKind::volume_full:
-        return fmt::format("The volume of broker {0} is full, so its partitions refuse writes. Run 'broker "
-                           "resize {0} --storage-gib N', shorten the retention, or delete records.\n",
-                           problem.node->id);
-    case ProblemKind::disk_nearly_full:
-        return fmt::format("The disk of broker {} is at least 85 % full. {}, shorten the retention, or "
-                           "delete unused topics.\n",
-                           problem.node->id,
-                           cluster.external
-                               ? "Add storage"
-                               : fmt::format("Run 'broker resize {} --storage-gib N'", problem.node->id));
-    case ProblemKind::access_warning:
-        return "Warning: " + printable(problem.detail) + '\n';
-    case ProblemKind::key_disabled:
-        return fmt::format("Key {} is disabled: nodes with files encrypted by it cannot restart.\n",
-                           problem.total);
-    case ProblemKind::log_unreadable:
-    case ProblemKind::coordinator_damaged:
-        return fmt::format(
-            "The leader cannot read all of {}: its files are damaged. Let another replica lead.\n",
-            affected_partitions(problem));
-    case ProblemKind::hanging_transaction:
-        return fmt::format(
-            "A hanging transaction in {} blocks read_committed consumers. Run 'transaction find-hanging'.\n",
-            affected_partitions(problem));
-    case ProblemKind::certificate_expired:
-        return certificate_problem_text(problem, "has expired");
-    case ProblemKind::certificate_expires:
-        return certificate_problem_text(problem, "expires within a week");
-    case ProblemKind::certificate_misplaced:
-        return certificate_problem_text(problem, "lacks its address");
-    default:
-        return remote_problem_text(problem);
-    }
+std::string applications_line(const api::Summary& summary) {
+    return "Applications: " + api::application_state_text(summary.applications).english() + '\n';
 }
 
 std::string rolling_restart_text(const api::MaintenanceProgress& progress) {
@@ -354,13 +250,12 @@ std::string external_status_text(const ClusterStatus& status, bool lists_partiti
 
     std::string out =
         printable(fmt::format("{}  {}  {}", external.context.empty() ? cluster.cluster_id : external.context,
-                              enum_words(status.summary.verdict), cluster.bootstrap));
-    out += '\n' + connection_text(external) + access_text(cluster) + racks_text(status.rows) +
-           quorum_text(status.rows);
+                              verdict_words(status.summary.verdict), cluster.bootstrap));
+    out += '\n' + connection_text(external) + applications_line(status.summary) + access_text(cluster) +
+           racks_text(status.rows) + quorum_text(status.rows);
     out += online_brokers_text(status) + '\n' + counts_text(status);
 
     if (lists_partitions) out += partitions_text(status.rows);
-    for (const api::Problem& problem : status.problems) out += problem_text(problem, cluster);
     return out + data_age_text(external, now_ms);
 }
 
@@ -414,24 +309,10 @@ std::string remote_tier_text(const api::RowStore& rows) {
 
 } // namespace
 
-std::string remote_problem_text(const api::Problem& problem) {
-    const std::string cause = problem.detail.empty() ? "" : "  " + printable(problem.detail) + '\n';
-
-    if (problem.kind == ProblemKind::remote_store_failing) {
-        return "The remote store is failing: brokers keep their local segments, and consumers of remote "
-               "offsets wait.\n" +
-               cause;
-    }
-    if (problem.kind == ProblemKind::remote_store_slow)
-        return fmt::format("The remote store is slow: each operation takes {} ms longer.\n", problem.total);
-    if (problem.kind != ProblemKind::remote_segment_damaged) return {};
-    return fmt::format(
-        "A remote segment of {} is missing or corrupt. Restore it, or move the consumers past it.\n{}",
-        affected_partitions(problem), cause);
-}
-
 std::string health_line(const api::RowStore& rows) {
-    std::string line = "  " + enum_words(ClusterStatus{rows}.summary.verdict);
+    const bool is_fragile = api::check_best_practices(api::practice_input_of(rows)).has_problems();
+    std::string line =
+        "  " + verdict_words(api::summary_of(rows, api::problems_of(rows), is_fragile).verdict);
     for (const auto& [key, broker] : rows.brokers) {
         const auto condition = api::diagnose_node(rows, {api::NodeKind::broker, broker.id}).condition;
         if (condition != api::NodeCondition::none)
@@ -441,16 +322,17 @@ std::string health_line(const api::RowStore& rows) {
     return printable(line);
 }
 
-std::string status_text(const api::RowStore& rows, bool lists_partitions, std::int64_t now_ms) {
-    const ClusterStatus status{rows};
+std::string status_text(const api::RowStore& rows, const HealthReport& report, bool lists_partitions,
+                        std::int64_t now_ms) {
+    const ClusterStatus status{rows, report.problems, report.summary};
     const api::ClusterRow& cluster = rows.cluster;
     if (cluster.external) return external_status_text(status, lists_partitions, now_ms);
 
     std::string state = enum_words(cluster.state);
-    if (cluster.state == api::ClusterState::running) state += ", " + enum_words(status.summary.verdict);
+    if (cluster.state == api::ClusterState::running) state += ", " + verdict_words(status.summary.verdict);
     std::string out =
         fmt::format("{}  {}  {}\n{}", cluster.name, state, cluster.bootstrap, endpoints_text(cluster));
-    out += access_text(cluster);
+    out += applications_line(status.summary) + access_text(cluster);
 
     for (const auto& [key, az] : rows.azs) out += az_text(rows, az);
     out +=
@@ -461,11 +343,9 @@ std::string status_text(const api::RowStore& rows, bool lists_partitions, std::i
     if (cluster.layout->tiered_storage) out += remote_tier_text(rows);
     if (lists_partitions) out += partitions_text(rows);
 
-    out += losses_text(status.problems);
     if (cluster.maintenance) out += rolling_restart_text(*cluster.maintenance);
     for (const api::BrokerRecovery& recovery : cluster.recoveries)
         out += api::recovery_message(recovery) + '\n';
-    for (const api::Problem& problem : status.problems) out += problem_text(problem, cluster);
     for (const std::string& alarm : cluster.watch.alarms) out += "In ALARM: " + alarm + '\n';
     for (const std::string& warning : cluster.watch.warnings) out += warning + '\n';
 

@@ -309,7 +309,7 @@ void add_reassignment_problems(const RowStore& rows, std::vector<Problem>& probl
     for (const auto& [stuck, partitions] : by_cause) {
         Problem problem{.kind = ProblemKind::reassignment_stuck,
                         .partitions = partitions,
-                        .detail = stuck_text(stuck),
+                        .detail = stuck_text(stuck).english(),
                         .stuck = stuck};
         if (stuck.broker >= 0) problem.node = NodeRef{NodeKind::broker, stuck.broker};
         if (rows.brokers.contains({stuck.broker})) problem.fault = diagnose_node(rows, *problem.node).fault;
@@ -357,8 +357,9 @@ void add_restart_and_key_problems(const ClusterRow& cluster, std::vector<Problem
 
 void add_access_problems(const ClusterRow& cluster, std::vector<Problem>& problems) {
     for (const AccessWarning& warning : access_of(cluster).warnings) {
-        problems.push_back(
-            {.kind = ProblemKind::access_warning, .detail = access_warning_text(warning), .access = warning});
+        problems.push_back({.kind = ProblemKind::access_warning,
+                            .detail = access_warning_text(warning).english(),
+                            .access = warning});
     }
 }
 

@@ -140,40 +140,40 @@ base::Result<> check_plan_ended(const PlanProgress& plan) {
                     needs_user ? "Resume it" : "Wait for it"));
 }
 
-std::string stuck_text(const StuckMove& stuck) {
+Text stuck_text(const StuckMove& stuck) {
     switch (stuck.cause) {
     case StuckCause::no_leader:
-        return "there is no leader to copy from";
+        return Text("there is no leader to copy from");
     case StuckCause::target_offline:
-        return fmt::format("broker {} is offline", stuck.broker);
+        return Text("broker %1 is offline", stuck.broker);
     case StuckCause::target_cut_off:
-        return fmt::format("broker {} cannot reach the leader", stuck.broker);
+        return Text("broker %1 cannot reach the leader", stuck.broker);
     case StuckCause::target_disk_full:
-        return fmt::format("the disk of broker {} is full", stuck.broker);
+        return Text("the disk of broker %1 is full", stuck.broker);
     case StuckCause::throttle_too_low:
-        return fmt::format("producers write faster than the throttle lets broker {} copy", stuck.broker);
+        return Text("producers write faster than the throttle lets broker %1 copy", stuck.broker);
     case StuckCause::no_progress:
         break;
     }
-    return fmt::format("broker {} is not catching up", stuck.broker);
+    return Text("broker %1 is not catching up", stuck.broker);
 }
 
-std::string stuck_advice(const StuckMove& stuck) {
+Text stuck_advice(const StuckMove& stuck) {
     switch (stuck.cause) {
     case StuckCause::no_leader:
-        return "Start a broker that has an in-sync replica.";
+        return Text("Start a broker that has an in-sync replica.");
     case StuckCause::target_offline:
-        return "Start that broker, or cancel the reassignment.";
+        return Text("Start that broker, or cancel the reassignment.");
     case StuckCause::target_cut_off:
-        return "Restore the network, or cancel the reassignment.";
+        return Text("Restore the network, or cancel the reassignment.");
     case StuckCause::target_disk_full:
-        return "Free or add storage, or cancel the reassignment.";
+        return Text("Free or add storage, or cancel the reassignment.");
     case StuckCause::throttle_too_low:
-        return "Raise the throttle.";
+        return Text("Raise the throttle.");
     case StuckCause::no_progress:
         break;
     }
-    return "Raise the replication throttle above the producers' rate, or cancel the reassignment.";
+    return Text("Raise the replication throttle above the producers' rate, or cancel the reassignment.");
 }
 
 void CatchUpWatch::observe(std::optional<std::int64_t> missing, std::int64_t now_ms) {

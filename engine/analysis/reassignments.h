@@ -3,6 +3,7 @@
 // and times are milliseconds since 1970. Pure; any thread. Source: KIP-455; decision 0157.
 
 #include "analysis/partition_state.h"
+#include "api/text.h"
 
 namespace api {
 
@@ -64,9 +65,9 @@ bool are_moves_known(const RowStore& rows);
 base::Result<> check_plan_ended(const PlanProgress& plan);
 
 /// The cause in English, such as "broker 3 is offline".
-std::string stuck_text(const StuckMove& stuck);
+Text stuck_text(const StuckMove& stuck);
 /// The next step in English, as a sentence.
-std::string stuck_advice(const StuckMove& stuck);
+Text stuck_advice(const StuckMove& stuck);
 
 /// Detects a copy that does not catch up. It computes PartitionRow::move_stalled.
 class CatchUpWatch {

@@ -1,23 +1,52 @@
 #include "api/text.h"
 
 #include "base/json/fields.h"
+#include "base/quantity.h"
 #include "base/text.h"
 
 #include <algorithm>
 #include <array>
 #include <climits>
+#include <cstdlib>
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 namespace api {
 
 constexpr auto enum_names(Text::Kind) {
-    return std::array{"verbatim", "message", "list"};
+    return std::array{"verbatim", "message", "list", "name", "number", "bytes", "duration", "time"};
+}
+
+namespace {
+
+std::string plain_value_text(Text::Kind kind, const std::string& digits) {
+    constexpr std::int64_t last_second = 253'402'300'799; // Of the year 9999.
+    const std::int64_t value = std::strtoll(digits.c_str(), nullptr, 10);
+
+    switch (kind) {
+    case Text::Kind::bytes:
+        return base::size_text(static_cast<double>(value));
+    case Text::Kind::duration:
+        return value < 1000 ? digits + " ms" : fmt::format("{:g} s", static_cast<double>(value) / 1000);
+    case Text::Kind::time:
+        return fmt::format("{:%F %R} UTC",
+                           fmt::gmtime(std::clamp<std::time_t>(value / 1000, 0, last_second)));
+    default:
+        return digits;
+    }
+}
+
+} // namespace
+
+Text Text::value_of(Kind kind, std::string_view value) {
+    Text made;
+    made.kind_ = kind;
+    made.source_ = value;
+    return made;
 }
 
 Text Text::verbatim(std::string_view text) {
-    Text made;
-    made.source_ = text;
-    return made;
+    return value_of(Kind::verbatim, text);
 }
 
 Text Text::from_file(std::string_view source) {
@@ -56,12 +85,15 @@ std::string Text::pattern(const Translator& translator) const {
     return singular_.empty() ? source_ : singular_;
 }
 
-std::string Text::translated(const Translator& translator) const {
+std::string Text::translated(const Translator& translator, const Formatter& formatter) const {
     if (kind_ == Kind::verbatim) return source_;
+    if (kind_ != Kind::message && kind_ != Kind::list)
+        return formatter ? formatter(kind_, source_) : plain_value_text(kind_, source_);
 
     std::string out;
     if (kind_ == Kind::list) {
-        for (const Text& part : arguments_) out += (out.empty() ? "" : source_) + part.translated(translator);
+        for (const Text& part : arguments_)
+            out += (out.empty() ? "" : source_) + part.translated(translator, formatter);
         return out;
     }
 
@@ -74,7 +106,7 @@ std::string Text::translated(const Translator& translator) const {
             out += std::to_string(*count_);
             ++i;
         } else if (index < arguments_.size()) {
-            out += arguments_[index].translated(translator);
+            out += arguments_[index].translated(translator, formatter);
             ++i;
         } else {
             out += form[i];

@@ -96,7 +96,7 @@ base::Result<PartitionMove> parse_plan_entry(const base::Json& value, std::size_
 
     PartitionMove move{{topic, *partition}, {}, *from, *to, {}};
     if (const auto refusal = check_replica_list(move.key, move.to))
-        return malformed_plan(refusal_text(*refusal));
+        return malformed_plan(refusal_text(*refusal).english());
 
     if (entry.contains("topic_id")) {
         const auto id = base::Uuid::parse(base::text_at(entry, "topic_id"));
@@ -172,7 +172,8 @@ base::Result<ClusterPlan> parse_plan_file(std::string_view text) {
         if (!move) return move.error();
 
         if (!seen.insert(move->key).second)
-            return malformed_plan(refusal_text({PlanRefusal::Reason::duplicate_partition, move->key}));
+            return malformed_plan(
+                refusal_text({PlanRefusal::Reason::duplicate_partition, move->key}).english());
         plan.moves.push_back(std::move(*move));
     }
     return plan;

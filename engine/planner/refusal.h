@@ -1,8 +1,9 @@
 #pragma once
-// Why a change or a plan is refused, or why a balance left a partition out. It is typed, so that the window
-// can translate it. Values only; any thread. Source: decision 0156.
+// Why a change or a plan is refused, or why a balance left a partition out.
+// Values only; any thread. Source: decision 0156.
 
 #include "api/rows/rows.h"
+#include "api/text.h"
 
 namespace api {
 
@@ -62,7 +63,7 @@ struct PlanRefusal {
     bool operator==(const PlanRefusal&) const = default;
 };
 
-/// Names the partition, the cause and the next step, in English.
-std::string refusal_text(const PlanRefusal& refusal);
+/// Names the partition, the cause and the next step.
+Text refusal_text(const PlanRefusal& refusal);
 
 } // namespace api

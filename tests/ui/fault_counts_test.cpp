@@ -1,11 +1,13 @@
 // All views must show the same counts for a fault: the summary on Home, the chips of the Partitions page, the
 // sidebar, the status bar and the Problems dock.
 
+#include "analysis/text/cluster_text.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/widgets/filter_chip.h"
@@ -111,7 +113,7 @@ private slots:
 
         QTRY_VERIFY2(f.home().contains(u"Under-replicated %1"_s.arg(missing)), qPrintable(f.home()));
         QTRY_VERIFY2(f.home().contains(u"Brokers %1 of 3"_s.arg(online)), qPrintable(f.home()));
-        VERIFY_CONTAINS(f.home(), ui::displayName(f.summary().verdict));
+        VERIFY_CONTAINS(f.home(), ui::translated(api::verdict_text(f.summary().verdict)));
         QCOMPARE(f.tree(), missing == 0 ? QString() : u"⚠ %1"_s.arg(missing));
         if (online < 3) VERIFY_CONTAINS(f.statusLine(), u"%1 of 3 brokers online"_s.arg(online));
 

@@ -216,7 +216,7 @@ private slots:
         QStringList added;
         for (const api::Command& command : f.session().commands()) {
             if (const auto* it = command.get_if<api::AddAcls>())
-                for (const api::Acl& acl : it->acls) added << ui::aclText(acl);
+                for (const api::Acl& acl : it->acls) added << ui::translated(api::acl_sentence(acl));
         }
         QCOMPARE(added.join(u'|'), u"carol may write to topic payments|carol may describe topic payments|"
                                    u"carol may read topic payments|carol may read as group carol"_s);
@@ -536,7 +536,7 @@ private slots:
 
         const auto missing = ui::aclsToAllow(refusal(api::RefusalCause::acl_missing));
         QCOMPARE(missing.size(), std::size_t{1});
-        QCOMPARE(ui::aclText(missing[0]), u"alice may write to topic orders"_s);
+        QCOMPARE(ui::translated(api::acl_sentence(missing[0])), u"alice may write to topic orders"_s);
     }
     void a_denied_lookup_proposes_the_whole_role() {
         api::AccessRefused topic = refusal(api::RefusalCause::acl_missing);
@@ -702,7 +702,7 @@ private slots:
         for (int cause = 0; cause <= int(api::RefusalCause::security_group); ++cause) {
             const api::AccessRefused it = refusal(static_cast<api::RefusalCause>(cause));
             const QByteArray number = QByteArray::number(cause);
-            const QString message = ui::denialMessage(it), remedy = ui::denialRemedy(it);
+            const QString message = ui::denialMessage(it), remedy = ui::translated(api::denial_remedy(it));
             QVERIFY2(!message.isEmpty() && !message.contains(u'%'), number);
             QVERIFY2(remedy.endsWith(u'.') && !remedy.contains(u'%'), number);
         }
@@ -742,7 +742,7 @@ private slots:
         const auto* model = tab->findChild<ui::DataTable*>()->model();
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->index(0, 3).data().toString(), u"6"_s);
-        QVERIFY(showsText(*tab, ui::denialRemedy(refused)));
+        QVERIFY(showsText(*tab, ui::translated(api::denial_remedy(refused))));
 
         named<QPushButton>(*tab, u"quickFix"_s)->click();
         const auto* dialog = page.window()->findChild<ui::AllowDialog*>();
@@ -787,5 +787,7 @@ private:
 };
 
 RIPARIUM_TEST(SecurityPageTest)
+#include "analysis/text/denial_text.h"
 #include "security_page_test.moc"
+#include "ui/core/models/translated.h"
 #include "ui/core/widgets/table_card.h"

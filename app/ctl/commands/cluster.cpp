@@ -107,10 +107,11 @@ int cluster_status(const Invocation& call) {
     int printed = 0;
     if (call.wants_json()) {
         boost::json::object status = local::status_json(cluster.rows(), lists_partitions, now_ms);
-        add_health_json(status, report);
+        add_health_json(status, report, cluster.rows());
         printed = print_json(status);
     } else {
-        printed = print(with_health_report(status_text(cluster.rows(), lists_partitions, now_ms), report));
+        printed = print(status_text(cluster.rows(), report, lists_partitions, now_ms) +
+                        health_report_text(report, cluster.rows()));
     }
 
     if (!call.has("--check") || report.failures.empty()) return printed;

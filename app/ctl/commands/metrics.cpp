@@ -1,4 +1,5 @@
 // ripariumctl metrics, top, clients and alarm ...
+#include "analysis/text/application_text.h"
 #include "api/commands/metadata_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/wire_commands.h"
@@ -189,10 +190,11 @@ std::string clients_table(std::vector<api::Client> clients, std::size_t max_rows
     Table table{"CLIENT",      "HEALTH",  "IN B/S",   "OUT B/S",   "REQUESTS/S", "THROTTLE MS",
                 "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL", "AZ"};
     for (const api::Client& it : clients) {
-        table.row({client_label(it.name), health_label(it.health), format_metric_value(it.bytes_in_rate),
-                   format_metric_value(it.bytes_out_rate), format_metric_value(it.request_rate),
-                   format_metric_value(it.throttle_ms), format_metric_value(it.connections),
-                   it.name.software + ' ' + it.name.version, it.name.listener, it.name.principal, it.rack});
+        table.row({api::client_title(it.name).english(), health_label(it.health),
+                   format_metric_value(it.bytes_in_rate), format_metric_value(it.bytes_out_rate),
+                   format_metric_value(it.request_rate), format_metric_value(it.throttle_ms),
+                   format_metric_value(it.connections), it.name.software + ' ' + it.name.version,
+                   it.name.listener, it.name.principal, it.rack});
     }
     return table.text();
 }
@@ -413,10 +415,11 @@ int clients(const Invocation& call) {
     for (const api::Client& it : response->clients) {
         json::object findings;
         if (it.health.state > api::ClientState::healthy)
-            advice += printable(client_label(it.name) + ' ' + health_cause_text(it.health)) + '\n';
+            advice +=
+                printable(api::client_title(it.name).english() + ": " + health_cause_text(it.health)) + '\n';
         for (const api::ClientFinding& finding : it.findings) {
             findings[base::name_of_enum(client_finding_names, finding.kind)] = advice_for(finding);
-            advice += printable(client_label(it.name) + ' ' + advice_for(finding)) + '\n';
+            advice += printable(api::client_title(it.name).english() + ' ' + advice_for(finding)) + '\n';
         }
 
         all.push_back({{"client_id", it.name.id},

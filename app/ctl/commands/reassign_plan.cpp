@@ -2,6 +2,7 @@
 
 #include "analysis/replica_counts.h"
 #include "analysis/summary.h"
+#include "analysis/text/problem_text.h"
 #include "analysis/what_if.h"
 #include "api/commands/context_commands.h"
 #include "api/rows/internal.h"
@@ -135,7 +136,7 @@ void report_left_out(const std::vector<api::PlanRefusal>& left_out) {
 
     for (const auto& [cause, refusals] : by_cause) {
         report_done(printable(fmt::format("Left out {}: {}", pluralize(std::ssize(refusals), "partition"),
-                                          api::refusal_text(*refusals.back()))));
+                                          api::refusal_text(*refusals.back()).english())));
     }
 }
 
@@ -163,7 +164,7 @@ int print_reassignment_plan(const Invocation& call) {
     }
 
     const auto proposal = api::plan_changes(placement, *changes);
-    if (!proposal) return report_failure(printable(api::refusal_text(proposal.error())));
+    if (!proposal) return report_failure(printable(api::refusal_text(proposal.error()).english()));
 
     report_left_out(proposal->left_out);
     if (call.wants_json()) return print(api::plan_file_text(proposal->plan));
@@ -182,17 +183,16 @@ constexpr std::int64_t max_listed_outcomes = 20;
 struct OutcomeLabel {
     api::Outcome outcome;
     const char* key;
-    const char* text;
 };
 
 constexpr std::array outcome_labels{
-    OutcomeLabel{api::Outcome::offline, "offline", "Offline"},
-    OutcomeLabel{api::Outcome::writes_refused, "writes_refused", "Writes with acks=all are refused"},
-    OutcomeLabel{api::Outcome::stalled, "stalled", "Writes with acks=all time out"},
-    OutcomeLabel{api::Outcome::unknown, "unknown", "Unknown without min.insync.replicas"},
-    OutcomeLabel{api::Outcome::leader_moves, "leader_moves", "Available with a new leader"},
-    OutcomeLabel{api::Outcome::loses_replica, "loses_replica", "Available with fewer replicas"},
-    OutcomeLabel{api::Outcome::untouched, "untouched", "Not affected"},
+    OutcomeLabel{api::Outcome::offline, "offline"},
+    OutcomeLabel{api::Outcome::writes_refused, "writes_refused"},
+    OutcomeLabel{api::Outcome::stalled, "stalled"},
+    OutcomeLabel{api::Outcome::unknown, "unknown"},
+    OutcomeLabel{api::Outcome::leader_moves, "leader_moves"},
+    OutcomeLabel{api::Outcome::loses_replica, "loses_replica"},
+    OutcomeLabel{api::Outcome::untouched, "untouched"},
 };
 
 const OutcomeLabel& outcome_label(api::Outcome outcome) {
@@ -298,7 +298,8 @@ int print_prediction(const api::Loss& loss, const api::WhatIf& prediction) {
     for (const OutcomeLabel& label : outcome_labels) {
         const api::SplitCount count = count_outcomes(prediction, {label.outcome});
         if (count.total() > 0)
-            text += fmt::format("  {}: {}\n", label.text, api::split_count_text(count, "partition"));
+            text += fmt::format("  {}: {}\n", api::outcome_text(label.outcome).english(),
+                                api::split_count_text(count, "partition"));
     }
 
     Table table{"PARTITION", "IN SYNC", "MIN ISR", "OUTCOME"};
@@ -306,7 +307,7 @@ int print_prediction(const api::Loss& loss, const api::WhatIf& prediction) {
     for (const api::PartitionOutcome& partition : prediction.partitions) {
         if (partition.outcome > api::Outcome::unknown || ++failing > max_listed_outcomes) continue;
 
-        const std::string outcome = outcome_label(partition.outcome).text;
+        const std::string outcome = api::outcome_text(partition.outcome).english();
         table.row({fmt::format("{}-{}", partition.key.topic, partition.key.partition),
                    std::to_string(partition.in_sync),
                    partition.needed ? std::to_string(*partition.needed) : "unknown",
@@ -351,7 +352,7 @@ int predict_failure(const Invocation& call) {
 
     // The effect of a worse spread is just what the user wants to see here.
     const auto checked = api::check_plan(api::placement_of(cluster.rows()), *plan, api::SpreadCheck::skipped);
-    if (!checked) return report_failure(printable(api::refusal_text(checked.error())));
+    if (!checked) return report_failure(printable(api::refusal_text(checked.error()).english()));
 
     const api::RowStore rows = api::rows_after(cluster.rows(), *checked);
     if (losses->empty()) return print_all_predictions(call, rows);

@@ -60,7 +60,7 @@ base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
 
 void print_access_warnings(const api::ClusterRow& cluster) {
     for (const api::AccessWarning& warning : api::access_of(cluster).warnings)
-        std::cerr << "Warning: " << printable(api::access_warning_text(warning)) << '\n';
+        std::cerr << "Warning: " << printable(api::access_warning_text(warning).english()) << '\n';
 }
 
 /// Returns the line for the other process.

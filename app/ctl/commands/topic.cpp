@@ -2,6 +2,7 @@
 
 #include "analysis/figures.h"
 #include "analysis/partition_state.h"
+#include "analysis/text/cluster_text.h"
 #include "api/commands/bulk_commands.h"
 #include "api/commands/cleanup_commands.h"
 #include "api/commands/config_commands.h"
@@ -12,7 +13,6 @@
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/commands/schemas_topic_guard.h"
-#include "app/ctl/health_report.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
@@ -363,8 +363,8 @@ TopicConsumers fetch_consumers(const Invocation& call, const BlockingSession& cl
 }
 
 std::string consumers_text(const std::vector<std::string>& groups, bool is_complete) {
-    if (is_complete) return groups.empty() ? "none" : first_names_text(groups);
-    return groups.empty() ? "unknown" : "at least " + first_names_text(groups);
+    if (is_complete) return groups.empty() ? "none" : api::first_names_text(groups).english();
+    return groups.empty() ? "unknown" : "at least " + api::first_names_text(groups).english();
 }
 
 int topic_list(const Invocation& call) {

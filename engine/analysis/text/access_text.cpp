@@ -6,76 +6,26 @@
 #include <span>
 
 namespace api {
+
 namespace {
 
-const char* reach_words(ListenerReach value) {
+Text entry_reach_text(ListenerReach value) {
     switch (value) {
     case ListenerReach::machine:
-        return "this machine";
+        return Text("This machine");
     case ListenerReach::containers:
-        return "this machine and its containers";
+        return Text("This machine and its containers");
     case ListenerReach::network:
         break;
     }
-    return "the network";
+    return Text("The network");
 }
 
-const char* authentication_words(Authentication value) {
-    switch (value) {
-    case Authentication::none:
-        return "without authentication";
-    case Authentication::unsigned_token:
-        return "with any unsigned token";
-    case Authentication::sasl:
-        return "with a SASL login";
-    case Authentication::password:
-        return "with a password";
-    case Authentication::certificate:
-        return "with a client certificate";
-    case Authentication::iam:
-        return "with AWS credentials";
-    case Authentication::token:
-        return "with the token";
-    case Authentication::owner:
-        return "as the cluster's owner";
-    case Authentication::unknown:
-        break;
-    }
-    return "with unknown authentication";
-}
-
-const char* rights_words(Rights value) {
-    switch (value) {
-    case Rights::nothing:
-        return "can use no resource";
-    case Rights::acls:
-        return "can do what the ACLs allow";
-    case Rights::unprotected:
-        return "can use all resources without ACLs, and do what the ACLs allow";
-    case Rights::everything:
-        return "can do everything, including changing ACLs and passwords";
-    case Rights::iam_policies:
-        return "can do what the IAM policies allow";
-    case Rights::schemas:
-        return "can read and change all schemas";
-    case Rights::metrics:
-        return "can read all metrics";
-    case Rights::owner:
-        return "can do everything, including running code";
-    case Rights::unknown:
-        break;
-    }
-    return "have unknown rights";
-}
-
-std::string clients_text(const EntryPoint& entry) {
-    std::string sources = reach_words(entry.reach);
-    if (entry.firewall) sources += fmt::format(" (firewall: {})", fmt::join(*entry.firewall, ", "));
-    if (entry.security_groups)
-        sources += fmt::format(" (security groups: {})", fmt::join(*entry.security_groups, ", "));
-
-    return fmt::format("clients on {}, {}, {}", sources, authentication_words(entry.authentication),
-                       rights_words(entry.rights));
+std::string subjects_text(const AccessWarning& warning) {
+    constexpr std::size_t max_addresses = 6;
+    if (warning.kind == AccessWarningKind::advertised_elsewhere && warning.subjects.size() > max_addresses)
+        return fmt::format("{}, …", fmt::join(std::span(warning.subjects).first(max_addresses), ", "));
+    return fmt::to_string(fmt::join(warning.subjects, ", "));
 }
 
 } // namespace
@@ -86,50 +36,99 @@ std::string entry_point_label(const EntryPoint& entry) {
     return label;
 }
 
-std::string entry_point_text(const EntryPoint& entry) {
-    if (!entry.is_blocked()) return entry_point_label(entry) + ": " + clients_text(entry);
+Text entry_sources_text(const EntryPoint& entry) {
+    if (entry.firewall && entry.firewall->empty()) return Text("Blocked by the firewall");
+    if (entry.is_blocked()) return Text("Blocked by the security groups");
 
-    const bool is_by_firewall = entry.firewall && entry.firewall->empty();
-    return entry_point_label(entry) +
-           (is_by_firewall ? ": blocked by the firewall" : ": blocked by the security groups");
+    std::vector<Text> parts{entry_reach_text(entry.reach)};
+    if (entry.firewall)
+        parts.push_back(Text("firewall: %1", fmt::to_string(fmt::join(*entry.firewall, ", "))));
+    if (entry.security_groups)
+        parts.push_back(Text("security groups: %1", fmt::to_string(fmt::join(*entry.security_groups, ", "))));
+    return Text::join(parts, "; ");
 }
 
-std::string subjects_text(const AccessWarning& warning) {
-    constexpr std::size_t max_addresses = 6;
-    if (warning.kind == AccessWarningKind::advertised_elsewhere && warning.subjects.size() > max_addresses)
-        return fmt::format("{}, …", fmt::join(std::span(warning.subjects).first(max_addresses), ", "));
-    return fmt::to_string(fmt::join(warning.subjects, ", "));
+Text authentication_text(Authentication value) {
+    switch (value) {
+    case Authentication::none:
+        return Text("None");
+    case Authentication::unsigned_token:
+        return Text("Any unsigned token");
+    case Authentication::sasl:
+        return Text("SASL login");
+    case Authentication::password:
+        return Text("Password");
+    case Authentication::certificate:
+        return Text("Client certificate");
+    case Authentication::iam:
+        return Text("AWS credentials");
+    case Authentication::token:
+        return Text("Token");
+    case Authentication::owner:
+        return Text("Owner only");
+    case Authentication::unknown:
+        break;
+    }
+    return Text("Unknown");
 }
 
-std::string access_warning_text(const AccessWarning& warning) {
+Text rights_text(Rights value) {
+    switch (value) {
+    case Rights::nothing:
+        return Text("None");
+    case Rights::acls:
+        return Text("As the ACLs allow");
+    case Rights::unprotected:
+        return Text("As the ACLs allow, and resources without ACLs");
+    case Rights::everything:
+        return Text("All, including ACLs and passwords");
+    case Rights::iam_policies:
+        return Text("As the IAM policies allow");
+    case Rights::schemas:
+        return Text("Read and change schemas");
+    case Rights::metrics:
+        return Text("Read metrics");
+    case Rights::owner:
+        return Text("All, including running code");
+    case Rights::unknown:
+        break;
+    }
+    return Text("Unknown");
+}
+
+Description access_warning_text(const AccessWarning& warning) {
+    const Text subjects = Text::verbatim(subjects_text(warning));
     switch (warning.kind) {
     case AccessWarningKind::authentication_bypassed:
-        return fmt::format("Authentication can be bypassed through {}. To prevent that, enable only the "
-                           "listeners scram, mtls or iam.",
-                           entry_point_text(warning.entry));
+        return {Text("Authentication can be bypassed through %1", entry_point_label(warning.entry)),
+                Text("Disable the listeners without authentication.")};
     case AccessWarningKind::unsigned_tokens:
-        return "OAUTHBEARER accepts unsigned tokens, so any client can log in as any user. "
-               "Set sasl.oauthbearer.jwks.endpoint.url to require signed tokens.";
+        return {Text("OAUTHBEARER accepts unsigned tokens"),
+                Text("Any client can log in as any user. Set sasl.oauthbearer.jwks.endpoint.url.")};
     case AccessWarningKind::advertised_elsewhere:
-        return fmt::format(
-            "The brokers advertise addresses that are not their own: {}. Clients send their records there, "
-            "possibly to another cluster. Unless you forward these addresses to this cluster, remove "
-            "custom.advertised.listeners or correct the container's advertised listeners.",
-            subjects_text(warning));
+        return {Text("The brokers advertise addresses that are not their own"),
+                Text("Clients send their records to %1, which may be another cluster. Check the advertised "
+                     "listeners.",
+                     subjects)};
     case AccessWarningKind::widened:
-        return fmt::format(
-            "Access may be wider than in the previous run, because these settings have changed: {}. If that "
-            "is not intended, restore them in the cluster file or the start options.",
-            subjects_text(warning));
+        return {Text("Access may be wider than in the previous run"),
+                Text("Check these changed settings: %1.", subjects)};
     case AccessWarningKind::placeholder_groups:
-        return fmt::format("The security groups block no client, because they do not exist: {}. To test "
-                           "inbound rules, use groups from 'aws ec2 create-security-group'.",
-                           subjects_text(warning));
+        return {Text("The security groups block no client"),
+                Text("These groups do not exist: %1. Use groups created in EC2.", subjects)};
     case AccessWarningKind::settings_lost:
-        return "The settings of the previous run are lost, because nodes.json was missing or damaged. Check "
-               "the listeners, the firewall and allow.everyone.if.no.acl.found.";
+        return {Text("The settings of the previous run are lost"),
+                Text("Check the listeners, the network rules and the default of ACLs.")};
     }
     return {};
+}
+
+std::string entry_point_text(const EntryPoint& entry) {
+    const std::string sources = entry_point_label(entry) + ": " + entry_sources_text(entry).english();
+    if (entry.is_blocked()) return sources;
+    return fmt::format("{}. Authentication: {}. Rights: {}", sources,
+                       authentication_text(entry.authentication).english(),
+                       rights_text(entry.rights).english());
 }
 
 } // namespace api

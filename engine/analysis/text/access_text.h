@@ -1,18 +1,20 @@
 #pragma once
-// Formats entry points and access warnings for the log and the command line. The window has its own
-// translated texts. Pure; any thread.
+// The words for entry points and access warnings. Pure; any thread.
 
 #include "api/rows/access.h"
+#include "api/text.h"
 
 namespace api {
 
 /// The name in words, such as "schema registry".
 std::string entry_point_label(const EntryPoint& entry);
-/// For example, "scram: clients on the network, with a SASL login, can do what the ACLs allow".
+/// "This machine", "The network; firewall: 10.0.0.0/8".
+Text entry_sources_text(const EntryPoint& entry);
+Text authentication_text(Authentication value);
+Text rights_text(Rights value);
+/// All of these on one line, in English.
 std::string entry_point_text(const EntryPoint& entry);
-/// Returns the cause and the next step.
-std::string access_warning_text(const AccessWarning& warning);
-/// Lists AccessWarning::subjects. A long list of addresses is shortened.
-std::string subjects_text(const AccessWarning& warning);
+
+Description access_warning_text(const AccessWarning& warning);
 
 } // namespace api

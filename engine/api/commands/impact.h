@@ -2,6 +2,8 @@
 // What a command does to its cluster. Every command declares it, and the read-only guard, the confirmation in
 // production and attached sessions decide by it alone. Values only; any thread. Source: decision 0143.
 
+#include "api/text.h"
+
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -66,7 +68,7 @@ Impact destructive(Risk risk, std::size_t count, std::vector<std::string> names 
 /// Returns the distinct names that confirm the impact, sorted. There is at least one.
 std::vector<std::string> names_to_confirm(const Impact& impact, const std::string& cluster_name);
 
-/// Describes a destructive impact in English, such as "This deletes 2 topics with all records."
-std::string impact_text(const Impact& impact);
+/// Describes a destructive impact, such as "This deletes 2 topics with all records."
+Text impact_text(const Impact& impact);
 
 } // namespace api

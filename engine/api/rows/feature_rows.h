@@ -2,6 +2,7 @@
 // The rows that features add to ClusterRow. Only code that knows a feature includes the header of its row.
 // Other code uses ServiceStatus, which is the same for all. Values only; any thread. Source: decision 0121.
 
+#include "api/text.h"
 #include "base/open_variant.h"
 
 #include <cstdint>
@@ -26,9 +27,9 @@ struct ServiceStatus {
     std::string problem{};                        ///< The cause and the next step.
     std::int64_t memory_bytes = 0;                ///< Resident memory of its processes.
     std::map<std::string, std::int32_t> counts{}; ///< By their keys in JSON.
-    std::string jobs{};                           ///< What it runs, such as "connectors".
+    Text unavailable_title{}, failing_title{};    ///< The titles of its two problems.
     std::vector<std::string> failing_jobs{};
-    std::string list_command{}; ///< The command line that lists its jobs.
+    std::string list_command{}; ///< The command of ripariumctl that lists its jobs.
 };
 
 /// A row is a struct with a static `id`, and a function `ServiceStatus status() const`.

@@ -202,7 +202,8 @@ private slots:
 
         const auto proposal = plan(cluster, {change::Balance{}});
         QCOMPARE(proposal->left_out.size(), 1);
-        VERIFY_CONTAINS(refusal_text(proposal->left_out[0]), "fits on broker 1 only after this plan");
+        VERIFY_CONTAINS(refusal_text(proposal->left_out[0]).english(),
+                        "fits on broker 1 only after this plan");
         QCOMPARE(per_broker(balanced(cluster)), (Ids{2, 4}));
         QCOMPARE(per_broker(balanced(balanced(cluster))), (Ids{3, 3}));
     }
@@ -316,7 +317,7 @@ private slots:
         const PartitionKey key = cluster.add("t", {1, 2, 3}).key;
         const change::Drain drain{{3}, {}, true};
 
-        VERIFY_CONTAINS(refusal_text(plan(cluster, {drain}).error()), "in the AZ of broker 3");
+        VERIFY_CONTAINS(refusal_text(plan(cluster, {drain}).error()).english(), "in the AZ of broker 3");
         QCOMPARE(plan(cluster, {change::MoveReplica{key, 3, 4}}).error().broker, std::nullopt);
         QCOMPARE(
             plan(cluster, {change::Drain{{1}}, change::AddBrokers{{"a"}}, change::MoveReplica{key, 3, 5}})
@@ -422,7 +423,7 @@ private slots:
         };
         for (const auto& [impossible, text] : cases) {
             const auto proposal = plan(cluster, {change::Drain{{4}}, impossible});
-            VERIFY_CONTAINS(refusal_text(proposal.error()), text);
+            VERIFY_CONTAINS(refusal_text(proposal.error()).english(), text);
             QCOMPARE(proposal.error().change, 1);
         }
     }

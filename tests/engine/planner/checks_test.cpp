@@ -9,12 +9,12 @@ namespace {
 
 std::string verdict_on(const Placement& placement, const ClusterPlan& plan) {
     const auto checked = check_plan(placement, plan);
-    return checked ? "accepted" : refusal_text(checked.error());
+    return checked ? "accepted" : refusal_text(checked.error()).english();
 }
 
 std::string verdict_on_replicas(const Placement& placement, const Ids& to) {
     const auto refusal = check_move(placement, {.key = {"t", 0}, .to = to});
-    return refusal ? refusal_text(*refusal) : "accepted";
+    return refusal ? refusal_text(*refusal).english() : "accepted";
 }
 
 } // namespace

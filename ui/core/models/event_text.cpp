@@ -1,11 +1,13 @@
 #include "ui/core/models/event_text.h"
 
+#include "analysis/text/cluster_text.h"
 #include "api/documents/ineffective_configs.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -369,15 +371,6 @@ QString faultUndoneMessage(const api::FaultRow& fault) {
     return {};
 }
 
-QString linkText(const api::LinkState& link) {
-    QStringList parts;
-    if (link.cut) parts << EventText::tr("cut");
-    if (link.latency_ms > 0) parts << EventText::tr("+%1 ms").arg(link.latency_ms);
-    if (link.loss > 0) parts << EventText::tr("%1 % loss").arg(link.loss * 100, 0, 'g', 3);
-    if (link.bandwidth > 0) parts << format::byteRate(static_cast<double>(link.bandwidth));
-    return parts.join(QStringLiteral(" · "));
-}
-
 } // namespace
 
 QString eventMessage(const api::Event& event) {
@@ -464,40 +457,11 @@ bool isEventHidden(const api::Event& event) {
 }
 
 QString nodeName(const api::NodeRef& node) {
-    return (node.kind == api::NodeKind::broker ? EventText::tr("Broker %1") : EventText::tr("Controller %1"))
-        .arg(node.id);
+    return translated(api::node_text(node));
 }
 
 QString faultMessage(const api::FaultRow& fault) {
-    const QString node = fault.node ? nodeName(*fault.node) : QString();
-    switch (fault.kind) {
-    case api::FaultKind::node_killed:
-        return EventText::tr("%1 was killed").arg(node);
-    case api::FaultKind::node_stopped:
-        return EventText::tr("%1 was stopped").arg(node);
-    case api::FaultKind::node_frozen:
-        return EventText::tr("%1 is frozen").arg(node);
-    case api::FaultKind::az_cut:
-        return EventText::tr("AZ %1 is cut off").arg(qt(fault.az));
-    case api::FaultKind::link:
-        return EventText::tr("Link AZ %1 → AZ %2: %3")
-            .arg(qt(fault.az), qt(fault.to_az), linkText(fault.link));
-    case api::FaultKind::disk_slow:
-        return EventText::tr("Disk of %1 is slow: +%2 ms").arg(node).arg(fault.disk_delay_ms);
-    case api::FaultKind::disk_full:
-        return EventText::tr("Disk of %1 is full").arg(node);
-    case api::FaultKind::remote_store_slow:
-        return EventText::tr("The remote store is slow: +%1 ms").arg(fault.disk_delay_ms);
-    case api::FaultKind::remote_store_unavailable:
-        return EventText::tr("The remote store is unavailable");
-    case api::FaultKind::power_lost:
-        return EventText::tr("%1 lost power").arg(node);
-    case api::FaultKind::volume_lost:
-        return EventText::tr("%1 lost its volume").arg(node);
-    case api::FaultKind::rule:
-        return ruleText(fault.rule);
-    }
-    return {};
+    return fault.kind == api::FaultKind::rule ? ruleText(fault.rule) : translated(api::fault_message(fault));
 }
 
 QString undoFaultText(const api::FaultRow& fault) {
@@ -575,24 +539,7 @@ QString reasonText(api::IsrChangeReason reason) {
 }
 
 QString reasonText(api::StateReason reason, std::int32_t sessionMs) {
-    switch (reason) {
-    case api::StateReason::unknown:
-    case api::StateReason::started:
-        return {};
-    case api::StateReason::session_expired:
-        return sessionMs > 0
-                   ? EventText::tr("its session expired after %1").arg(format::durationMs(sessionMs))
-                   : EventText::tr("its session expired");
-    case api::StateReason::connection_lost:
-        return EventText::tr("its connection was lost");
-    case api::StateReason::shutting_down:
-        return EventText::tr("it is shutting down");
-    case api::StateReason::caught_up:
-        return EventText::tr("it has caught up with the metadata");
-    case api::StateReason::disk_full:
-        return EventText::tr("its disk is full");
-    }
-    return {};
+    return translated(api::reason_text(reason, sessionMs));
 }
 
 QString brokerList(const std::vector<std::int32_t>& brokers) {

@@ -1,6 +1,8 @@
 #include "ui/core/models/partition_text.h"
 
+#include "analysis/text/cluster_text.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -26,21 +28,13 @@ QString leaderText(const api::PartitionRow& row, const api::RowStore& rows) {
     if (status.condition == api::NodeCondition::none) return {};
     return PartitionText::tr("its leader, broker %1, is %2")
         .arg(row.leader)
-        .arg(nodeConditionLabel(status.condition));
+        .arg(translated(api::node_condition_label(status.condition)));
 }
 
 } // namespace
 
 QString partitionCountText(std::int64_t n, std::int64_t internal) {
-    if (internal > 0 && internal == n) {
-        return PartitionText::tr("%1 internal partition(s)", nullptr, format::plural(n))
-            .arg(format::number(n));
-    }
-
-    const std::int64_t own = n - internal;
-    const QString text =
-        PartitionText::tr("%1 partition(s)", nullptr, format::plural(own)).arg(format::number(own));
-    return internal == 0 ? text : PartitionText::tr("%1 + %2 internal").arg(text, format::number(internal));
+    return translated(api::partition_count_text(n, internal));
 }
 
 QString displayName(PartitionState state) {
@@ -132,7 +126,8 @@ QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, con
     if (all == 1) {
         const auto status = api::diagnose_node(rows, {api::NodeKind::broker, row.replicas.front()});
         if (status.condition != api::NodeCondition::none)
-            return PartitionText::tr("its only replica is %1").arg(nodeConditionLabel(status.condition));
+            return PartitionText::tr("its only replica is %1")
+                .arg(translated(api::node_condition_label(status.condition)));
     }
     return PartitionText::tr("no eligible leader is online");
 }
@@ -159,38 +154,6 @@ QString partitionStateHelp(PartitionState state) {
                                  "min.insync.replicas, or the leader's disk is full. Reads continue.");
     case PartitionState::offline:
         return PartitionText::tr("The partition has no reachable leader, so it cannot be written or read.");
-    }
-    return {};
-}
-
-QString nodeConditionLabel(api::NodeCondition condition) {
-    switch (condition) {
-    case api::NodeCondition::none:
-        return {};
-    case api::NodeCondition::killed:
-        return PartitionText::tr("killed");
-    case api::NodeCondition::stopped:
-        return PartitionText::tr("stopped");
-    case api::NodeCondition::frozen:
-        return PartitionText::tr("frozen");
-    case api::NodeCondition::power_lost:
-        return PartitionText::tr("without power");
-    case api::NodeCondition::volume_lost:
-        return PartitionText::tr("on a lost volume");
-    case api::NodeCondition::cut_off:
-        return PartitionText::tr("isolated with its AZ");
-    case api::NodeCondition::disk_full:
-        return PartitionText::tr("on a full disk");
-    case api::NodeCondition::fenced:
-        return PartitionText::tr("fenced");
-    case api::NodeCondition::offline:
-        return PartitionText::tr("offline");
-    case api::NodeCondition::maintenance:
-        return PartitionText::tr("down for maintenance");
-    case api::NodeCondition::behind:
-        return PartitionText::tr("catching up");
-    case api::NodeCondition::apart:
-        return PartitionText::tr("cut off from its leader");
     }
     return {};
 }

@@ -26,7 +26,4 @@ QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, con
 /// What the state means for producers and consumers; for tooltips.
 QString partitionStateHelp(api::PartitionState state);
 
-/// "killed", "frozen", "isolated with its AZ", "fenced": completes "broker 2 is …".
-QString nodeConditionLabel(api::NodeCondition condition);
-
 } // namespace ui

@@ -3,6 +3,7 @@
 // thread.
 
 #include "analysis/problems.h"
+#include "analysis/text/problem_text.h"
 #include "analysis/what_if.h"
 #include "ui/core/models/application_text.h"
 
@@ -13,31 +14,7 @@
 
 namespace ui {
 
-/// The action behind a problem's link.
-enum class Remedy {
-    undo_fault, ///< Submits LiftFault for Problem::fault.
-    partitions, ///< Opens the Partitions page with a filter.
-    what_if,    ///< Opens the what-if dialog for Problem::node.
-    timeline,
-    dismiss, ///< Submits DismissLosses.
-    restart, ///< Restarts the nodes that still use an old configuration.
-    keys,    ///< Opens the Encryption at rest tab.
-    access,  ///< Opens the Access tab.
-    certificates,
-    transactions,
-    cancel_moves, ///< Rolls back the reassignments that are stuck because of Problem::stuck.
-    plan_throttle,
-    resume_plan,
-    cancel_plan,
-    dismiss_plan,
-    service,      ///< Opens the page of Problem::service.
-    grow_storage, ///< Opens the dialog that grows the storage of Problem::node.
-    storage,      ///< Opens the Storage tab of the only affected topic, or else the Storage page.
-    client,       ///< Selects Problem::client on the Clients page.
-    denied,       ///< Opens the Denied tab.
-    group,        ///< Opens the group that lags, or the list if there are several.
-    create_topic, ///< Opens the dialog that creates the topic that Problem::client misses.
-};
+using api::Remedy;
 struct ProblemLink {
     QString text;
     Remedy remedy;
@@ -51,9 +28,7 @@ struct ProblemText {
 
 /// How the window presents a feature's service outside the feature's own pages. Each member is optional.
 struct ServiceText {
-    QString shortName;   ///< For the status bar.
-    QString unavailable; ///< The title of ProblemKind::service_unavailable.
-    QString (*failingJobs)(int count) = [](int count) { return QString::number(count); };
+    QString shortName; ///< For the status bar.
     QString linkText;
     QString page; ///< The link's destination.
     QStringList path;
@@ -72,10 +47,6 @@ QString serviceTopicWarning(std::string_view topic);
 
 /// `nowMs` is the reference for relative times ("12 s ago"). `rows` supplies the active faults.
 ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint64 nowMs);
-/// The nodes that still need a restart: "Broker 2, Broker 3".
-QString outdatedText(const api::ClusterRow& cluster);
-/// "broker 2 frozen 12 s ago, broker 3 catching up"; empty without causes.
-QString causesText(const std::vector<api::NodeDiagnosis>& causes, qint64 nowMs);
 
 /// "AZ b fails", "broker 2 fails".
 QString lossText(const api::Loss& loss);

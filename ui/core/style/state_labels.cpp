@@ -72,31 +72,6 @@ QString displayName(api::LoadGeneratorState state) {
     return {};
 }
 
-QString displayName(api::Verdict verdict) {
-    switch (verdict) {
-    case api::Verdict::not_running:
-        return Words::tr("Not running");
-    case api::Verdict::healthy:
-        return Words::tr("Healthy");
-    case api::Verdict::maintenance:
-        return Words::tr("Maintenance");
-
-    case api::Verdict::at_risk:
-        return Words::tr("At risk");
-    case api::Verdict::records_lost:
-        return Words::tr("Records lost");
-    case api::Verdict::unknown:
-        return Words::tr("Health unknown");
-    case api::Verdict::no_controller:
-        return Words::tr("No controller");
-    case api::Verdict::writes_refused:
-        return Words::tr("Writes refused");
-    case api::Verdict::offline:
-        return Words::tr("Partitions offline");
-    }
-    return {};
-}
-
 const style::StateColors& stateColors(api::ClusterState state) {
     const style::Colors& c = style::colors();
     switch (state) {

@@ -16,8 +16,6 @@ QString displayName(const api::ClusterRow& cluster);
 QString capitalizedName(const api::ClusterRow& cluster);
 QString displayName(api::NodeState state);
 QString displayName(api::LoadGeneratorState state);
-/// The overall cluster health: "Healthy", "At risk", "Writes refused", "Offline".
-QString displayName(api::Verdict verdict);
 const style::StateColors& stateColors(api::ClusterState state);
 const style::StateColors& stateColors(api::NodeState state);
 const style::StateColors& stateColors(api::LoadGeneratorState state);

@@ -6,7 +6,7 @@
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/count_text.h"
-#include "ui/core/models/reassignment_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/features/canvas/broker_bars.h"
@@ -235,7 +235,8 @@ private:
         if (transfers.stuck > 0) {
             const QString stuck = CanvasText::tr("%n stuck move(s)", nullptr, transfers.stuck);
             broker.notes.push_back(
-                {{stuck + u": "_s + stuckText(transfers.stuckCause), stuck, u"!"_s}, &c.warning});
+                {{stuck + u": "_s + translated(api::stuck_text(transfers.stuckCause)), stuck, u"!"_s},
+                 &c.warning});
         }
 
         if (transfers.incoming > 0) {

@@ -56,9 +56,6 @@ void addConnectorPanes(PaneRegistry& registry) {
 
     serviceText(api::ConnectRow::id) = {
         .shortName = u"Connect"_s,
-        .unavailable = ConnectorsPage::tr("Kafka Connect is unavailable"),
-        .failingJobs =
-            [](int count) { return ConnectorsPage::tr("%n failing connector(s)", nullptr, count); },
         .linkText = ConnectorsPage::tr("Show connectors"),
         .page = u"connectors"_s,
         .path = {u"connectors"_s},

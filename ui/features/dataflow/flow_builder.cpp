@@ -1,10 +1,12 @@
 #include "ui/features/dataflow/flow_builder.h"
 
 #include "analysis/progress.h"
+#include "analysis/text/application_text.h"
 #include "base/topics/service_topics.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 
 #include <QHash>

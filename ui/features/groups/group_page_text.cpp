@@ -1,7 +1,9 @@
 #include "ui/features/groups/group_page_text.h"
 
+#include "analysis/text/application_text.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 

@@ -1,5 +1,6 @@
 #include "ui/features/home/cluster_totals.h"
 
+#include "analysis/text/cluster_text.h"
 #include "api/rows/internal.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
@@ -8,6 +9,7 @@
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 
@@ -189,7 +191,8 @@ void showHealthTotals(StatStrip& strip, const Replay& moment, const std::vector<
     if (isMetadataStale(rows.cluster, moment.timeMs()))
         strip.set(health, ClusterTotals::tr("Stale"), {}, style::Tone::warning);
     else if (isRunning)
-        strip.set(health, displayName(summary.verdict), scope, toneOf(summary.verdict), why.join(u'\n'));
+        strip.set(health, translated(api::verdict_text(summary.verdict)), scope, toneOf(summary.verdict),
+                  why.join(u'\n'));
     else
         strip.set(health, capitalizedName(rows.cluster), {}, stateTone(rows.cluster.state));
 

@@ -1,9 +1,11 @@
 #include "ui/features/inspector/clients_page.h"
 
+#include "analysis/text/application_text.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/features/topics/create_topic_dialog.h"
 
@@ -92,8 +94,8 @@ Line clientLine(const api::Client& it, const api::Reach& reach) {
     health.order = rank;
 
     Line line(RowKey::of(it.name));
-    line[ClientColumn::client] = {clientInstanceTitle(it.name),
-                                  QString::number(rank) + clientInstanceTitle(it.name),
+    line[ClientColumn::client] = {translated(api::client_title(it.name)),
+                                  QString::number(rank) + translated(api::client_title(it.name)),
                                   qt(it.name.id).left(500)};
     line[ClientColumn::health] = health;
     line[ClientColumn::findings] = {findings > 0 ? QString::number(findings) : none, findings};
@@ -212,7 +214,7 @@ void ClientsPage::showDetail() {
     const bool isUnhealthy = health.state > api::ClientState::healthy;
 
     detail_->setHeading(
-        clientInstanceTitle(selected_.name),
+        translated(api::client_title(selected_.name)),
         isUnhealthy
             ? tr("began %1").arg(format::relativeTime(health.since_ms, QDateTime::currentMSecsSinceEpoch()))
             : QString());

@@ -1,8 +1,9 @@
 #include "ui/features/planning/ongoing_moves.h"
 
+#include "analysis/reassignments.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
-#include "ui/core/models/reassignment_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/planning/plan_activity.h"
@@ -60,8 +61,9 @@ private:
                                qint64{move.bytes.value_or(-1)}};
         line[Column::copied] = {move.copied ? format::percent(*move.copied) : format::none,
                                 move.copied.value_or(-1)};
-        line[Column::state] = {.text =
-                                   move.stuck ? tr("stuck: %1").arg(stuckText(*move.stuck)) : tr("copying"),
+        line[Column::state] = {.text = move.stuck
+                                           ? tr("stuck: %1").arg(translated(api::stuck_text(*move.stuck)))
+                                           : tr("copying"),
                                .isBad = move.stuck.has_value()};
         return line;
     }

@@ -1,6 +1,7 @@
 #include "ui/features/planning/plan_goal_dialog.h"
 
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/planning/plan_apply.h"
 #include "ui/features/planning/plan_text.h"
@@ -174,7 +175,7 @@ void PlanGoalDialog::refresh() {
         summary << tr("This includes %n change(s) that you have already planned.", nullptr, earlier);
 
     if (preview && preview->refusal)
-        summary << planRefusalText(*preview->refusal);
+        summary << translated(api::refusal_text(*preview->refusal));
     else if (preview && preview->plan.empty())
         summary << plannedChangeDetail(*preview, preview->draft.size() - 1);
     else if (preview)

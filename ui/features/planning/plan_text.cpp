@@ -1,7 +1,9 @@
 #include "ui/features/planning/plan_text.h"
 
+#include "planner/planner_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -18,8 +20,6 @@ class PlanText {
     Q_DECLARE_TR_FUNCTIONS(ui::PlanText)
 
 public:
-    static QString refusal(const api::PlanRefusal& refusal);
-
     static QString topics(const std::vector<std::string>& names) {
         if (names.empty()) return tr("all topics");
         return names.size() == 1 ? qt(names.front())
@@ -117,98 +117,7 @@ public:
     }
 };
 
-QString PlanText::refusal(const api::PlanRefusal& refusal) {
-    using Reason = api::PlanRefusal::Reason;
-    const QString key = refusal.partition ? partitionName(*refusal.partition) : QString();
-    const QString broker = format::id(refusal.broker.value_or(-1));
-    const QString name = qt(refusal.name);
-    const QString value = format::number(refusal.value);
-    const QString limit = format::number(refusal.limit);
-
-    switch (refusal.reason) {
-    case Reason::unknown_topic:
-        return tr("Topic %1 does not exist.").arg(name);
-    case Reason::unknown_partition:
-        return tr("Partition %1 does not exist.").arg(key);
-    case Reason::unknown_broker:
-        if (key.isEmpty()) return tr("Broker %1 does not exist.").arg(broker);
-        return tr("%1 cannot use broker %2, which does not exist.").arg(key, broker);
-    case Reason::duplicate_partition:
-        return tr("The plan lists %1 twice. Remove one of the entries.").arg(key);
-    case Reason::duplicate_replica:
-        return tr("%1 already has a replica on broker %2.").arg(key, broker);
-    case Reason::no_replicas:
-        if (key.isEmpty()) return tr("The replication factor must be at least 1.");
-        return tr("%1 needs at least one replica.").arg(key);
-    case Reason::not_a_replica:
-        return tr("%1 has no replica on broker %2.").arg(key, broker);
-
-    case Reason::topic_recreated:
-        return tr("The plan is stale: the topic of %1 was re-created. Make a new plan.").arg(key);
-    case Reason::assignment_changed:
-        return tr("The plan is stale: %1 has other replicas now. Make a new plan.").arg(key);
-    case Reason::broker_exists:
-        return tr("The plan is stale: broker %1 already exists. Make a new plan.").arg(broker);
-
-    case Reason::partition_offline:
-        return tr("%1 has no leader to copy from. Start one of its brokers first.").arg(key);
-    case Reason::partition_moving:
-        return tr("%1 is already moving. Wait for that move, or cancel it.").arg(key);
-    case Reason::broker_offline:
-        return tr("%1 cannot use broker %2, which is offline.").arg(key, broker);
-    case Reason::replica_offline:
-        return tr("%1 has a replica on the offline broker %2. Start or drain that broker.").arg(key, broker);
-    case Reason::needs_freed_space:
-        return tr("%1 fits on broker %2 only after this plan has freed space there. Balance again then.")
-            .arg(key, broker);
-    case Reason::leader_out_of_sync:
-        return tr("Broker %1 cannot lead %2 until its replica is in sync.").arg(broker, key);
-    case Reason::size_unknown:
-        return tr("The size of %1 has not been read, so it may not fit on broker %2.").arg(key, broker);
-    case Reason::min_isr_unknown:
-        return tr("%1 cannot lose a replica until its min.insync.replicas has been read.").arg(key);
-
-    case Reason::broker_drained:
-        return tr("%1 cannot use broker %2, which the plan drains.").arg(key, broker);
-    case Reason::too_few_brokers:
-        return tr("Too few brokers for %1: it needs %2, and %3 can be used. Add a broker first.")
-            .arg(key, value, limit);
-    case Reason::below_min_isr:
-        return tr("%1 would have a replication factor of %2. Lower its min.insync.replicas of %3 first.")
-            .arg(key, value, limit);
-    case Reason::worse_az_spread:
-        if (refusal.broker) {
-            return tr("%1 would lose the AZ of broker %2. Add a broker there first. "
-                      "To give up that AZ, stop its brokers and then drain them.")
-                .arg(key, broker);
-        }
-        return tr("%1 would have %2 of its %n replica(s) in AZ %3. It needs a broker in another AZ.", nullptr,
-                  static_cast<int>(refusal.limit))
-            .arg(key, value, name);
-    case Reason::disk_full:
-        return tr("%1 would fill broker %2 to %3 %, and the limit is %4 %. Grow its storage first.")
-            .arg(key, broker, value, limit);
-    case Reason::drops_healthy_replica:
-        return tr("%1 would lose a healthy replica. Move the failing one on broker %2 first.")
-            .arg(key, broker);
-
-    case Reason::not_local:
-        return tr("Only a local cluster can add and remove brokers.");
-    case Reason::broker_not_empty:
-        return tr("Broker %1 cannot be removed while it has a replica of %2.").arg(broker, key);
-    case Reason::last_broker_in_az:
-        return tr("Broker %1 is the last one in AZ %2. Add a broker there first.").arg(broker, name);
-    case Reason::invalid_layout:
-        return tr("The cluster cannot have this layout: %1").arg(name);
-    }
-    return {};
-}
-
 } // namespace
-
-QString planRefusalText(const api::PlanRefusal& refusal) {
-    return PlanText::refusal(refusal);
-}
 
 QString placedBrokerText(const api::Placement::Broker& broker) {
     const QString name = broker.az.empty()
@@ -226,7 +135,8 @@ QString plannedChangeTitle(const PlanDraft& draft, std::size_t index) {
 }
 
 QString plannedChangeDetail(const PlanPreview& preview, std::size_t index) {
-    if (preview.refusal && preview.refusal->change == index) return planRefusalText(*preview.refusal);
+    if (preview.refusal && preview.refusal->change == index)
+        return translated(api::refusal_text(*preview.refusal));
     if (index >= preview.effects.size()) return PlanText::tr("Waits for the refused change above");
     if (preview.draft.fixed && !preview.plan.empty()) return planStepsText(preview);
 
@@ -279,40 +189,21 @@ QString planWarningsText(const PlanPreview& preview, const api::PlanCost& cost) 
 
     if (preview.isReplanned)
         lines << PlanText::tr("The cluster has changed, so the moves were planned again.");
-    if (cost.is_throttle_too_low)
-        lines << PlanText::tr("Producers write faster than this throttle, so the copy would never finish.");
-    if (cost.has_unchecked_disks)
-        lines << PlanText::tr("A broker does not report its free disk space. Check that the replicas fit.");
-
+    for (const api::Text& warning : api::cost_warnings(cost)) lines << translated(warning);
     if (const int count = static_cast<int>(preview.leftOut.size()); count > 0) {
         lines << PlanText::tr("%Ln partition(s) left out. %1", nullptr, count)
-                     .arg(planRefusalText(preview.leftOut.front()));
+                     .arg(translated(api::refusal_text(preview.leftOut.front())));
     }
     return lines.join(u'\n');
 }
 
-QString survivalText(const api::Survival& survival) {
-    if (survival.verdict == api::Survival::Verdict::yes) return {};
-    if (survival.verdict == api::Survival::Verdict::unknown)
-        return PlanText::tr("The cluster does not report enough to tell.");
-
-    const QString lost = survival.broker ? PlanText::tr("broker %1").arg(*survival.broker)
-                                         : PlanText::tr("AZ %1").arg(qt(survival.az));
-    if (survival.loses_quorum)
-        return PlanText::tr("Without %1, the controllers lose their quorum.").arg(lost);
-
-    const int failed = static_cast<int>(survival.failed_partitions);
-    return PlanText::tr("Without %1, writes with acks=all fail in %Ln partition(s).", nullptr, failed)
-        .arg(lost);
-}
-
 QString newRiskText(const api::Survival& now, api::Survival after) {
     if (after.verdict != api::Survival::Verdict::no) return {};
-    if (now.verdict != api::Survival::Verdict::no) return survivalText(after);
+    if (now.verdict != api::Survival::Verdict::no) return translated(api::survival_text(after));
 
     if (now.loses_quorum) after.loses_quorum = false;
     const bool isWorse = after.loses_quorum || after.failed_partitions > now.failed_partitions;
-    return isWorse ? survivalText(after) : QString();
+    return isWorse ? translated(api::survival_text(after)) : QString();
 }
 
 QString planStateText(const api::PlanProgress& progress) {

@@ -5,9 +5,6 @@
 
 namespace ui {
 
-/// The translated form of api::refusal_text().
-QString planRefusalText(const api::PlanRefusal& refusal);
-
 /// "Broker 4 in AZ a", with "(offline)" if it is.
 QString placedBrokerText(const api::Placement::Broker& broker);
 
@@ -22,8 +19,6 @@ QString planStepsText(const PlanPreview& preview);
 QString planCostText(const api::PlanCost& cost);
 /// What the user should know before Apply, one line for each point. It can be empty.
 QString planWarningsText(const PlanPreview& preview, const api::PlanCost& cost);
-/// What the worst loss would cause. Empty if the cluster survives it.
-QString survivalText(const api::Survival& survival);
 /// The same, but empty unless the loss is worse after the plan than it is now.
 QString newRiskText(const api::Survival& now, api::Survival after);
 

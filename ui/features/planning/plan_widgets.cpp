@@ -1,6 +1,8 @@
 #include "ui/features/planning/plan_widgets.h"
 
+#include "planner/planner_text.h"
 #include "ui/core/models/count_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/core/widgets/layouts.h"
@@ -41,8 +43,8 @@ PlanFigure highestCountFigure(const api::PlacementFigures& figures, std::int32_t
 PlanFigure survivalFigure(const api::Survival& survival) {
     if (survival.verdict == api::Survival::Verdict::yes) return {PlanFiguresView::tr("yes"), 0, {}};
     if (survival.verdict == api::Survival::Verdict::no)
-        return {PlanFiguresView::tr("no"), 1, survivalText(survival)};
-    return {format::none, {}, survivalText(survival)};
+        return {PlanFiguresView::tr("no"), 1, translated(api::survival_text(survival))};
+    return {format::none, {}, translated(api::survival_text(survival))};
 }
 
 style::Tone toneOfFigure(const PlanFigure& now, const PlanFigure& after) {
@@ -128,7 +130,7 @@ void PlanFiguresView::setPreview(const PlanPreview* preview) {
     QString note;
     if (preview && !preview->refusal) {
         for (const api::Survival& loss : {preview->figuresAfter.az_loss, preview->figuresAfter.broker_loss})
-            if (loss.verdict == api::Survival::Verdict::no) note = survivalText(loss);
+            if (loss.verdict == api::Survival::Verdict::no) note = translated(api::survival_text(loss));
     }
     setOptionalText(survivalNote_, note);
 }

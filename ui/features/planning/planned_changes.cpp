@@ -1,6 +1,7 @@
 #include "ui/features/planning/planned_changes.h"
 
 #include "ui/core/bridge/replay.h"
+#include "ui/core/models/translated.h"
 #include "ui/features/planning/plan_text.h"
 
 #include <algorithm>
@@ -81,11 +82,11 @@ QString PlannedChanges::moveDisabledReason(const api::PartitionKey& key, std::in
     using Reason = api::PlanRefusal::Reason;
 
     if (const QString reason = lockedReason(); !reason.isEmpty()) return reason;
-    if (from == to) return planRefusalText({Reason::duplicate_replica, key, to});
-    if (isDrained(to)) return planRefusalText({Reason::broker_drained, key, to});
+    if (from == to) return translated(api::refusal_text({Reason::duplicate_replica, key, to}));
+    if (isDrained(to)) return translated(api::refusal_text({Reason::broker_drained, key, to}));
 
     const auto refusal = api::check_replica_move(placement(), key, from, to);
-    return refusal ? planRefusalText(*refusal) : QString();
+    return refusal ? translated(api::refusal_text(*refusal)) : QString();
 }
 
 QString PlannedChanges::leaderDisabledReason(const api::PartitionKey& key, std::int32_t broker) const {
@@ -98,7 +99,7 @@ QString PlannedChanges::leaderDisabledReason(const api::PartitionKey& key, std::
 
     const std::vector<api::PlacementChange> changes{api::change::MakeLeader{key, broker}};
     const auto proposal = api::plan_changes(single, changes);
-    if (!proposal) return planRefusalText(proposal.error());
+    if (!proposal) return translated(api::refusal_text(proposal.error()));
     return proposal->plan.empty() ? tr("Broker %1 is already the leader.").arg(broker) : QString();
 }
 

@@ -2,6 +2,7 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 #include "ui/features/planning/plan_text.h"
 
@@ -66,7 +67,8 @@ QVariant PlannedMovesModel::data(const QModelIndex& index, int role) const {
 
     const api::PlanRefusal& leftOut = preview_->leftOut[row - order_.size()];
     if (column == Column::partition && leftOut.partition) return partitionName(*leftOut.partition);
-    return column == Column::change ? tr("Left out: %1").arg(planRefusalText(leftOut)) : QString();
+    return column == Column::change ? tr("Left out: %1").arg(translated(api::refusal_text(leftOut)))
+                                    : QString();
 }
 
 QString PlannedMovesModel::moveText(const api::PartitionMove& move, Column column) const {

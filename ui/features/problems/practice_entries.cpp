@@ -1,5 +1,7 @@
 #include "ui/features/problems/practice_entries.h"
 
+#include "planner/planner_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 #include "ui/features/planning/planning_actions.h"
 
@@ -13,51 +15,6 @@ using namespace Qt::StringLiterals;
 struct Practices {
     Q_DECLARE_TR_FUNCTIONS(ui::Practices)
 };
-
-ProblemText practiceText(const api::PracticeFinding& finding) {
-    const int topics = static_cast<int>(finding.topics.size());
-    const QString broker = QString::number(finding.broker);
-    const QString found = format::number(finding.found), limit = format::number(finding.limit);
-    const QString comparison =
-        Practices::tr("Broker %1 has %2, and another has %3. Internal topics are not counted.");
-
-    switch (finding.practice) {
-    case api::Practice::replication_factor:
-        return {Practices::tr("The replication factor is %1 in %n topic(s)", nullptr, topics).arg(found),
-                finding.is_problem ? Practices::tr("Partitions go offline whenever a broker restarts.")
-                                   : Practices::tr("Only one copy is left while a broker restarts.")};
-    case api::Practice::min_isr:
-        return {Practices::tr("Min ISR is not below the replication factor in %n topic(s)", nullptr, topics),
-                Practices::tr("Writes with acks=all fail whenever a broker restarts.")};
-    case api::Practice::az_spread:
-        return {Practices::tr("All replicas of a partition are in one AZ in %n topic(s)", nullptr, topics),
-                Practices::tr("The partition goes offline with that AZ.")};
-    case api::Practice::az_min_isr:
-        return {Practices::tr("Too many replicas of a partition share an AZ in %n topic(s)", nullptr, topics),
-                Practices::tr("Writes with acks=all fail without that AZ.")};
-    case api::Practice::az_count:
-        return {Practices::tr("The brokers are in only %n AZ(s)", nullptr, static_cast<int>(finding.found)),
-                Practices::tr("Use three AZs. On Amazon MSK, that needs a new cluster.")};
-    case api::Practice::partitions_per_broker:
-        return {Practices::tr("Broker %1 has too many partitions for its size").arg(broker),
-                Practices::tr("It has %1, including followers, and MSK recommends at most %2. Spread them "
-                              "over more brokers, or use larger ones.")
-                    .arg(found, limit)};
-    case api::Practice::replica_balance:
-        return {Practices::tr("Replicas are skewed"), comparison.arg(broker, found, limit)};
-    case api::Practice::leader_balance:
-        return {Practices::tr("Preferred leaders are skewed"), comparison.arg(broker, found, limit)};
-    case api::Practice::disk_balance:
-        return {Practices::tr("Disk usage is skewed"),
-                comparison.arg(broker, format::bytes(finding.found), format::bytes(finding.limit))};
-    case api::Practice::encryption:
-        return {Practices::tr("This production cluster accepts plaintext connections"),
-                Practices::tr("Enable TLS, and use it for this connection.")};
-    case api::Practice::disk_space:
-        break;
-    }
-    return {};
-}
 
 /// Empty if the window cannot help.
 QString practiceFixLabel(const api::PracticeFinding& finding, const ClusterContext& cluster) {
@@ -103,28 +60,11 @@ void offerPracticeFix(const api::PracticeFinding& finding, ClusterContext& clust
     }
 }
 
-QString uncheckedPracticeText(api::Practice practice) {
-    switch (practice) {
-    case api::Practice::min_isr:
-        return Practices::tr("min ISR (not read for every topic)");
-    case api::Practice::az_spread:
-        return Practices::tr("spread over AZs (a rack is unknown)");
-    case api::Practice::partitions_per_broker:
-        return Practices::tr("partitions per broker (the broker size is unknown)");
-    case api::Practice::disk_space:
-        return Practices::tr("disk space (not reported)");
-    case api::Practice::disk_balance:
-        return Practices::tr("skew of disk usage (a size is unknown)");
-    default:
-        return Practices::tr("skew (a broker is down, or replicas are moving)");
-    }
-}
-
 } // namespace
 
 ProblemEntry practiceEntry(const api::PracticeFinding& finding, ClusterContext& cluster, QWidget* window) {
-    ProblemText text = practiceText(finding);
-    if (!finding.topics.empty()) text.detail.prepend(firstNamesText(finding.topics) + u" · "_s);
+    const api::Description description = api::practice_text(finding);
+    ProblemText text{translated(description.title), translated(description.detail), {}};
 
     const QString label = practiceFixLabel(finding, cluster);
     if (!label.isEmpty()) text.links.push_back({.text = label, .remedy = {}});
@@ -140,7 +80,8 @@ ProblemEntry practiceEntry(const api::PracticeFinding& finding, ClusterContext& 
 
 QString uncheckedPracticesText(const std::vector<api::Practice>& unchecked) {
     QStringList parts;
-    for (const api::Practice practice : unchecked) parts << uncheckedPracticeText(practice);
+    for (const api::Practice practice : unchecked)
+        parts << translated(api::unchecked_practice_text(practice));
     return parts.isEmpty() ? QString()
                            : Practices::tr("Best practices not checked: %1").arg(parts.join(u", "_s));
 }

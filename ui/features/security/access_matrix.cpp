@@ -1,7 +1,9 @@
 #include "ui/features/security/access_matrix.h"
 
+#include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 
@@ -62,7 +64,7 @@ QString verdictReasonText(const api::AccessVerdict& verdict) {
     case api::AccessReason::acl:
         if (!verdict.decided) break;
         return (verdict.allowed ? AccessMatrix::tr("Allowed: %1.") : AccessMatrix::tr("Denied: %1."))
-            .arg(aclText(*verdict.decided));
+            .arg(translated(api::acl_sentence(*verdict.decided)));
     case api::AccessReason::no_match:
         return AccessMatrix::tr("Denied: no ACL allows this operation.");
     case api::AccessReason::no_acl:
@@ -179,14 +181,14 @@ QString AccessMatrix::text(const Cell& cell) const {
     for (std::size_t i = cell.first; i < cell.first + cell.count; ++i) {
         if (verdicts_[i].allowed) allowed.insert(queries_[i].operation);
         if (!verdicts_[i].allowed && verdicts_[i].reason == api::AccessReason::acl)
-            denied << operationText(queries_[i].operation);
+            denied << translated(api::operation_text(queries_[i].operation));
     }
 
     if (allowed.size() == cell.count) return tr("all");
     if (denied.size() == static_cast<qsizetype>(cell.count)) return tr("denied");
 
     for (const api::Operation operation : allowed)
-        if (!isImplied(operation, allowed)) labels << operationText(operation);
+        if (!isImplied(operation, allowed)) labels << translated(api::operation_text(operation));
     if (!denied.isEmpty()) labels << tr("not %1").arg(denied.join(u", "_s));
     if (std::ssize(allowed) + denied.size() == static_cast<qsizetype>(cell.count))
         return tr("all except %1").arg(denied.join(u", "_s));
@@ -197,7 +199,8 @@ QString AccessMatrix::toolTip(const Cell& cell) const {
     if (verdicts_.empty()) return {};
     QStringList lines;
     for (std::size_t i = cell.first; i < cell.first + cell.count; ++i)
-        lines << tr("%1? %2").arg(operationText(queries_[i].operation), verdictText(verdicts_[i]));
+        lines << tr("%1? %2").arg(translated(api::operation_text(queries_[i].operation)),
+                                  verdictText(verdicts_[i]));
     return lines.join(u'\n');
 }
 
@@ -205,7 +208,7 @@ QVariant AccessMatrix::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
 
     if (index.column() == principalColumn) {
-        if (role == Qt::DisplayRole) return principalText(principal(index.row()));
+        if (role == Qt::DisplayRole) return translated(api::principal_label(principal(index.row())));
         return role == Qt::ToolTipRole ? QVariant(qt(principal(index.row()))) : QVariant();
     }
 
@@ -237,7 +240,7 @@ QVariant AccessMatrix::headerData(int section, Qt::Orientation orientation, int 
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     const api::ResourcePattern& pattern = resource(section);
     return std::ranges::count(withoutAcls_, pattern) > 0 ? withoutAclsTitle(pattern.kind)
-                                                         : resourceText(pattern);
+                                                         : translated(api::resource_phrase(pattern));
 }
 
 } // namespace ui

@@ -1,8 +1,10 @@
 #include "ui/features/security/access_test.h"
 
+#include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -106,7 +108,7 @@ void AccessTest::fillOperations() {
         const QSignalBlocker quiet(operation_);
         operation_->clear();
         for (const api::Operation operation : api::operations_of(kind).subspan(1))
-            operation_->addItem(operationText(operation), int(operation));
+            operation_->addItem(translated(api::operation_text(operation)), int(operation));
         operation_->setCurrentIndex(std::max(0, operation_->findData(before)));
     }
 

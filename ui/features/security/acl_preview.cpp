@@ -1,9 +1,11 @@
 #include "ui/features/security/acl_preview.h"
 
+#include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
 #include "api/rows/internal.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/page_parts.h"
 
 #include <algorithm>
@@ -118,12 +120,12 @@ QStringList AclPreview::lockedOutClients(const std::vector<api::ResourcePattern>
 
 void AclPreview::refresh() {
     QStringList lines, open;
-    for (const api::Acl& acl : planned_) lines << u"• "_s + aclText(acl);
+    for (const api::Acl& acl : planned_) lines << u"• "_s + translated(api::acl_sentence(acl));
     setOptionalText(list_, lines.join(u'\n'));
 
     bool opensMore = false;
     for (const api::ResourcePattern& resource : newlyRestricted()) {
-        open << resourceText(resource);
+        open << translated(api::resource_phrase(resource));
         for (const api::Acl& other : *existing_) opensMore |= covers(resource, other.resource);
     }
 

@@ -1,7 +1,9 @@
 #include "ui/features/security/acls_tab.h"
 
+#include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/security/access_matrix.h"
@@ -30,7 +32,7 @@ struct AclRowKey {
 };
 
 RowKey aclRowKey(const api::Acl& acl) {
-    return RowKey::of(AclRowKey{aclText(acl), acl});
+    return RowKey::of(AclRowKey{translated(api::acl_sentence(acl)), acl});
 }
 
 } // namespace
@@ -155,14 +157,15 @@ void AclsTab::show(std::vector<api::Acl> acls) {
     std::vector<Line> lines;
     QStringList principals;
     for (const api::Acl& acl : acls_) {
-        const QString may =
-            acl.allow ? operationText(acl.operation) : tr("deny %1").arg(operationText(acl.operation));
+        const QString may = acl.allow ? translated(api::operation_text(acl.operation))
+                                      : tr("deny %1").arg(translated(api::operation_text(acl.operation)));
         const QString from = acl.host == "*" ? tr("any") : qt(acl.host);
 
         Line line(aclRowKey(acl));
-        line[AclColumn::principal] = {principalText(acl.principal), {}, qt(acl.principal)};
+        line[AclColumn::principal] = {translated(api::principal_label(acl.principal)), {}, qt(acl.principal)};
         line[AclColumn::operation] = {may};
-        line[AclColumn::resource] = {resourceText(acl.resource), {}, aclText(acl)};
+        line[AclColumn::resource] = {
+            translated(api::resource_phrase(acl.resource)), {}, translated(api::acl_sentence(acl))};
         line[AclColumn::host] = {from};
         lines.push_back(std::move(line));
         if (!principals.contains(qt(acl.principal))) principals << qt(acl.principal);
@@ -233,10 +236,10 @@ void AclsTab::remove(const api::Acl& acl) {
                                return other != acl && covers(other.resource, acl.resource);
                            });
 
-        QString message = tr("Removed the ACL “%1”.").arg(aclText(acl));
+        QString message = tr("Removed the ACL “%1”.").arg(translated(api::acl_sentence(acl)));
         if (opens) {
             message += u' ' + tr("It was the last ACL for %1, which is now open to all clients.")
-                                  .arg(resourceText(acl.resource));
+                                  .arg(translated(api::resource_phrase(acl.resource)));
         }
         list_->banner().showMessage(opens ? Banner::Kind::warning : Banner::Kind::info, message, tr("Undo"),
                                     [this, acl] { list_->submit(api::AddAcls{{acl}}, {}); });

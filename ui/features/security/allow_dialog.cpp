@@ -1,7 +1,9 @@
 #include "ui/features/security/allow_dialog.h"
 
+#include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 #include "ui/features/security/acl_preview.h"
 
@@ -70,7 +72,7 @@ void AllowDialog::buildCustomAclFields() {
     const auto operationsOf = [](Type kind) {
         Choice::Items items;
         for (const api::Operation it : api::operations_of(kind))
-            items.emplaceBack(operationText(it), int(it));
+            items.emplaceBack(translated(api::operation_text(it)), int(it));
         return items;
     };
 

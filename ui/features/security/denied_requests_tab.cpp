@@ -1,7 +1,9 @@
 #include "ui/features/security/denied_requests_tab.h"
 
+#include "analysis/text/denial_text.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -101,8 +103,8 @@ DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
     connect(list_, &TableCard::selectionChanged, this, &DeniedRequestsTab::refreshDetail);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (const Refusal* it = refusals_.find(list_->key().name())) {
-            QGuiApplication::clipboard()->setText(
-                u"%1 %2\n%3"_s.arg(it->key, summaryLabel_->text(), denialRemedy(it->event)));
+            QGuiApplication::clipboard()->setText(u"%1 %2\n%3"_s.arg(
+                it->key, summaryLabel_->text(), translated(api::denial_remedy(it->event))));
         }
     });
     connect(&refusals_, &Refusals::changed, this, &DeniedRequestsTab::refresh);
@@ -175,9 +177,9 @@ void DeniedRequestsTab::refresh() {
         line[DeniedRequestColumn::lastSeen] = {format::relativeTime(it.lastMs, now), -it.lastMs,
                                                format::absoluteTime(it.lastMs)};
         line[DeniedRequestColumn::client] = {
-            deniedClientText(it.event).remove(QLatin1StringView("assumed-role/")),
+            translated(api::denied_client_text(it.event)).remove(QLatin1StringView("assumed-role/")),
             {},
-            deniedClientText(it.event)};
+            translated(api::denied_client_text(it.event))};
         line[DeniedRequestColumn::reason] = {it.key, {}, it.key};
         line[DeniedRequestColumn::count] = {format::number(it.times), it.times,
                                             tr("Since %1").arg(format::absoluteTime(it.firstMs))};
@@ -228,7 +230,7 @@ void DeniedRequestsTab::refreshDetail() {
 
     const api::AccessRefused& event = it->event;
     messageLabel_->setText(it->key + u'.');
-    fixLabel_->setText(denialRemedy(event));
+    fixLabel_->setText(translated(api::denial_remedy(event)));
 
     QStringList summaryParts;
     // A controller does not know the broker and the listener through which a forwarded request came.

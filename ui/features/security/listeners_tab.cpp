@@ -1,9 +1,11 @@
 #include "ui/features/security/listeners_tab.h"
 
+#include "analysis/text/problem_text.h"
 #include "api/rows/layout.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/security/listener_form.h"
@@ -100,7 +102,8 @@ QString ListenersTab::consequence() const {
     const api::ListenerPlan& before = cluster_.bridge().cluster().security.plan;
     const api::ListenerPlan& after = form_->plan();
     if (const api::ClusterRow& row = cluster_.bridge().cluster(); after == before && !row.outdated.empty())
-        return tr("The last change is incomplete. Still on the old settings: %1.").arg(outdatedText(row));
+        return tr("The last change is incomplete. Still on the old settings: %1.")
+            .arg(translated(api::outdated_text(row)));
     if (after == before) return tr("Enable or disable listeners to control how clients connect.");
 
     QStringList closed;

@@ -1,7 +1,9 @@
 #include "ui/features/security/users_tab.h"
 
+#include "analysis/text/denial_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
@@ -36,10 +38,10 @@ QStringList aclPhrasesOf(const std::string& principal, const std::vector<api::Ac
 
         const auto& [allows, resource, host] = key;
         QStringList names;
-        for (const api::Operation operation : operations) names << operationText(operation);
+        for (const api::Operation operation : operations) names << translated(api::operation_text(operation));
 
         const QString phrase = (allows ? u"%1: %2"_s : UsersTab::tr("denied on %1: %2"))
-                                   .arg(resourceText(resource), names.join(u", "_s));
+                                   .arg(translated(api::resource_phrase(resource)), names.join(u", "_s));
         phrases << (host == "*" ? phrase : UsersTab::tr("%1 from %2").arg(phrase, qt(host)));
     }
     return phrases;

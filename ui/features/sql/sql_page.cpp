@@ -57,17 +57,15 @@ QString sqlTopicWarning(std::string_view topic) {
 void addSqlPanes(PaneRegistry& registry) {
     flowContributors()[30] = makeSqlFlow;
 
-    serviceText(api::SqlRow::id) = {
-        .shortName = u"SQL"_s,
-        .unavailable = SqlPage::tr("Streaming SQL is unavailable"),
-        .failingJobs = [](int count) { return SqlPage::tr("Failing SQL queries: %1").arg(count); },
-        .linkText = SqlPage::tr("Open the SQL page"),
-        .page = u"sql"_s,
-        .topicAction = SqlPage::tr("Query with SQL"),
-        .topicWarning = sqlTopicWarning,
-        .urlTitle = u"SQL (ksqlDB REST API)"_s,
-        .urlName = u"SQL URL"_s,
-        .componentLogs = SqlPage::tr("The logs of the servers are on the SQL page.")};
+    serviceText(api::SqlRow::id) = {.shortName = u"SQL"_s,
+                                    .linkText = SqlPage::tr("Open the SQL page"),
+                                    .page = u"sql"_s,
+                                    .topicAction = SqlPage::tr("Query with SQL"),
+                                    .topicWarning = sqlTopicWarning,
+                                    .urlTitle = u"SQL (ksqlDB REST API)"_s,
+                                    .urlName = u"SQL URL"_s,
+                                    .componentLogs =
+                                        SqlPage::tr("The logs of the servers are on the SQL page.")};
 
     registry.add(PaneInfo{.id = u"sql"_s,
                           .title = u"SQL"_s,

@@ -1,10 +1,12 @@
 #include "ui/features/timeline/timeline_model.h"
 
+#include "analysis/text/denial_text.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 
@@ -78,7 +80,8 @@ bool areSimilar(const api::Event& a, const api::Event& b) {
             },
             [&](const api::AccessRefused& x) {
                 const auto& y = std::get<api::AccessRefused>(b.body);
-                return x.cause == y.cause && deniedClientText(x) == deniedClientText(y) &&
+                return x.cause == y.cause &&
+                       translated(api::denied_client_text(x)) == translated(api::denied_client_text(y)) &&
                        x.resource == y.resource;
             },
             [](const api::TopicCreated&) { return true; },
@@ -253,7 +256,8 @@ QString TimelineGroup::message() const {
 }
 
 QString TimelineGroup::object() const {
-    if (const auto* refused = std::get_if<api::AccessRefused>(&event.body)) return deniedClientText(*refused);
+    if (const auto* refused = std::get_if<api::AccessRefused>(&event.body))
+        return translated(api::denied_client_text(*refused));
     if (count > 1 && !partitions.empty())
         return Timeline::tr("%1 partition(s)", nullptr, format::plural(count)).arg(format::number(count));
     if (!partitions.empty()) return partitionName(partitions.front());

@@ -1,6 +1,7 @@
 #include "ui/features/topics/topics_model.h"
 
 #include "analysis/figures.h"
+#include "analysis/text/cluster_text.h"
 #include "api/rows/layout.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
@@ -10,6 +11,7 @@
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/models/record_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/favourite_topics.h"
 #include "ui/core/style/format.h"
 #include "ui/features/storage/tier_lines.h"
@@ -248,7 +250,7 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
     case name:
         return row.internal ? tr("Internal topic %1").arg(qt(row.name)) : QString();
     case consumers:
-        if (groups_.contains(row.name)) return firstNamesText(groups_.at(row.name));
+        if (groups_.contains(row.name)) return translated(api::first_names_text(groups_.at(row.name)));
         return dataUnavailableReason(bridge_.cluster(), api::DataKind::groups);
     case records:
         if (!api::is_record_count_upper_bound(bridge_.rows(), row)) return {};

@@ -1,7 +1,9 @@
 #include "ui/shell/sidebar/cluster_switcher.h"
 
+#include "analysis/text/cluster_text.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
@@ -22,7 +24,7 @@ namespace {
 QString switcherState(ClusterContext& cluster) {
     if (isMetadataStale(cluster.bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
         return ClusterSwitcher::tr("Stale");
-    return cluster.isRunning() ? displayName(Health::of(cluster.bridge()).summary().verdict)
+    return cluster.isRunning() ? translated(api::verdict_text(Health::of(cluster.bridge()).summary().verdict))
                                : displayName(cluster.bridge().cluster());
 }
 

@@ -3,11 +3,11 @@
 #include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_selection.h"
+#include "app/ctl/health_report.h"
 #include "app/ctl/layouts.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress_text.h"
 #include "app/ctl/quantities.h"
-#include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "base/json/members.h"
 #include "platform/posix_disk.h"
@@ -94,9 +94,10 @@ int tiered_storage_status(const Invocation& call) {
 
     std::string problem_lines;
     for (const api::Problem& problem : api::problems_of(cluster.rows())) {
-        if (const std::string line = remote_problem_text(problem); !line.empty()) {
+        if (problem.kind >= api::ProblemKind::remote_store_failing &&
+            problem.kind <= api::ProblemKind::remote_segment_damaged) {
             problems.push_back(local::problem_json(problem));
-            problem_lines += line;
+            problem_lines += printable(problem_message(problem, cluster.rows())) + '\n';
         }
     }
 

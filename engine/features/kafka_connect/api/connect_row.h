@@ -34,9 +34,11 @@ struct ConnectRow {
                 .problem = problem,
                 .memory_bytes = memory_bytes,
                 .counts = {{"connect_workers", workers}, {"connectors", connectors}},
-                .jobs = "connectors",
+                .unavailable_title = Text("Kafka Connect is unavailable"),
+                .failing_title =
+                    Text::plural(failing_connectors.size(), "%n failing connector", "%n failing connectors"),
                 .failing_jobs = failing_connectors,
-                .list_command = "ripariumctl connector list"};
+                .list_command = "connector list"};
     }
     bool operator==(const ConnectRow&) const = default;
 };

@@ -35,9 +35,10 @@ struct SqlRow {
                 .problem = problem,
                 .memory_bytes = memory_bytes,
                 .counts = {{"sql_servers", servers}},
-                .jobs = "queries",
+                .unavailable_title = Text("Streaming SQL is unavailable"),
+                .failing_title = Text("Failing SQL queries: %1", failing_queries.size()),
                 .failing_jobs = failing_queries,
-                .list_command = "ripariumctl sql -e 'SHOW QUERIES'"};
+                .list_command = "sql -e 'SHOW QUERIES'"};
     }
     bool operator==(const SqlRow&) const = default;
 };

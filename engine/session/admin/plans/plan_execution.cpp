@@ -291,8 +291,8 @@ void PlanExecution::follow_copy(std::size_t index, const Partition& partition,
     if (watch.catch_up.is_stalled() && !awaited.empty())
         stuck = api::StuckMove{api::StuckCause::no_progress, awaited.front()};
     if (stuck) {
-        block(fmt::format("{} is stuck: {}. {}", move_name(move), api::stuck_text(*stuck),
-                          api::stuck_advice(*stuck)));
+        block(fmt::format("{} is stuck: {}. {}", move_name(move), api::stuck_text(*stuck).english(),
+                          api::stuck_advice(*stuck).english()));
     }
 }
 
@@ -388,9 +388,9 @@ bool PlanExecution::may_start(std::size_t index, const api::Placement& placement
 
     if (refusal->is_temporary()) {
         watches_[index].waits_since_ms.reset();
-        block(api::refusal_text(*refusal));
+        block(api::refusal_text(*refusal).english());
     } else if (has_waited(index, settle_ms)) {
-        skip(index, api::refusal_text(*refusal));
+        skip(index, api::refusal_text(*refusal).english());
     }
     return false;
 }
@@ -460,8 +460,9 @@ void PlanExecution::drain_again(const api::Placement& placement, const std::vect
     const std::vector<api::PlacementChange> drain{
         api::change::Drain{.brokers = leaving, .then_remove = true}};
     const auto proposal = api::plan_changes(placement, drain);
-    if (!proposal && proposal.error().is_temporary()) return block(api::refusal_text(proposal.error()));
-    if (!proposal) return give_up(api::refusal_text(proposal.error()));
+    if (!proposal && proposal.error().is_temporary())
+        return block(api::refusal_text(proposal.error()).english());
+    if (!proposal) return give_up(api::refusal_text(proposal.error()).english());
     if (++extra_drains_ > max_extra_drains)
         return give_up("New partitions keep being placed there. Try again when no topics are being created.");
 

@@ -130,7 +130,7 @@ Awaitable<base::Result<>> prepare_plan(client::ClusterClient& client, PlanRun& r
     auto plan = api::check_plan(placement, command.plan, api::spread_check_of(command.plan));
     if (!plan) {
         co_return base::Error(base::ErrorCategory::refused,
-                              api::refusal_text(plan.error()) + " Nothing was changed.");
+                              api::refusal_text(plan.error()).english() + " Nothing was changed.");
     }
 
     const WantedThrottle wanted(placement, plan->moves, command.limits.throttle);

@@ -237,7 +237,7 @@ void add_derived(json::object& object, const api::PartitionLoss& loss) {
 
 void add_derived(json::object& object, const api::StuckMove& stuck) {
     if (stuck.broker >= 0) object["broker"] = stuck.broker;
-    object["detail"] = api::stuck_text(stuck);
+    object["detail"] = api::stuck_text(stuck).english();
 }
 
 void add_derived(json::object& object, const api::OngoingMove& move) {

@@ -106,7 +106,7 @@ json::object access_json(const api::Access& access) {
     json::array warnings;
     for (const api::AccessWarning& warning : access.warnings) {
         warnings.push_back(
-            {{"kind", json_name(warning.kind)}, {"message", api::access_warning_text(warning)}});
+            {{"kind", json_name(warning.kind)}, {"message", api::access_warning_text(warning).english()}});
     }
 
     return {{"known", true}, {"entry_points", std::move(entry_points)}, {"warnings", std::move(warnings)}};

@@ -92,7 +92,7 @@ base::Result<> AccessService::prepare() {
                                            warning.kind == api::AccessWarningKind::settings_lost;
         if (!is_about_previous_run) continue;
 
-        const std::string line = api::access_warning_text(warning);
+        const std::string line = api::access_warning_text(warning).english();
         logged_.insert(line);
         base::log::warn("security", "{}: {}", cluster_.row.name, line);
     }
@@ -170,7 +170,7 @@ void AccessService::log_changes() {
     }
 
     for (const api::AccessWarning& warning : access.warnings) {
-        if (const std::string line = api::access_warning_text(warning); is_new(line))
+        if (const std::string line = api::access_warning_text(warning).english(); is_new(line))
             base::log::warn("security", "{}: {}", cluster_.row.name, line);
     }
 }

@@ -115,7 +115,7 @@ void TopologyService::remove_broker(api::RequestId request_id, const api::Remove
     const auto proposal = api::plan_changes(api::placement_of(current_rows()), drain);
     if (!proposal) {
         return responder.fail(request_id, base::ErrorCategory::invalid_argument,
-                              api::refusal_text(proposal.error()));
+                              api::refusal_text(proposal.error()).english());
     }
 
     plans_.execute({proposal->plan, {.throttle = command.throttle}}, respond_at_end);

@@ -2,7 +2,7 @@
 
 #include "analysis/access.h"
 #include "analysis/text/access_text.h"
-#include "ui/core/models/access_text.h"
+#include "ui/core/models/translated.h"
 
 #include <algorithm>
 
@@ -38,22 +38,23 @@ void AccessTab::refresh() {
 
     QStringList warnings;
     for (const api::AccessWarning& warning : access.warnings) {
-        const AccessWarningText text = accessWarningText(warning);
-        warnings << text.title + u". "_s + text.detail;
+        const api::Description text = api::access_warning_text(warning);
+        warnings << translated(text.title) + u". "_s + translated(text.detail);
     }
     warnings_->setProblem(warnings.join(u'\n'));
 
     std::vector<Line> lines;
     for (const api::EntryPoint& entry : access.entry_points) {
         const bool isBypass = std::ranges::count(access.warnings, entry, &api::AccessWarning::entry) > 0;
-        const QString sources = entrySourcesText(entry);
-        const QString rights = displayName(entry.is_blocked() ? api::Rights::nothing : entry.rights);
+        const QString sources = translated(api::entry_sources_text(entry));
+        const QString rights =
+            translated(api::rights_text(entry.is_blocked() ? api::Rights::nothing : entry.rights));
 
         Line line(lines.size());
         line[EntryPointColumn::entryPoint] = {.text = qt(api::entry_point_label(entry))};
         line[EntryPointColumn::reachableFrom] = {.text = sources, .toolTip = sources};
-        line[EntryPointColumn::authentication] = {.text = displayName(entry.authentication),
-                                                  .isBad = isBypass};
+        line[EntryPointColumn::authentication] = {
+            .text = translated(api::authentication_text(entry.authentication)), .isBad = isBypass};
         line[EntryPointColumn::rights] = {.text = rights, .toolTip = rights};
         lines.push_back(std::move(line));
     }

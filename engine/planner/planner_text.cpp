@@ -1,0 +1,108 @@
+#include "planner/planner_text.h"
+
+#include "analysis/text/cluster_text.h"
+
+namespace api {
+
+namespace {
+
+Description finding_description(const PracticeFinding& finding) {
+    const int topics = static_cast<int>(finding.topics.size());
+    const std::int32_t broker = finding.broker;
+    const Text found = Text::number(finding.found), limit = Text::number(finding.limit);
+    const auto comparison = [&](const Text& most, const Text& least) {
+        return Text("Broker %1 has %2, and another has %3. Internal topics are not counted.", broker, most,
+                    least);
+    };
+
+    switch (finding.practice) {
+    case Practice::replication_factor:
+        return {Text::plural(topics, "The replication factor is %1 in %n topic",
+                             "The replication factor is %1 in %n topics", found),
+                finding.is_problem ? Text("Partitions go offline whenever a broker restarts.")
+                                   : Text("Only one copy is left while a broker restarts.")};
+    case Practice::min_isr:
+        return {Text::plural(topics, "Min ISR is not below the replication factor in %n topic",
+                             "Min ISR is not below the replication factor in %n topics"),
+                Text("Writes with acks=all fail whenever a broker restarts.")};
+    case Practice::az_spread:
+        return {Text::plural(topics, "All replicas of a partition are in one AZ in %n topic",
+                             "All replicas of a partition are in one AZ in %n topics"),
+                Text("The partition goes offline with that AZ.")};
+    case Practice::az_min_isr:
+        return {Text::plural(topics, "Too many replicas of a partition share an AZ in %n topic",
+                             "Too many replicas of a partition share an AZ in %n topics"),
+                Text("Writes with acks=all fail without that AZ.")};
+    case Practice::az_count:
+        return {
+            Text::plural(finding.found, "The brokers are in only %n AZ", "The brokers are in only %n AZs"),
+            Text("Use three AZs. On Amazon MSK, that needs a new cluster.")};
+    case Practice::partitions_per_broker:
+        return {Text("Broker %1 has too many partitions for its size", broker),
+                Text("It has %1, including followers, and MSK recommends at most %2. Spread them over more "
+                     "brokers, or use larger ones.",
+                     found, limit)};
+    case Practice::replica_balance:
+        return {Text("Replicas are skewed"), comparison(found, limit)};
+    case Practice::leader_balance:
+        return {Text("Preferred leaders are skewed"), comparison(found, limit)};
+    case Practice::disk_balance:
+        return {Text("Disk usage is skewed"),
+                comparison(Text::bytes(finding.found), Text::bytes(finding.limit))};
+    case Practice::encryption:
+        return {Text("This production cluster accepts plaintext connections"),
+                Text("Enable TLS, and use it for this connection.")};
+    case Practice::disk_space:
+        break;
+    }
+    return {};
+}
+
+} // namespace
+
+Description practice_text(const PracticeFinding& finding) {
+    const Description text = finding_description(finding);
+    return {text.title, Text::join({first_names_text(finding.topics), text.detail}, " · ")};
+}
+
+Text unchecked_practice_text(Practice practice) {
+    switch (practice) {
+    case Practice::min_isr:
+        return Text("min ISR (not read for every topic)");
+    case Practice::az_spread:
+        return Text("spread over AZs (a rack is unknown)");
+    case Practice::partitions_per_broker:
+        return Text("partitions per broker (the broker size is unknown)");
+    case Practice::disk_space:
+        return Text("disk space (not reported)");
+    case Practice::disk_balance:
+        return Text("skew of disk usage (a size is unknown)");
+    default:
+        return Text("skew (a broker is down, or replicas are moving)");
+    }
+}
+
+Text survival_text(const Survival& survival) {
+    if (survival.verdict == Survival::Verdict::yes) return {};
+    if (survival.verdict == Survival::Verdict::unknown)
+        return Text("The cluster does not report enough to tell.");
+
+    const Text lost = survival.broker ? Text("broker %1", *survival.broker) : Text("AZ %1", survival.az);
+    if (survival.loses_quorum) return Text("Without %1, the controllers lose their quorum.", lost);
+
+    const int failed = static_cast<int>(survival.failed_partitions);
+    return Text::plural(failed, "Without %1, writes with acks=all fail in %n partition.",
+                        "Without %1, writes with acks=all fail in %n partitions.", lost);
+}
+
+std::vector<Text> cost_warnings(const PlanCost& cost) {
+    std::vector<Text> lines;
+    if (cost.is_throttle_too_low)
+        lines.push_back(Text("Producers write faster than this throttle, so the copy would never finish."));
+    if (cost.has_unchecked_disks)
+        lines.push_back(Text("A broker does not report its free disk space. Check that the replicas fit."));
+
+    return lines;
+}
+
+} // namespace api

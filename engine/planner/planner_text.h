@@ -1,0 +1,19 @@
+#pragma once
+// The words for best practices and for the figures of a plan. Pure; any thread.
+
+#include "api/text.h"
+#include "planner/best_practices.h"
+#include "planner/plan_figures.h"
+
+namespace api {
+
+Description practice_text(const PracticeFinding& finding);
+/// "disk space (not reported)".
+Text unchecked_practice_text(Practice practice);
+
+/// What the worst loss would cause. Empty if the cluster survives it.
+Text survival_text(const Survival& survival);
+/// What the user should know before the plan runs.
+std::vector<Text> cost_warnings(const PlanCost& cost);
+
+} // namespace api
