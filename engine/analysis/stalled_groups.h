@@ -6,7 +6,7 @@
 
 #include "analysis/reach.h"
 #include "api/commands/group_commands.h"
-#include "api/commands/metric_commands.h"
+#include "api/commands/wire_commands.h"
 #include "api/rows/row_store.h"
 #include <array>
 #include <set>

@@ -31,7 +31,7 @@ ClientHealthText client_health_text(const ClientHealth& health) {
         // The caller names the client, so the message names only who it is to the broker.
         denial.client_id.clear();
         if (!denial.principal.empty()) denial.host = denial.principal;
-        return {Text("Denied"), denial_message(denial), translated(denial_remedy(*health.denial))};
+        return {Text("Denied"), denial_message(denial), denial_remedy(*health.denial)};
     }
     case ClientCause::errors:
         if (health.misses_topic()) return missing_topic_text(health);

@@ -3,6 +3,7 @@
 #include "analysis/text/access_text.h"
 #include "analysis/text/application_text.h"
 #include "analysis/text/cluster_text.h"
+#include "api/rows/layout.h"
 
 namespace api {
 
@@ -192,7 +193,7 @@ Description describe_partition_problem(const Problem& problem, std::int64_t now_
         if (set.needed && set.in_sync && *set.in_sync >= *set.needed) {
             detail.push_back(Text("a disk or a volume is full"));
         } else if (set.needed && set.in_sync) {
-            detail << Text("min.insync.replicas is %1, %2 in sync", *set.needed, *set.in_sync);
+            detail.push_back(Text("min.insync.replicas is %1, %2 in sync", *set.needed, *set.in_sync));
         } else {
             detail.push_back(Text("fewer replicas are in sync than min.insync.replicas"));
         }
