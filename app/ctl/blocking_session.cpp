@@ -1,6 +1,5 @@
 #include "app/ctl/blocking_session.h"
 
-#include "api/commands/bulk_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/context_commands.h"
 #include "api/commands/resource_commands.h"
@@ -34,10 +33,8 @@ std::set<std::string> no_effect_warnings(const api::Command& command) {
         for (const auto& [key, value] : alter->changes)
             if (value) check(key, alter->at_start ? api::ConfigUse::at_start : api::ConfigUse::dynamic);
     }
-    if (const auto* create = command.get_if<api::CreateTopic>())
-        for (const auto& [key, value] : create->configs) check(key);
     if (const auto* create = command.get_if<api::CreateTopics>()) {
-        for (const api::CreateTopic& topic : create->topics)
+        for (const api::NewTopic& topic : create->topics)
             for (const auto& [key, value] : topic.configs) check(key);
     }
     if (const auto* plan = command.get_if<api::PlanResources>(); plan && plan->resources.topics) {

@@ -7,6 +7,6 @@
 namespace ctl {
 
 /// Parses NAME[:PARTITIONS[:REPLICAS]]. Omitted counts use the cluster's defaults.
-base::Result<api::CreateTopic> parse_topic_spec(const std::string& text);
+base::Result<api::NewTopic> parse_topic_spec(const std::string& text);
 
 } // namespace ctl

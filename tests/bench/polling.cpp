@@ -85,7 +85,8 @@ void populate(const Settings& settings) {
     };
 
     for (int i = 0; i < settings.topics; ++i) {
-        require_done(watch.ask(api::CreateTopic{topic_name(i), partitions_per_topic, 3, {}}));
+        require_done(
+            watch.ask(api::CreateTopics{{api::NewTopic{topic_name(i), partitions_per_topic, 3, {}}}}));
         require_done(watch.ask(api::AwaitTopic{topic_name(i)}));
     }
 

@@ -44,7 +44,7 @@ std::vector<ui::RecordsTab*> open_tabs(ui::MainWindow& window, ui::ClusterContex
     ui::SessionBridge& bridge = cluster.bridge();
     for (int tab = 0; tab < tab_count; ++tab) {
         const std::string topic = topic_name(tab).toStdString();
-        bridge.submit(api::CreateTopic{.name = topic, .partitions = 1});
+        bridge.submit(api::CreateTopics{{api::NewTopic{.name = topic, .partitions = 1}}});
         wait_for("topic", [&] { return bridge.topics().contains({topic}); });
 
         const bool is_tailed = tab >= tab_count - 2;

@@ -119,7 +119,7 @@ void Supervisor::deleteSurplus(ui::ClusterContext& cluster) {
     for (const auto& [key, row] : topics) {
         if (tooMany == 0) break;
         if (row.internal || key.name.starts_with("soak")) continue;
-        cluster.bridge().submit(api::DeleteTopic{key.name});
+        cluster.bridge().submit(api::DeleteTopics{{key.name}});
         --tooMany;
     }
 

@@ -92,8 +92,8 @@ void ChangingCluster::changeRows(ui::ClusterContext& cluster) {
         break;
     case 1:
         if (!topics.empty()) {
-            cluster.bridge().submit(api::DeleteTopic{
-                std::next(topics.begin(), monkey_.randomBelow(int(topics.size())))->first.name});
+            cluster.bridge().submit(api::DeleteTopics{
+                {std::next(topics.begin(), monkey_.randomBelow(int(topics.size())))->first.name}});
         }
         break;
     case 2:

@@ -110,7 +110,7 @@ private:
 
     void startService(const std::string& topic, int partitions, const std::string& producer,
                       std::int64_t rate, const std::string& group, int members) {
-        execute(api::CreateTopic{.name = topic, .partitions = partitions});
+        execute(api::CreateTopics{{api::NewTopic{.name = topic, .partitions = partitions}}});
         execute(api::StartLoadGenerators{producer, api::ProducerPlan{.topic = topic, .rate = rate}, 1});
         execute(
             api::StartLoadGenerators{group, api::ConsumerPlan{.group = group, .topics = {topic}}, members});

@@ -162,11 +162,11 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
         start(*begin);
     } else if (command.is<api::StopCluster>()) {
         stop();
-    } else if (const auto* create = command.get_if<api::CreateTopic>()) {
-        overrides_[create->name] = create->configs;
-        add_topic(create->name, create->partitions, 0);
-    } else if (const auto* gone = command.get_if<api::DeleteTopic>()) {
-        delete_topic(gone->name);
+    } else if (const auto* create = command.get_if<api::CreateTopics>()) {
+        overrides_[create->topics[0].name] = create->topics[0].configs;
+        add_topic(create->topics[0].name, create->topics[0].partitions, 0);
+    } else if (const auto* gone = command.get_if<api::DeleteTopics>()) {
+        delete_topic(gone->names[0]);
     } else if (command.is<api::ListTemplates>()) {
         return feed_.respond(request_id, api::TemplatesResponse{{}, serde::built_in_templates(), {}});
     } else if (command.is<api::DescribeLayout>()) {

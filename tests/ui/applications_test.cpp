@@ -81,7 +81,7 @@ private slots:
 
         load->click();
         f.settle();
-        const auto topics = f.sent<api::CreateTopic>();
+        const auto topics = f.sent<api::CreateTopics>();
         QCOMPARE(topics.size(), std::size_t{1});
         QCOMPARE(topics[0].name, std::string("orders"));
 
@@ -131,7 +131,7 @@ private slots:
         for (const auto& [id, action] : {std::pair(1, kill), std::pair(2, stop), std::pair(2, forget)})
             f.cluster.bridge().submit(api::ControlLoadGenerator{id, action});
         load();
-        QCOMPARE(f.sent<api::CreateTopic>().size(), 1U);
+        QCOMPARE(f.sent<api::CreateTopics>().size(), 1U);
         QCOMPARE(generators.size(), 2U);
         for (const auto& [key, row] : generators) QCOMPARE(row.state, LoadGeneratorState::running);
     }

@@ -22,7 +22,7 @@ struct FrameFixture : rig::Context {
         dialog.form().require(name, u"Enter a name."_s);
         dialog.form().setHint(name, u"Any topic."_s);
         dialog.setSubmit(
-            u"Go"_s, [this] { dialog.run(*cluster, api::DeleteTopic{name->text().toStdString()}); }, kind);
+            u"Go"_s, [this] { dialog.run(*cluster, api::DeleteTopics{{name->text().toStdString()}}); }, kind);
         rig::bringToFront(dialog, name);
     }
     QString label(const char* id) const { return dialog.findChild<QLabel*>(QLatin1StringView(id))->text(); }
@@ -62,7 +62,7 @@ private slots:
         FrameFixture f;
         QTest::keyClick(f.name, Qt::Key_Return);
         QCOMPARE(f.name->accessibleDescription(), u"Enter a name."_s);
-        VERIFY_EMPTY(f.sent<api::DeleteTopic>());
+        VERIFY_EMPTY(f.sent<api::DeleteTopics>());
     }
     void the_rule_of_a_hidden_field_does_not_apply() {
         FrameFixture f;
@@ -75,12 +75,12 @@ private slots:
         f.name->setText(u"orders"_s);
 
         for (int press = 0; press < 2; ++press) QTest::keyClick(f.name, Qt::Key_Return);
-        QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
+        QCOMPARE(f.sent<api::DeleteTopics>().size(), 1U);
         QVERIFY(f.dialog.isBusy());
         QVERIFY(!f.dialog.submitButton()->isEnabled());
 
         const int height = f.dialog.height();
-        f.answer(f.sent<api::DeleteTopic>()[0].first,
+        f.answer(f.sent<api::DeleteTopics>()[0].first,
                  api::Failed{kafka::ErrorCode::invalid_request, "Not so."});
         QVERIFY(f.dialog.isVisible());
         VERIFY_STARTS_WITH(f.label("dialogError"), u"Not so"_s);
@@ -90,7 +90,7 @@ private slots:
         VERIFY_EMPTY(f.label("dialogError"));
 
         QTest::keyClick(f.name, Qt::Key_Return);
-        f.answer(f.sent<api::DeleteTopic>().at(1).first, api::Done{});
+        f.answer(f.sent<api::DeleteTopics>().at(1).first, api::Done{});
         QVERIFY(!f.dialog.isVisible());
         QCOMPARE(f.dialog.result(), QDialog::Accepted);
     }
@@ -101,11 +101,11 @@ private slots:
         QTest::keyClick(f.name, Qt::Key_Return);
         f.dialog.submitButton()->setFocus();
         QTest::keyClick(f.dialog.submitButton(), Qt::Key_Return);
-        VERIFY_EMPTY(f.sent<api::DeleteTopic>());
+        VERIFY_EMPTY(f.sent<api::DeleteTopics>());
         QVERIFY(f.dialog.isVisible());
 
         QTest::keyClick(f.dialog.submitButton(), Qt::Key_Space);
-        QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
+        QCOMPARE(f.sent<api::DeleteTopics>().size(), 1U);
     }
     void tab_reaches_the_buttons_after_the_fields_and_enter_presses_the_focused_one() {
         FrameFixture f;
@@ -114,7 +114,7 @@ private slots:
         QVERIFY(qobject_cast<QDialogButtonBox*>(f.dialog.focusWidget()->parent()));
         f.dialog.dismissButton()->setFocus();
         QTest::keyClick(f.dialog.dismissButton(), Qt::Key_Return);
-        VERIFY_EMPTY(f.sent<api::DeleteTopic>());
+        VERIFY_EMPTY(f.sent<api::DeleteTopics>());
         QVERIFY(!f.dialog.isVisible());
     }
     void enter_does_not_press_the_button_to_which_it_moved_the_focus() {

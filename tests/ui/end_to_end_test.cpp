@@ -132,7 +132,7 @@ private slots:
         QVERIFY(cluster);
 
         ui::SessionBridge& bridge = cluster->bridge();
-        bridge.submit(api::CreateTopic{.name = "orders", .partitions = 3});
+        bridge.submit(api::CreateTopics{{api::NewTopic{.name = "orders", .partitions = 3}}});
         QTRY_VERIFY_WITH_TIMEOUT(bridge.topics().contains({"orders"}), timeout_ms);
 
         bridge.submit(api::StartLoadGenerators{

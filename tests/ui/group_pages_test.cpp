@@ -456,12 +456,12 @@ private slots:
         rig.respondWith({emptyGroup()});
 
         rig::button(page, u"Delete…"_s)->click();
-        VERIFY_EMPTY(rig.sent<api::DeleteGroup>());
+        VERIFY_EMPTY(rig.sent<api::DeleteGroups>());
         auto* dialog = page.findChild<QDialog*>();
         QVERIFY(dialog);
 
         rig::button(*dialog, u"Delete group"_s)->click();
-        const auto sent = rig.sent<api::DeleteGroup>();
+        const auto sent = rig.sent<api::DeleteGroups>();
         QCOMPARE(sent.size(), std::size_t{1});
 
         rig.answer(sent[0].first, api::Done{});

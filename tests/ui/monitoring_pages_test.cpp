@@ -382,7 +382,7 @@ private slots:
         f.press("showDenied");
         QVERIFY(f.find<QWidget>("refusals")->isVisible());
 
-        f.cluster.bridge().submit(api::DeleteTopic{"restricted"});
+        f.cluster.bridge().submit(api::DeleteTopics{{"restricted"}});
         f.cluster.go(u"home"_s);
         QTRY_VERIFY(!banner->isVisible());
     }

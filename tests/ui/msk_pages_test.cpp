@@ -314,7 +314,7 @@ private slots:
 
     void a_mapping_fails_is_repaired_and_is_deleted() {
         ui::ClusterContext* cluster = window_->currentCluster();
-        cluster->bridge().submit(api::CreateTopic{.name = "orders"});
+        cluster->bridge().submit(api::CreateTopics{{api::NewTopic{.name = "orders"}}});
         QVERIFY(soon([&] { return cluster->bridge().topics().contains({"orders"}); }));
 
         cluster->go(u"pipelines"_s);

@@ -73,7 +73,7 @@ private slots:
         SelectedTopics f;
         f.pane.deleteSelected();
         f.confirm();
-        const auto sent = f.sent<api::DeleteTopic>();
+        const auto sent = f.sent<api::DeleteTopics>();
         QCOMPARE(sent.size(), std::size_t{2});
 
         f.answer(sent[0].first, api::Failed{base::ErrorCategory::aborted, "Not today."});
@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(f.result(1), u"Done"_s);
 
         f.confirm();
-        const auto all = f.sent<api::DeleteTopic>();
+        const auto all = f.sent<api::DeleteTopics>();
         QCOMPARE(all.size(), std::size_t{3});
         QCOMPARE(all.back().second.name, std::string("empty"));
     }
@@ -95,7 +95,7 @@ private slots:
 
         f.confirm();
 
-        const auto sent = f.sent<api::DeleteTopic>();
+        const auto sent = f.sent<api::DeleteTopics>();
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.name, std::string("empty"));
     }
@@ -121,7 +121,7 @@ private slots:
         f.dialog()->reject();
         QVERIFY(f.dialog()->isVisible());
 
-        for (const auto& request : f.sent<api::DeleteTopic>()) f.answer(request.first, api::Done{});
+        for (const auto& request : f.sent<api::DeleteTopics>()) f.answer(request.first, api::Done{});
         QCOMPARE(f.result(1), u"Done"_s);
     }
     void a_single_recreated_topic_is_not_deleted() {
@@ -135,7 +135,7 @@ private slots:
 
         dialog->submit();
 
-        QCOMPARE(f.sent<api::DeleteTopic>().size(), std::size_t{0});
+        QCOMPARE(f.sent<api::DeleteTopics>().size(), std::size_t{0});
     }
     void an_internal_topic_is_not_configured_with_others() {
         SelectedTopics f;

@@ -68,13 +68,13 @@ private slots:
 
         dialog.findChild<QSpinBox*>()->setValue(12);
         QTest::keyClick(name, Qt::Key_Return);
-        const auto sent = context.sent<api::CreateTopic>();
+        const auto sent = context.sent<api::CreateTopics>();
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.name, std::string("orders-2"));
         QCOMPARE(sent[0].second.partitions, 12);
 
         // The cluster has not told its default, which could be compact.
-        const decltype(api::CreateTopic::configs) shownPolicy{{"cleanup.policy", "delete"}};
+        const decltype(api::NewTopic::configs) shownPolicy{{"cleanup.policy", "delete"}};
         QCOMPARE(sent[0].second.configs, shownPolicy);
 
         context.answer(sent[0].first, api::Done{});
@@ -158,7 +158,7 @@ private slots:
         dialog.findChild<QLineEdit*>()->setText(QStringLiteral("fresh"));
         QTest::mouseClick(button(dialog, QStringLiteral("Create topic")), Qt::LeftButton);
         context.answer(
-            context.sent<api::CreateTopic>()[0].first,
+            context.sent<api::CreateTopics>()[0].first,
             api::Failed{kafka::ErrorCode::invalid_partitions, "Too many partitions for this cluster."});
 
         QVERIFY(dialog.isVisible());
@@ -188,7 +188,7 @@ private slots:
         QVERIFY(remove->isEnabled());
 
         QTest::keyClick(dialog.findChild<QLineEdit*>(), Qt::Key_Return);
-        QCOMPARE(context.sent<api::DeleteTopic>()[0].second.name, std::string("orders"));
+        QCOMPARE(context.sent<api::DeleteTopics>()[0].second.name, std::string("orders"));
     }
     void a_topic_without_records_is_deleted_without_typing() {
         Context context;
@@ -196,7 +196,7 @@ private slots:
                                                  context.cluster->bridge().topics().at({"empty"}), nullptr);
         QVERIFY(!dialog.findChild<QLineEdit*>());
         QTest::mouseClick(button(dialog, QStringLiteral("Delete topic")), Qt::LeftButton);
-        QCOMPARE(context.sent<api::DeleteTopic>().size(), std::size_t{1});
+        QCOMPARE(context.sent<api::DeleteTopics>().size(), std::size_t{1});
     }
     void the_topics_page_filters_opens_and_explains_why_create_is_disabled() {
         Context context;
@@ -362,7 +362,7 @@ private slots:
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("60000"));
 
         button(*dialog, QStringLiteral("Create topic"))->click(); // The focus does not move.
-        QCOMPARE(context.sent<api::CreateTopic>().at(0).second.configs.at("segment.ms"), "60000");
+        QCOMPARE(context.sent<api::CreateTopics>().at(0).second.configs.at("segment.ms"), "60000");
     }
 
 private:

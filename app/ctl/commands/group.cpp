@@ -1,7 +1,8 @@
 // ripariumctl group list, describe, delete and delete-offsets.
 
 #include "analysis/progress.h"
-#include "api/commands/bulk_commands.h"
+#include "api/commands/group_commands.h"
+#include "api/commands/topic_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/output.h"
@@ -270,7 +271,7 @@ int group_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
 
-    const api::DeleteGroups command{call.arguments};
+    const api::DeleteGroups command{.ids = call.arguments, .reports_each = true};
     if (!confirm(call, fmt::format("Delete {} and the committed offsets?", fmt::join(call.arguments, ", ")),
                  {command.impact()}))
         return exit_failed;

@@ -15,7 +15,6 @@
 #include "platform/descriptor.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
-#include "session/admin/permissions.h"
 
 #include <cstring>
 #include <fmt/format.h>
@@ -236,7 +235,7 @@ public:
             client_.wait(client::produce_idempotent(*client_, std::move(records), producer_));
         records_written_ += done.written;
         if (!done.failure) return true;
-        base::Error error = admin::with_needed_permission(typeid(api::ProduceRecords), *done.failure);
+        base::Error error = api::ProduceRecords::permissions.explain(*done.failure);
         if (error.detail.ends_with('.')) error.detail.pop_back();
         error.detail += records_written_ == 0
                             ? ". Nothing was acknowledged."

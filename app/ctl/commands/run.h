@@ -19,7 +19,7 @@ struct TemporaryCluster {
     ServeOptions serve_options;
     std::filesystem::path folder;    ///< Temporary folder for everything that the cluster writes.
     api::ClusterResources resources; ///< Those of --file.
-    std::vector<api::CreateTopic> topics;
+    std::vector<api::NewTopic> topics;
     std::optional<ClusterAccountOptions> aws;
     std::string unreported_client{}; ///< As in local::EmbeddedOptions.
 };

@@ -47,14 +47,13 @@ base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
     if (runner.cluster().security.plan != api::ListenerPlan())
         if (const auto written = write_client_configs(runner, plan.resources); !written) return written;
 
-    for (const api::CreateTopic& topic : plan.topics) {
-        if (const auto created = runner.execute(topic); !created) {
+    for (const api::NewTopic& topic : plan.topics) {
+        if (const auto created = runner.execute(api::CreateTopics{{topic}}); !created) {
             return base::Error(created.error(),
                                fmt::format("topic {}: {}", topic.name, created.error().detail));
         }
     }
-    for (const api::CreateTopic& topic : plan.topics)
-        if (const auto ready = runner.execute(api::AwaitTopic{topic.name}); !ready) return ready;
+
     return {};
 }
 

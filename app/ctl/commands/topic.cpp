@@ -3,12 +3,12 @@
 #include "analysis/figures.h"
 #include "analysis/partition_state.h"
 #include "analysis/text/cluster_text.h"
-#include "api/commands/bulk_commands.h"
 #include "api/commands/cleanup_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/destructive_configs.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
+#include "api/commands/topic_commands.h"
 #include "api/rows/internal.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
@@ -41,7 +41,7 @@ std::optional<std::int32_t> parse_positive_count(std::string_view text, std::int
 
 /// Applies --partitions and --replication-factor to `topic`. Prints a usage error and returns false if
 /// invalid.
-bool apply_count_options(const Invocation& call, api::CreateTopic& topic) {
+bool apply_count_options(const Invocation& call, api::NewTopic& topic) {
     if (const auto text = call.value("--partitions")) {
         const auto count = parse_positive_count(*text, 1'000'000);
         if (!count) return usage_error("--partitions must be a positive integer."), false;
@@ -417,7 +417,7 @@ int topic_list(const Invocation& call) {
 int topic_create(const Invocation& call) {
     const auto settings = key_value_options(call, "--config");
     if (!settings) return exit_usage;
-    std::vector<api::CreateTopic> topics;
+    std::vector<api::NewTopic> topics;
     for (const std::string& text : call.arguments) {
         auto topic = parse_topic_spec(text);
         if (!topic) return usage_error(topic.error().detail);
@@ -428,13 +428,13 @@ int topic_create(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
 
-    const api::CreateTopics command{topics};
+    const api::CreateTopics command{.topics = topics, .reports_each = true};
     if (!confirm_in_production(call, {command.impact()})) return exit_failed;
     const auto response = cluster.send_request<api::RejectionsResponse>(command);
     if (!response) return cluster.exit_code();
 
     int code = 0;
-    for (const api::CreateTopic& topic : topics) {
+    for (const api::NewTopic& topic : topics) {
         const auto rejection = response->rejected.find(topic.name);
         if (rejection == response->rejected.end())
             report_done(fmt::format("Created topic {}.", topic.name));
@@ -497,7 +497,7 @@ int topic_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
 
-    const api::DeleteTopics command{call.arguments};
+    const api::DeleteTopics command{.names = call.arguments, .reports_each = true};
     if (std::ranges::count(call.arguments, api::schemas_topic) > 0) warn_about_schemas_topic();
     if (!confirm(call, fmt::format("Delete {} with all records?", fmt::join(call.arguments, ", ")),
                  {command.impact()}))
@@ -648,8 +648,8 @@ Commands topic_commands() {
     };
 }
 
-base::Result<api::CreateTopic> parse_topic_spec(const std::string& text) {
-    api::CreateTopic topic;
+base::Result<api::NewTopic> parse_topic_spec(const std::string& text) {
+    api::NewTopic topic;
     topic.partitions = -1;
 
     const auto colon = text.find(':');

@@ -2,7 +2,6 @@
 // Every command and response type, except those of features. Only the IPC codec and tests should include
 // this, because a source that does is recompiled whenever any command changes.
 
-#include "api/commands/bulk_commands.h"
 #include "api/commands/cleanup_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
@@ -29,13 +28,13 @@ namespace api {
 
 using AllCommands =
     decltype(LifecycleCommands() + LayoutCommands() + TopicCommands() + RecordCommands() + ConfigCommands() +
-             BulkCommands() + FaultCommands() + GroupCommands() + MetricCommands() + QuotaCommands() +
-             SecurityCommands() + TransactionCommands() + FaultRuleCommands() + CaptureCommands() +
-             LoadGeneratorCommands() + MetadataCommands() + SessionCommands() + ResourceCommands() +
-             TrafficCommands() + StorageCommands() + CleanupCommands() + PlanCommands() + TemplateCommands());
+             FaultCommands() + GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
+             TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
+             MetadataCommands() + SessionCommands() + ResourceCommands() + TrafficCommands() +
+             StorageCommands() + CleanupCommands() + PlanCommands() + TemplateCommands());
 using AllResponses =
-    decltype(GenericResponses() + RecordResponses() + ConfigResponses() + BulkResponses() + FaultResponses() +
-             GroupResponses() + MetricResponses() + QuotaResponses() + LayoutResponses() +
+    decltype(GenericResponses() + RecordResponses() + ConfigResponses() + TopicResponses() +
+             FaultResponses() + GroupResponses() + MetricResponses() + QuotaResponses() + LayoutResponses() +
              SecurityResponses() + TransactionResponses() + CaptureResponses() + MetadataResponses() +
              ResourceResponses() + TrafficResponses() + CleanupResponses() + PlanResponses() +
              TemplateResponses());

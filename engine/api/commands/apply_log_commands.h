@@ -22,13 +22,16 @@ struct ApplyLogEntry {
 
 /// Creates nothing. Response: ApplyLogResponse.
 struct ReadApplyLog {
+    static constexpr Permissions permissions{}; ///< They differ from step to step.
     static constexpr Effect effect = Effect::reads;
     std::vector<std::string> topics; ///< Entries without a topic are always read.
 };
 /// A `started` entry must be the only one. It fails with INVALID_UPDATE_VERSION if another apply was first.
 struct WriteApplyLog {
+    static constexpr Permissions permissions{}; ///< They differ from step to step.
     static constexpr Effect effect = Effect::changes;
     std::vector<ApplyLogEntry> entries;
+    Refresh refresh() const { return {{PollKind::metadata}}; }
 };
 
 struct ApplyLogResponse {

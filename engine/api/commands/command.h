@@ -3,6 +3,7 @@
 // this folder, which lists its types, so a source depends only on the families that it uses.
 // Values only; any thread. Source: decision 0058.
 
+#include "api/commands/declarations.h"
 #include "api/commands/impact.h"
 #include "base/error.h"
 #include "base/open_variant.h"
@@ -33,16 +34,24 @@ concept DeclaresEffect = std::same_as<decltype(T::effect), const Effect>;
 template <class T>
 concept DeclaresImpact = std::same_as<decltype(&T::impact), Impact (T::*)() const>;
 
+template <class T>
+concept DeclaresRefresh = std::same_as<decltype(&T::refresh), Refresh (T::*)() const>;
+
 class Command : public base::OpenVariant<CommandTag> {
 public:
     Command() = default;
     template <base::AlternativeOf<CommandTag> T>
         requires DeclaresEffect<T> || DeclaresImpact<T>
     Command(T value)
-        : OpenVariant(std::move(value)), impact_(&declared_impact<T>) {} // Implicit, like std::variant.
+        : OpenVariant(std::move(value)), impact_(&declared_impact<T>) { // Implicit, like std::variant.
+        if constexpr (DeclaresRefresh<T>)
+            refresh_ = [](const Command& command) { return command.get<T>().refresh(); };
+    }
 
     /// An empty command counts as destructive.
     Impact impact() const { return value_size() > 0 ? impact_(*this) : Impact(); }
+    /// Empty for a command that does not change the brokers itself.
+    Refresh refresh() const { return refresh_ && value_size() > 0 ? refresh_(*this) : Refresh(); }
 
     /// Records that the user has confirmed the impact, which a production context requires.
     void confirm() { is_confirmed_ = true; }
@@ -58,6 +67,7 @@ private:
     }
 
     Impact (*impact_)(const Command&) = nullptr;
+    Refresh (*refresh_)(const Command&) = nullptr;
     bool is_confirmed_ = false;
 };
 

@@ -1,6 +1,6 @@
 // The impacts of the commands whose declaration takes more than one expression.
 
-#include "api/commands/bulk_commands.h"
+#include "api/commands/config_commands.h"
 #include "api/commands/destructive_configs.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
@@ -37,14 +37,9 @@ bool reads_seed_file(const ApplyResources& command) {
 
 } // namespace
 
-Impact CreateTopic::impact() const {
-    if (has_internal_name(name)) return destructive(Risk::create_internal_topics, 1, {name});
-    return {Effect::changes};
-}
-
 Impact CreateTopics::impact() const {
     std::vector<std::string> internal;
-    for (const CreateTopic& topic : topics)
+    for (const NewTopic& topic : topics)
         if (has_internal_name(topic.name)) internal.push_back(topic.name);
 
     if (internal.empty()) return {Effect::changes};
@@ -70,6 +65,12 @@ Impact AlterConfig::impact() const {
             return destructive(Risk::alter_configs, changes.size(), {owner.name});
     }
     return {Effect::changes};
+}
+
+Refresh AlterConfig::refresh() const {
+    if (owner.kind == ConfigResource::group || owner.kind == ConfigResource::broker_logger) return {};
+    return {{PollKind::topic_configs, PollKind::broker_settings},
+            owner.kind == ConfigResource::topic ? owner.name : ""};
 }
 
 Impact AlterQuota::impact() const {

@@ -24,11 +24,15 @@ struct ConfigResource {
 
 /// Response: ConfigResponse.
 struct DescribeConfig {
+    static constexpr Permissions permissions{
+        .topic = "DescribeConfigs", .cluster = "DescribeConfigs", .group = "DescribeConfigs"};
     static constexpr Effect effect = Effect::reads;
     ConfigResource owner;
 };
 /// Sets each key that has a value and deletes each key that has none (IncrementalAlterConfigs).
 struct AlterConfig {
+    static constexpr Permissions permissions{
+        .topic = "AlterConfigs", .cluster = "AlterConfigs", .group = "AlterConfigs"};
     ConfigResource owner;
     std::map<std::string, std::optional<std::string>> changes;
     bool validate_only = false; ///< Validate the changes without applying them.
@@ -36,6 +40,7 @@ struct AlterConfig {
     bool at_start = false;
 
     Impact impact() const;
+    Refresh refresh() const;
 };
 
 // ---- responses
@@ -78,11 +83,25 @@ struct ConfigResponse {
     std::vector<ConfigEntry> entries; ///< Sorted by name.
 };
 
-using ConfigCommands = base::TypeList<DescribeConfig, AlterConfig>;
+/// Response: TopicConfigsResponse.
+struct DescribeTopicConfigs {
+    static constexpr Permissions permissions{.topic = "DescribeConfigs"};
+    static constexpr Effect effect = Effect::reads;
+    std::vector<std::string> topics;
+    std::vector<std::string> keys; ///< Empty means all.
+};
+
+/// Every topic is in one of the two maps.
+struct TopicConfigsResponse {
+    std::map<std::string, std::vector<ConfigEntry>> entries; ///< Without documentation.
+    std::map<std::string, Failed> rejected;
+};
+
+using ConfigCommands = base::TypeList<DescribeTopicConfigs, DescribeConfig, AlterConfig>;
 template <base::ListedIn<ConfigCommands> T>
 inline constexpr bool is_command<T> = true;
 
-using ConfigResponses = base::TypeList<ConfigResponse>;
+using ConfigResponses = base::TypeList<TopicConfigsResponse, ConfigResponse>;
 template <base::ListedIn<ConfigResponses> T>
 inline constexpr bool is_response<T> = true;
 

@@ -119,10 +119,12 @@ struct TopicPartitionRef {
     std::int32_t partition = 0;
 };
 struct ElectLeaders {
+    static constexpr Permissions permissions{.cluster = "Alter"};
     ElectionKind kind = ElectionKind::preferred;
     std::vector<TopicPartitionRef> partitions; ///< Empty means all partitions.
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata}}; }
 };
 
 /// Adds a broker to the running cluster and to its document.

@@ -41,31 +41,40 @@ struct GroupOffset {
 
 /// Response: GroupsResponse.
 struct DescribeGroups {
+    static constexpr Permissions permissions{.topic = "Describe", .cluster = "Describe", .group = "Describe"};
     static constexpr Effect effect = Effect::reads;
     std::string id; ///< Empty describes all groups. Only then are Group::type and Group::protocol set.
 };
 /// Commits these offsets for the group. Fails while it has members, which would overwrite them.
 struct ResetGroup {
+    static constexpr Permissions permissions{.topic = "Read", .group = "Read"};
     std::string id;
     std::vector<GroupOffset> offsets;
 
     Impact impact() const { return destructive(Risk::reset_offsets, offsets.size(), {id}); }
+    Refresh refresh() const { return {.polls = {PollKind::groups}, .group = id}; }
 };
-/// Deletes the group and its committed offsets. Fails while it has members.
-struct DeleteGroup {
-    std::string id;
+/// Deletes the groups and their committed offsets. A group that has members is rejected.
+struct DeleteGroups {
+    static constexpr Permissions permissions{.group = "Delete"};
+    std::vector<std::string> ids;
+    bool reports_each = false; ///< See RejectionsResponse.
 
-    Impact impact() const { return destructive(Risk::delete_groups, 1, {id}); }
+    Impact impact() const { return destructive(Risk::delete_groups, ids.size(), ids); }
+    Refresh refresh() const { return {{PollKind::groups}}; }
 };
 /// Deletes the group's committed offsets in one topic (KIP-496). Fails if it has none there, or while a
 /// member subscribes to the topic. A share group must have no members.
 struct DeleteGroupOffsets {
+    static constexpr Permissions permissions{.topic = "Read", .group = "Delete"};
     std::string id, topic;
 
     Impact impact() const { return destructive(Risk::delete_offsets, 1, {id}); }
+    Refresh refresh() const { return {.polls = {PollKind::groups}, .group = id}; }
 };
 /// Finds the first offset at or after the timestamp in each partition of `places`. Response: OffsetsResponse.
 struct FindOffsets {
+    static constexpr Permissions permissions{.topic = "Describe"};
     static constexpr Effect effect = Effect::reads;
     std::vector<GroupOffset> places; ///< The offsets are ignored.
     std::int64_t timestamp_ms = 0;
@@ -76,6 +85,7 @@ struct FindOffsets {
 
 /// Finds the timestamp of the next committed record at each position. Response: RecordTimesResponse.
 struct FindRecordTimes {
+    static constexpr Permissions permissions{.topic = "Read"};
     static constexpr Effect effect = Effect::reads;
     std::vector<GroupOffset> places{};
     /// If not 0, records that are younger than this may not be fetched, and then need no permission to read.
@@ -129,8 +139,8 @@ struct RecordTimesResponse {
     std::vector<GroupOffset> exhausted; ///< At most markers, aborted records and open transactions follow.
 };
 
-using GroupCommands =
-    base::TypeList<DescribeGroups, ResetGroup, DeleteGroup, DeleteGroupOffsets, FindOffsets, FindRecordTimes>;
+using GroupCommands = base::TypeList<DescribeGroups, ResetGroup, DeleteGroups, DeleteGroupOffsets,
+                                     FindOffsets, FindRecordTimes>;
 template <base::ListedIn<GroupCommands> T>
 inline constexpr bool is_command<T> = true;
 

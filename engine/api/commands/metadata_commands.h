@@ -17,16 +17,11 @@ inline constexpr std::int64_t latest_timestamp = -1, earliest_timestamp = -2;
 
 /// Response: TopicsResponse. Fails with UNKNOWN_TOPIC_OR_PARTITION if a named topic does not exist.
 struct DescribeTopics {
+    static constexpr Permissions permissions{.topic = "Describe", .cluster = "Describe"};
     static constexpr Effect effect = Effect::reads;
     std::vector<std::string> names; ///< Empty describes all topics, including internal ones.
     /// If a replica is out of sync, asks the controller whether a reassignment is adding it.
     bool with_reassignments = false;
-};
-/// Responds when every reachable broker knows the topic and every partition has a leader. After CreateTopic,
-/// this lets a client use the topic without retries.
-struct AwaitTopic {
-    static constexpr Effect effect = Effect::reads;
-    std::string name;
 };
 
 // ---- responses
@@ -51,7 +46,7 @@ struct TopicsResponse {
     bool are_reassignments_unknown = false; ///< The controller was asked, and did not list them.
 };
 
-using MetadataCommands = base::TypeList<DescribeTopics, AwaitTopic>;
+using MetadataCommands = base::TypeList<DescribeTopics>;
 template <base::ListedIn<MetadataCommands> T>
 inline constexpr bool is_command<T> = true;
 

@@ -37,10 +37,12 @@ struct ClusterPlan {
 /// Responds when the plan has been checked against the current state and saved. Nothing has moved if it
 /// fails. A plan without any effect succeeds, and leaves ClusterRow::plan as it is.
 struct ExecutePlan {
+    static constexpr Permissions permissions{.cluster = "Alter"};
     ClusterPlan plan;
     PlanLimits limits;
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata, PollKind::reassignments}}; }
 };
 
 struct PausePlan {
@@ -52,11 +54,13 @@ struct ResumePlan {
     std::optional<PlanLimits> limits; ///< Unset keeps the plan's.
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata, PollKind::reassignments}}; }
 };
 
 /// Rolls back the plan's moves in progress, and starts no others. Completed moves stay.
 struct CancelPlan {
     static constexpr Effect effect = Effect::changes;
+    Refresh refresh() const { return {{PollKind::metadata, PollKind::reassignments}}; }
 };
 
 /// Acknowledges a failed plan, so that it is no longer a problem. It can still be reverted.
@@ -74,9 +78,11 @@ struct RevertPlanResponse {
 
 /// Rolls back reassignments in progress, including those of other tools.
 struct CancelReassignments {
+    static constexpr Permissions permissions{.cluster = "Alter"};
     std::vector<PartitionKey> partitions; ///< Those that are not moving are ignored.
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata, PollKind::reassignments}}; }
 };
 
 using PlanCommands = base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, DismissPlan,

@@ -18,14 +18,17 @@ using ClientQuotaEntity = std::map<std::string, std::optional<std::string>>;
 
 /// Response: QuotasResponse.
 struct DescribeQuotas {
+    static constexpr Permissions permissions{.cluster = "DescribeConfigs"};
     static constexpr Effect effect = Effect::reads;
 };
 /// Sets each quota that has a value and removes each quota that has none.
 struct AlterQuota {
+    static constexpr Permissions permissions{.cluster = "AlterConfigs"};
     ClientQuotaEntity owner;
     std::map<std::string, std::optional<double>> changes;
 
     Impact impact() const;
+    Refresh refresh() const { return {}; }
 };
 
 // ---- responses

@@ -46,9 +46,11 @@ struct ProduceRecord {
 /// Produces the records as fast as possible, in order within each partition. Response: one ProduceResponse,
 /// in which `done` of `repeat` records were written.
 struct ProduceRecords {
+    static constexpr Permissions permissions{.topic = "Write", .cluster = "IdempotentWrite"};
     std::vector<ProduceRecord> records; ///< All for one topic. The first record's acks and compression apply.
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::end_offsets}}; }
 };
 
 /// How records of several partitions are merged, since Kafka orders only within a partition. `written` keeps
@@ -89,6 +91,7 @@ struct RecordPosition {
 
 /// Reads records. Response: RecordsResponse pages, the last of which has `finished` set.
 struct ScanRecords {
+    static constexpr Permissions permissions{.topic = "Read"};
     static constexpr Effect effect = Effect::reads;
     std::string topic;
     std::vector<std::int32_t> partitions; ///< Empty means all partitions.
@@ -131,6 +134,7 @@ inline ScanRecords scan_of_all_matches(ScanRecords scan) {
 
 /// Builds a histogram of record timestamps. Response: TimesResponse.
 struct CountByTime {
+    static constexpr Permissions permissions{.topic = "Describe"};
     static constexpr Effect effect = Effect::reads;
     std::string topic;
     std::vector<std::int32_t> partitions; ///< Empty means all partitions.
@@ -139,23 +143,27 @@ struct CountByTime {
 /// Reads a topic from its start to its current end, with bounded memory. Response: AnalysisResponse, repeated
 /// until `finished` is set.
 struct AnalyzeTopic {
+    static constexpr Permissions permissions{.topic = "Read"};
     static constexpr Effect effect = Effect::reads;
     std::string topic;
     bool resolve_schemas = false; ///< Look up the schemas that are needed to decode the keys.
 };
 /// Cancels a scan, an analysis or a repeating ProduceRecord.
 struct CancelScan {
+    static constexpr Permissions permissions{};
     static constexpr Effect effect = Effect::reads;
     RequestId scan = 0;
 };
 /// A paused scan reads nothing until it is resumed.
 struct PauseScan {
+    static constexpr Permissions permissions{};
     static constexpr Effect effect = Effect::reads;
     RequestId scan = 0;
     bool paused = true;
 };
 /// Says that one response of a scan with `flow_control` has been processed.
 struct AcknowledgePage {
+    static constexpr Permissions permissions{};
     static constexpr Effect effect = Effect::reads;
     RequestId scan = 0;
 };

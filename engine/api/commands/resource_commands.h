@@ -152,10 +152,12 @@ struct ResourceChange {
 
 /// Reads the resources, without internal topics and secrets. Response: ResourcesResponse.
 struct DumpResources {
+    static constexpr Permissions permissions{}; ///< They differ from step to step.
     static constexpr Effect effect = Effect::reads;
 };
 /// Computes what ApplyResources would do, and changes nothing. Response: PlanResponse.
 struct PlanResources {
+    static constexpr Permissions permissions{}; ///< They differ from step to step.
     static constexpr Effect effect = Effect::reads;
     ClusterResources resources;
     bool prune = false; ///< Also delete the resources that are not declared.
@@ -163,6 +165,7 @@ struct PlanResources {
 /// Makes the cluster match `resources`. Response: PlanResponse with the steps that were carried out,
 /// and the warnings.
 struct ApplyResources {
+    static constexpr Permissions permissions{}; ///< They differ from step to step.
     ClusterResources resources;
     bool prune = false;
     /// The plan that the user confirmed. If set, the command fails rather than destroy anything else.
@@ -171,6 +174,7 @@ struct ApplyResources {
     bool tolerate_drift = false;
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata, PollKind::topic_configs}, ""}; }
 };
 
 // ---- responses

@@ -69,22 +69,27 @@ enum class ScramMechanism : std::int8_t { sha_256 = 1, sha_512 = 2 };
 
 /// Response: UsersResponse.
 struct DescribeUsers {
+    static constexpr Permissions permissions{.cluster = "Describe"};
     static constexpr Effect effect = Effect::reads;
 };
 /// Adds the user, or changes the password.
 struct SetUser {
+    static constexpr Permissions permissions{.cluster = "Alter"};
     std::string name;
     std::string password;
     ScramMechanism mechanism = ScramMechanism::sha_512; ///< MSK supports only SHA-512.
     std::int32_t iterations = 4096;                     ///< 4096 to 16384
 
     Impact impact() const { return destructive(Risk::alter_users, 1, {name}); }
+    Refresh refresh() const { return {}; }
 };
 /// Deletes a SCRAM user. Existing connections stay open until they re-authenticate.
 struct RemoveUser {
+    static constexpr Permissions permissions{.cluster = "Alter"};
     std::string name;
 
     Impact impact() const { return destructive(Risk::delete_users, 1, {name}); }
+    Refresh refresh() const { return {}; }
 };
 
 /// Response: CertificatesResponse.
@@ -130,19 +135,24 @@ struct ResetCertificate {
 
 /// Response: AclsResponse.
 struct DescribeAcls {
+    static constexpr Permissions permissions{.cluster = "Describe"};
     static constexpr Effect effect = Effect::reads;
 };
 /// Adds all the ACLs or none of them.
 struct AddAcls {
+    static constexpr Permissions permissions{.cluster = "Alter"};
     std::vector<Acl> acls;
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata}}; }
 };
 /// Removes the ACLs that match these exactly.
 struct RemoveAcls {
+    static constexpr Permissions permissions{.cluster = "Alter"};
     std::vector<Acl> acls;
 
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata}}; }
 };
 
 /// An authorization check, such as whether User:alice may write to `orders` from 127.0.0.1.
@@ -155,6 +165,7 @@ struct AccessQuery {
 };
 /// Evaluates the ACLs without accessing the resources. Response: AccessResponse.
 struct CheckAccess {
+    static constexpr Permissions permissions{.cluster = "Describe and DescribeConfigs"};
     static constexpr Effect effect = Effect::reads;
     std::vector<AccessQuery> queries;
 };

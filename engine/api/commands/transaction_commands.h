@@ -17,6 +17,7 @@ namespace api {
 
 /// Response: TransactionsResponse.
 struct DescribeTransactions {
+    static constexpr Permissions permissions{.topic = "Read", .transactional_id = "Describe"};
     static constexpr Effect effect = Effect::reads;
     /// The partitions in which an open transaction blocks read_committed consumers. Their leaders are queried
     /// for the producers, and hanging transactions are detected only there.
@@ -26,12 +27,15 @@ struct DescribeTransactions {
 };
 /// Aborts the open transaction and fences its producer, which must then be reinitialised.
 struct AbortTransaction {
+    static constexpr Permissions permissions{.transactional_id = "Write"};
     std::string id;
 
     Impact impact() const { return destructive(Risk::abort_transactions, 1, {id}); }
+    Refresh refresh() const { return {{PollKind::stable_offsets}}; }
 };
 /// Aborts a hanging transaction in one partition. The values come from Transaction and TransactionPartition.
 struct AbortHangingTransaction {
+    static constexpr Permissions permissions{.topic = "Read", .cluster = "ClusterAction"};
     std::string topic;
     std::int32_t partition = 0;
     std::int64_t producer_id = -1;
@@ -39,6 +43,7 @@ struct AbortHangingTransaction {
     std::int32_t coordinator_epoch = 0;
 
     Impact impact() const { return destructive(Risk::abort_transactions, 1, {topic}); }
+    Refresh refresh() const { return {{PollKind::stable_offsets}}; }
 };
 
 // ---- responses

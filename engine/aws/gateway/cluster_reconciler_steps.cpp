@@ -51,8 +51,8 @@ std::deque<api::Command> imported_resource_commands(const api::RowStore& rows, c
     std::deque<api::Command> commands;
     for (const PendingTopic& topic : work.topics) {
         if (!rows.topics.contains({topic.name})) {
-            commands.emplace_back(
-                api::CreateTopic{topic.name, topic.partitions, topic.replication_factor, topic.configs});
+            commands.emplace_back(api::CreateTopics{
+                {api::NewTopic{topic.name, topic.partitions, topic.replication_factor, topic.configs}}});
         }
     }
     if (const auto acls = api::parse_acl_list(work.acls); acls && !acls->empty())
@@ -170,8 +170,8 @@ void ClusterReconciler::advance_pending_work() {
     if (must_wait_for_health(commands_.front(), rows_)) return;
     busy_ = true;
 
-    const auto* topic = commands_.front().get_if<api::CreateTopic>();
-    const std::string what = topic ? "The topic " + topic->name : "An ACL";
+    const auto* topic = commands_.front().get_if<api::CreateTopics>();
+    const std::string what = topic ? "The topic " + topic->topics.front().name : "An ACL";
     send_command(
         std::move(commands_.front()), [weak = weak_from_this(), what](const api::ResponseBody& response) {
             const auto self = weak.lock();

@@ -327,15 +327,16 @@ void Replicator::check_truncation(const ClusterPair& both, const api::PartitionR
 }
 
 void Replicator::create_target_topic(const ClusterPair& both, const api::TopicRow& topic) {
-    const api::CreateTopic bare{name_at_target(topic.name), topic.partitions, -1, {}};
+    const api::NewTopic bare{name_at_target(topic.name), topic.partitions, -1, {}};
 
     send_command(*both.source, api::DescribeConfig{{api::ConfigResource::topic, topic.name}},
                  [this, bare](const api::ResponseBody& response) {
-                     api::CreateTopic copy = bare;
+                     api::NewTopic copy = bare;
                      copy.configs = copied_settings(response);
                      for (const auto& setting : copy.configs) mark_own_write(config_item(copy.name, setting));
                      if (const auto still = ends())
-                         send_command(*still->target, std::move(copy), [](const api::ResponseBody&) {});
+                         send_command(*still->target, api::CreateTopics{{copy}},
+                                      [](const api::ResponseBody&) {});
                  });
 }
 

@@ -27,13 +27,6 @@ void ExternalConnectors::register_commands(router::CommandRouter&, router::Comma
     resources_.register_commands(cluster_router);
 }
 
-void ExternalConnectors::plan_refresh(const api::Command& command, external::RefreshPlan& plan) const {
-    if (const auto* offsets = command.get_if<api::AlterConnectorOffsets>()) {
-        plan.polls = {external::PollKind::groups};
-        plan.group = "connect-" + offsets->ref.name;
-    }
-}
-
 void ExternalConnectors::configure(const api::Context& context, const std::any& settings) {
     const auto client = std::any_cast<base::Result<std::shared_ptr<ConnectClient>>>(settings);
     api::ConnectRow row;

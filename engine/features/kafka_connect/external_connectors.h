@@ -18,7 +18,6 @@ public:
         if (has_rows) service_.tick();
     }
     void cancel_changes() override { service_.cancel_changes(); }
-    void plan_refresh(const api::Command& command, external::RefreshPlan& plan) const override;
 
 private:
     void publish_changes();

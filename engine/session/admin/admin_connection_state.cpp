@@ -2,7 +2,6 @@
 
 #include "api/commands/record_commands.h"
 #include "base/log.h"
-#include "session/admin/permissions.h"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
@@ -21,7 +20,7 @@ void ConnectionState::finish(api::RequestId request_id, api::ResponseBody body) 
     const auto request = unfinished.extract(request_id);
     if (!request) return;
     if (const auto* failed = body.get_if<api::Failed>())
-        body = api::Failed{with_needed_permission(request.mapped(), *failed)};
+        body = api::Failed{request.mapped().explain(*failed)};
     responder.respond(request_id, std::move(body));
 }
 

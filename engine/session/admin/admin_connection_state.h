@@ -8,7 +8,6 @@
 
 #include <map>
 #include <set>
-#include <typeindex>
 
 namespace admin {
 
@@ -28,7 +27,7 @@ struct ConnectionState {
     client::ClusterClient client;
     router::Responder& responder;
     bool closed = false;
-    std::map<api::RequestId, std::type_index> unfinished; ///< With the types of their commands.
+    std::map<api::RequestId, api::Permissions> unfinished;
     std::map<std::uint64_t, OperationCallback> operations;
     std::uint64_t next_operation = 0;
     std::map<api::RequestId, std::shared_ptr<client::Scan>> scans;

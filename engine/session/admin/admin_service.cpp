@@ -27,10 +27,6 @@ using client::ClusterClient;
 
 namespace {
 
-Awaitable<base::Result<>> create_topic(ClusterClient& client, const api::CreateTopic& command) {
-    return client.create_topic(to_new_topic(command));
-}
-
 /// A reassignment lasts only while a replica is out of sync, so a healthy topic needs no request.
 Awaitable<void> add_reassignments(ClusterClient& client, api::TopicsResponse& response) {
     std::map<ClusterClient::TopicPartition, api::PartitionMetadata*> out_of_sync;
@@ -148,11 +144,14 @@ void AdminService::execute(Operation operation, OperationCallback done) {
 
 template <class C, class F>
 void AdminService::add_handler(router::CommandRouter& router, F handler) {
+    if constexpr (!api::DeclaresRefresh<C>)
+        static_assert(C::effect == api::Effect::reads, "A change declares refresh().");
+
     const auto is_connected = [this] {
         return connection_ ? base::Result<>() : base::Result<>(router::not_running());
     };
     router.add<C>(is_connected, [this, handler](api::RequestId request_id, C command) {
-        connection_->unfinished.emplace(request_id, typeid(C));
+        connection_->unfinished.emplace(request_id, C::permissions);
         handler(connection_, request_id, std::move(command));
     });
 }
@@ -187,13 +186,6 @@ void AdminService::register_commands(router::CommandRouter& router) {
 
 void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_query<api::DescribeTopics>(router, describe_topics);
-    add_action<api::CreateTopic>(router, create_topic);
-    add_action<api::AwaitTopic>(router, [](ClusterClient& client, const api::AwaitTopic& command) {
-        return client::await_topic(client, command.name);
-    });
-    add_action<api::DeleteTopic>(router, [](ClusterClient& client, const api::DeleteTopic& command) {
-        return client.delete_topic(command.name);
-    });
     add_action<api::AddPartitions>(router, [](ClusterClient& client, const api::AddPartitions& command) {
         return client.create_partitions(command.topic, command.total);
     });
@@ -254,9 +246,6 @@ void AdminService::register_group_commands(router::CommandRouter& router) {
             return client::delete_group_offsets(client, command.id, command.topic);
         });
     add_query<api::DeleteGroups>(router, delete_many_groups);
-    add_action<api::DeleteGroup>(router, [](ClusterClient& client, const api::DeleteGroup& command) {
-        return client::delete_group(client, command.id);
-    });
 }
 
 void AdminService::register_security_commands(router::CommandRouter& router) {

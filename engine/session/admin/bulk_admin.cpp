@@ -4,16 +4,27 @@
 #include "kafka/client/admin/bulk.h"
 #include "kafka/client/admin/groups.h"
 #include "kafka/client/admin/topics.h"
-#include "session/admin/permissions.h"
 
 namespace admin {
 namespace {
 
-/// `single` is the command for one item, which needs the same permission.
-api::RejectionsResponse to_api_rejections(const client::Rejections& rejections, std::type_index single) {
+client::NewTopic to_new_topic(const api::NewTopic& command) {
+    client::NewTopic topic;
+    topic.name = command.name;
+    topic.partitions = command.partitions;
+    topic.replication_factor = command.replication_factor;
+    topic.configs = command.configs;
+    return topic;
+}
+
+template <class Command>
+api::ResponseBody batch_response(const Command& command, const client::Rejections& rejections) {
+    if (!command.reports_each && rejections.empty()) return api::Done{};
+    if (!command.reports_each) return api::Failed{rejections.begin()->second};
+
     api::RejectionsResponse response;
     for (const auto& [name, error] : rejections)
-        response.rejected[name] = api::Failed{with_needed_permission(single, error)};
+        response.rejected[name] = api::Failed{Command::permissions.explain(error)};
     return response;
 }
 
@@ -25,18 +36,9 @@ std::vector<std::string> without_repetitions(const std::vector<std::string>& nam
 
 } // namespace
 
-client::NewTopic to_new_topic(const api::CreateTopic& command) {
-    client::NewTopic topic;
-    topic.name = command.name;
-    topic.partitions = command.partitions;
-    topic.replication_factor = command.replication_factor;
-    topic.configs = command.configs;
-    return topic;
-}
-
 BulkResult create_many_topics(client::ClusterClient& client, api::CreateTopics command) {
     std::vector<client::NewTopic> topics;
-    for (const api::CreateTopic& topic : command.topics) topics.push_back(to_new_topic(topic));
+    for (const api::NewTopic& topic : command.topics) topics.push_back(to_new_topic(topic));
     const auto rejections = co_await client::create_topics(client, topics, false);
     if (!rejections) co_return rejections.error();
 
@@ -51,19 +53,19 @@ BulkResult create_many_topics(client::ClusterClient& client, api::CreateTopics c
                               "The topics were created, but are not ready yet: " + ready.error().detail);
     }
 
-    co_return to_api_rejections(*rejections, typeid(api::CreateTopic));
+    co_return batch_response(command, *rejections);
 }
 
 BulkResult delete_many_topics(client::ClusterClient& client, api::DeleteTopics command) {
     const std::vector<std::string> names = without_repetitions(command.names);
     const auto rejections = co_await client::delete_topics(client, names);
     if (!rejections) co_return rejections.error();
-    co_return to_api_rejections(*rejections, typeid(api::DeleteTopic));
+    co_return batch_response(command, *rejections);
 }
 
 BulkResult delete_many_groups(client::ClusterClient& client, api::DeleteGroups command) {
     const auto rejections = co_await client::delete_groups(client, without_repetitions(command.ids));
-    co_return to_api_rejections(rejections, typeid(api::DeleteGroup));
+    co_return batch_response(command, rejections);
 }
 
 } // namespace admin

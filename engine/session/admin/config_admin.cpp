@@ -4,7 +4,6 @@
 #include "kafka/metadata/configs/config_definition.h"
 #include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
-#include "session/admin/permissions.h"
 
 #include <algorithm>
 
@@ -133,8 +132,7 @@ Awaitable<base::Result<api::TopicConfigsResponse>> describe_many_configs(client:
     api::TopicConfigsResponse response;
     for (auto& [topic, configs] : *all) {
         if (!configs) {
-            response.rejected[topic] =
-                api::Failed{with_needed_permission(typeid(api::DescribeConfig), configs.error())};
+            response.rejected[topic] = api::Failed{api::DescribeConfig::permissions.explain(configs.error())};
             continue;
         }
 

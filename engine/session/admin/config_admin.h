@@ -2,7 +2,7 @@
 // Describes and alters configurations. Runs on the ClusterClient's thread and returns its
 // errors. The client must outlive the call.
 
-#include "api/commands/bulk_commands.h"
+#include "api/commands/config_commands.h"
 #include "kafka/client/cluster_client.h"
 
 namespace admin {

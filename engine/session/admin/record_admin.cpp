@@ -5,7 +5,6 @@
 #include "kafka/client/scan/record_times.h"
 #include "kafka/client/scan/schema_resolver.h"
 #include "serde/text_search.h"
-#include "session/admin/permissions.h"
 
 namespace admin {
 
@@ -48,8 +47,7 @@ Awaitable<void> produce(ConnectionPtr connection, api::RequestId request_id, api
         const auto produced =
             co_await connection->client.produce_one(std::move(record), &response.may_be_written);
         if (!produced) {
-            response.failure =
-                api::Failed{with_needed_permission(typeid(api::ProduceRecord), produced.error())};
+            response.failure = api::Failed{api::ProduceRecord::permissions.explain(produced.error())};
             connection->finish(request_id, response);
             co_return;
         }
@@ -78,8 +76,7 @@ Awaitable<void> produce_all(ConnectionPtr connection, api::RequestId request_id,
 
     response.done = static_cast<std::int32_t>(all.written);
     response.offset = all.first_offset;
-    if (all.failure)
-        response.failure = api::Failed{with_needed_permission(typeid(api::ProduceRecords), *all.failure)};
+    if (all.failure) response.failure = api::Failed{api::ProduceRecords::permissions.explain(*all.failure)};
     connection->finish(request_id, std::move(response));
 }
 
@@ -147,8 +144,7 @@ api::RecordsResponse to_api(client::ScanPage& page, client::SchemaResolver* sche
     response.finished = page.finished;
     response.cancelled = page.cancelled;
 
-    if (page.failure)
-        response.failure = api::Failed{with_needed_permission(typeid(api::ScanRecords), *page.failure)};
+    if (page.failure) response.failure = api::Failed{api::ScanRecords::permissions.explain(*page.failure)};
     response.next = to_api(page.next);
     response.ends = to_api(page.ends);
 
@@ -261,8 +257,7 @@ struct Analysis {
         result.finished = page.finished;
         result.cancelled = page.cancelled;
 
-        if (page.failure)
-            result.failure = api::Failed{with_needed_permission(typeid(api::AnalyzeTopic), *page.failure)};
+        if (page.failure) result.failure = api::Failed{api::AnalyzeTopic::permissions.explain(*page.failure)};
         if (schemas) result.schemas = schemas->take_new();
         return result;
     }

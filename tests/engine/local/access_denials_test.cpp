@@ -63,7 +63,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), std::move(options));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         ExternalClient external(watch);
         QCOMPARE(external.write("orders"), kafka::ErrorCode::none);
 
@@ -81,7 +81,8 @@ private slots:
         const auto own = watch.ask(record("orders", "k", "v"));
         VERIFY_HOLDS(own, api::ProduceResponse);
         QVERIFY(!own.get<api::ProduceResponse>().failure);
-        VERIFY_HOLDS(watch.ask(topic("payments", 1)), api::Done); // Forwarded by a broker to the controller.
+        VERIFY_HOLDS(watch.ask(create(topic("payments", 1))),
+                     api::Done); // Forwarded by a broker to the controller.
 
         const api::AccessRefused* reported = nullptr;
         QVERIFY(watch.wait_for([&] {

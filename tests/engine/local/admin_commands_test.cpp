@@ -101,7 +101,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
 
         const api::ClientQuotaEntity default_client{{"client-id", std::nullopt}};
         VERIFY_HOLDS(watch.ask(api::AlterQuota{default_client, {{"producer_byte_rate", 1}}}), api::Done);
@@ -134,7 +134,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         VERIFY_EMPTY(transactions(watch));
 
         const auto left = support::leave_transaction_open(watch.cluster.bootstrap, "copy", "orders");
@@ -160,11 +160,11 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         QVERIFY(support::leave_transaction_open(watch.cluster.bootstrap, "copy", "orders"));
 
         // The coordinator loses its state.
-        VERIFY_HOLDS(watch.ask(api::DeleteTopic{"__transaction_state"}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::DeleteTopics{{"__transaction_state"}}), api::Done);
         const auto found = [&] {
             const auto all = transactions(watch);
             return all.size() == 1 && all[0].id.empty();

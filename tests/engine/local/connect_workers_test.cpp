@@ -50,9 +50,9 @@ private slots:
         QCOMPARE(problem_of(watch, "orders"), u"no group");
         VERIFY_HOLDS(watch.ask(put), api::Done);
 
-        api::CreateTopic topic;
+        api::NewTopic topic;
         topic.name = base::connect_config_topic;
-        VERIFY_HOLDS(watch.ask(topic), api::Done);
+        VERIFY_HOLDS(watch.ask(api::CreateTopics{{topic}}), api::Done);
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         local::ApprovalStore().revoke_all(options.data_dir);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
@@ -73,7 +73,7 @@ private slots:
 
         const char* topic = base::connect_config_topic;
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(cluster_test::topic(topic, 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(cluster_test::create(cluster_test::topic(topic, 1))), api::Done);
         QVERIFY(!watch.ask(cluster_test::record(topic, "connector-a", "{}")).is<api::Failed>());
 
         const auto log = options.data_dir / "broker-1/__riparium_connect_configs-0/00000000000000000000.log";

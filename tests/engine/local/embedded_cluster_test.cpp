@@ -44,7 +44,7 @@ private slots:
             QCOMPARE(watch.cluster.state, api::ClusterState::running);
             cluster_id = watch.cluster.cluster_id;
 
-            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+            VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
             for (int i = 0; i < 20; ++i) {
                 const auto produced = watch.ask(record("orders", ("k" + std::to_string(i)).c_str(), "v"));
                 VERIFY_HOLDS(produced, api::ProduceResponse);
@@ -86,7 +86,7 @@ private slots:
             local::EmbeddedCluster session(*api::preset("ha"), {data_dir("dark"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+            VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
 
             // Power loss right after a sync loses nothing, so try several times.
             for (int cuts = 0; cuts < 20 && reported.empty(); ++cuts) {
@@ -141,7 +141,7 @@ private slots:
             local::EmbeddedCluster session(*api::preset("dev"), {data_dir("changed"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+            VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
 
             VERIFY_HOLDS(watch.ask(api::AddBroker{"a", 20LL << 30}), api::Done);
             VERIFY_HOLDS(watch.ask(api::RemoveBroker{1}), api::Done);
@@ -173,7 +173,7 @@ private slots:
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             VERIFY_HOLDS(watch.ask(api::AddBroker{"a"}), api::Done);
-            VERIFY_HOLDS(watch.ask(topic("orders", 8)), api::Done);
+            VERIFY_HOLDS(watch.ask(create(topic("orders", 8))), api::Done);
         }
         std::filesystem::remove(data_dir("unlisted") / "nodes.json");
         local::EmbeddedCluster session(layout, {data_dir("unlisted"), 1});
@@ -199,7 +199,7 @@ private slots:
             local::EmbeddedCluster session(layout, {data_dir("home"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+            VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
 
@@ -237,7 +237,7 @@ private slots:
         QCOMPARE(other.cluster.state, api::ClusterState::failed);
         VERIFY_CONTAINS(other.cluster.failure, "shared");
 
-        VERIFY_HOLDS(watch.ask(topic("still-here", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("still-here", 1))), api::Done);
     }
     void concurrent_clusters_get_different_address_ranges() {
         local::EmbeddedCluster first(*api::preset("single"), {});
@@ -272,7 +272,7 @@ private slots:
             local::EmbeddedCluster session(layout, {data_dir("lost"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(start(watch), api::Done);
-            VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+            VERIFY_HOLDS(watch.ask(create(topic("orders", 3))), api::Done);
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
 
@@ -300,7 +300,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
 
         const auto leader = [&]() -> const api::BrokerRow& {
@@ -324,7 +324,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 1; }));
 
@@ -345,9 +345,9 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
 
-        api::CreateTopic command = topic("seven", 1);
+        api::NewTopic command = topic("seven", 1);
         command.replication_factor = 7;
-        const auto response = watch.ask(command);
+        const auto response = watch.ask(api::CreateTopics{{command}});
 
         VERIFY_HOLDS(response, api::Failed);
         QCOMPARE(response.get<api::Failed>().code, kafka::ErrorCode::invalid_replication_factor);
@@ -381,7 +381,7 @@ private slots:
     void commands_fail_on_a_stopped_cluster() {
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
-        const auto response = watch.ask(topic("orders", 1));
+        const auto response = watch.ask(create(topic("orders", 1)));
         VERIFY_HOLDS(response, api::Failed);
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
     }
@@ -389,7 +389,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 2)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 2))), api::Done);
 
         VERIFY_HOLDS(watch.ask(api::AlterConfig{{{}, "orders"}, {{"retention.ms", "60000"}}}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].retention_ms == 60000; }));
@@ -397,7 +397,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::AddPartitions{"orders", 5}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].partitions == 5; }));
 
-        VERIFY_HOLDS(watch.ask(api::DeleteTopic{"orders"}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::DeleteTopics{{"orders"}}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.topics.contains("orders"); }));
     }
 };

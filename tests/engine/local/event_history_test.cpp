@@ -156,7 +156,7 @@ private slots:
             local::EmbeddedCluster first(*api::preset("dev"), {.data_dir = folder.path});
             cluster_test::Watcher watch(first);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-            watch.ask(cluster_test::topic("orders", 1));
+            watch.ask(cluster_test::create(cluster_test::topic("orders", 1)));
             QTRY_COMPARE(count_events<api::TopicCreated>(on_disk()), 1); // It would survive kill -9.
         }
         local::EmbeddedCluster second(*api::preset("dev"), {.data_dir = folder.path});

@@ -30,7 +30,7 @@ class FaultsTest : public QObject {
     }
     static void start(Watcher& watch) {
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
     }
 
     /// The index of the first matching event, or -1.
@@ -55,7 +55,7 @@ private slots:
 
         auto single = topic("single", 6);
         single.replication_factor = 1;
-        VERIFY_HOLDS(watch.ask(single), api::Done);
+        VERIFY_HOLDS(watch.ask(api::CreateTopics{{single}}), api::Done);
 
         watch.events.clear();
         VERIFY_HOLDS(watch.ask(api::KillNode{broker_2}), api::Done);
@@ -146,7 +146,9 @@ private slots:
         start(watch);
         for (const std::int32_t id : {1, 2, 3}) { // One of them is the broker that the client used last.
             VERIFY_HOLDS(watch.ask(api::FreezeNode{{NodeKind::broker, id}}), api::Done);
-            VERIFY_HOLDS(watch.ask(api::CreateTopic{"without-" + std::to_string(id), 1, 3, {}}), api::Done);
+            VERIFY_HOLDS(
+                watch.ask(api::CreateTopics{{api::NewTopic{"without-" + std::to_string(id), 1, 3, {}}}}),
+                api::Done);
             VERIFY_HOLDS(watch.ask(api::ThawNode{{NodeKind::broker, id}}), api::Done);
         }
     }
@@ -392,7 +394,7 @@ private slots:
         const std::int32_t first = active();
         VERIFY_HOLDS(watch.ask(api::KillNode{{NodeKind::controller, first}}), api::Done);
         QVERIFY(watch.wait_for([&] { return active() > 0 && active() != first; }));
-        VERIFY_HOLDS(watch.ask(topic("after", 3)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("after", 3))), api::Done);
 
         VERIFY_HOLDS(watch.ask(api::StartNode{{NodeKind::controller, first}}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.controllers[first].state == NodeState::online; }));
@@ -404,7 +406,7 @@ private slots:
         start(watch);
         auto pair = topic("pair", 1);
         pair.replication_factor = 1;
-        VERIFY_HOLDS(watch.ask(pair), api::Done);
+        VERIFY_HOLDS(watch.ask(api::CreateTopics{{pair}}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.partitions.contains({"pair", 0}); }));
         const std::int32_t old = watch.partitions[{"pair", 0}].replicas[0];
         const std::int32_t other = old % 3 + 1;
@@ -444,7 +446,7 @@ private slots:
         QCOMPARE(watch.brokers[4].az, std::string("b"));
         VERIFY_CONTAINS(watch.cluster.bootstrap, watch.brokers[4].address);
 
-        VERIFY_HOLDS(watch.ask(topic("wide", 60)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("wide", 60))), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[4].leaders > 0; }));
 
         VERIFY_HOLDS(watch.ask(api::AddBroker{"x"}), api::Failed);

@@ -22,7 +22,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 2)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 2))), api::Done);
         VERIFY_EMPTY(groups(watch));
         for (const std::int64_t time : {1'000, 2'000, 3'000}) {
             api::ProduceRecord command = record("orders", "key", "value");
@@ -59,10 +59,10 @@ private slots:
         QCOMPARE(known[0].place, committed[0]);
         QCOMPARE(known[0].timestamp_ms, std::int64_t{1'700'000'003'000});
 
-        VERIFY_HOLDS(watch.ask(api::DeleteGroup{"billing"}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::DeleteGroups{{"billing"}}), api::Done);
         VERIFY_EMPTY(groups(watch, "billing"));
         QVERIFY(watch.wait_for([&] { return !watch.groups.contains("billing"); }));
-        VERIFY_HOLDS(watch.ask(api::DeleteGroup{"billing"}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::DeleteGroups{{"billing"}}), api::Failed);
         QCOMPARE(groups(watch).size(), std::size_t{1});
     }
     void a_group_without_a_coordinator_is_not_reported_as_missing() {
@@ -74,7 +74,7 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
 
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         const std::vector<api::GroupOffset> committed{{"orders", 0, 0}};
         VERIFY_HOLDS(watch.ask(api::ResetGroup{"billing", committed}), api::Done);
 

@@ -92,7 +92,7 @@ private slots:
         session_.reset(std::make_unique<local::EmbeddedCluster>(layout, local::EmbeddedOptions()));
 
         QVERIFY(session_.request(api::StartCluster{}));
-        QVERIFY(session_.request(cluster_test::topic("orders", 1)));
+        QVERIFY(session_.request(cluster_test::create(cluster_test::topic("orders", 1))));
         QVERIFY(session_.wait_for(cluster_test::record("orders", "key", "first")));
         QTRY_VERIFY(session_.request(api::ResetGroup{"billing", {{"orders", 0, 0}}}));
 

@@ -63,7 +63,7 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
 
-        VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
         const auto produced = watch.ask(record("orders", "k", "v"));
         VERIFY_HOLDS(produced, api::ProduceResponse);
         QVERIFY(!produced.get<api::ProduceResponse>().failure);
@@ -84,7 +84,7 @@ private slots:
         local::EmbeddedCluster session(layout, options("closed"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
 
         api::AddBroker add_broker;
         add_broker.az = "a";
@@ -102,7 +102,7 @@ private slots:
             local::EmbeddedCluster session(*api::preset("single"), options("locked"));
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-            VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+            VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
 
             VERIFY_HOLDS(watch.ask(key), api::Failed);
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
@@ -129,7 +129,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::DecryptCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(!watch.cluster.security.at_rest);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Failed); // The topic still exists.
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Failed); // The topic still exists.
     }
 
     void listener_changes_made_while_stopped_apply_at_the_next_start() {
@@ -213,7 +213,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), options("converted"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 3))), api::Done);
 
         api::SwitchListeners command;
         command.plan.plaintext = false;
@@ -240,7 +240,7 @@ private slots:
 
         VERIFY_HOLDS(watch.ask(api::SetNetworkRules{{{"192.0.2.0/24:9092"}}}), api::Done);
         QVERIFY(!fetch_metadata(watch, api::ListenerKind::plaintext));
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done); // The cluster's own client is exempt.
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done); // The cluster's own client is exempt.
         QVERIFY(watch.wait_for([&] { return watch.cluster.security.denied_connections > 0; }));
 
         VERIFY_HOLDS(watch.ask(api::SetNetworkRules{{{"not-an-address"}}}), api::Failed);

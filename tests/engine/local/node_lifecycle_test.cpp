@@ -27,7 +27,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
         for (int i = 0; i < 12; ++i)
             VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
         const std::string address = watch.brokers[2].address;
@@ -50,7 +50,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         while (watch.brokers[1].bytes_in_rate == 0)
             VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
         VERIFY_HOLDS(watch.ask(api::FreezeNode{{NodeKind::broker, 1}}), api::Done);
@@ -86,7 +86,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(api::CreateTopic{"orders", 1, 3, {}}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::CreateTopics{{api::NewTopic{"orders", 1, 3, {}}}}), api::Done);
         VERIFY_HOLDS(watch.ask(api::AddBroker{"a"}), api::Done);
         const std::string value(900'000, 'v');
         for (int i = 0; i < 4; ++i)
@@ -124,7 +124,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
 
         const api::RequestId removal = session.submit(api::RemoveBroker{2});
-        const bool created = is<api::Done>(watch.ask(api::CreateTopic{"orders", 3, 3, {}}));
+        const bool created = is<api::Done>(watch.ask(api::CreateTopics{{api::NewTopic{"orders", 3, 3, {}}}}));
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
         if (!created) return;
 

@@ -43,7 +43,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
         std::vector<std::string> written;
         for (int i = 0; i < 30; ++i) { // Partition 5 stays empty.
             written.push_back("live " + std::to_string(i));
@@ -82,7 +82,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 3))), api::Done);
 
         api::ProduceRecords many;
         for (int i = 0; i < 3000; ++i) {
@@ -110,7 +110,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 3))), api::Done);
 
         const api::ProducerPlan plan{
             .topic = "orders", .rate = 500, .delivery = api::Delivery::transactional};
@@ -133,7 +133,7 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 3))), api::Done);
         api::ProduceRecords many;
         for (int i = 0; i < 100; ++i) {
             const std::string text = std::to_string(i);

@@ -20,9 +20,9 @@ class RecoveryTest : public QObject {
     struct Cluster {
         explicit Cluster(std::int32_t replication_factor = 3) {
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-            api::CreateTopic orders = topic("orders", 1);
+            api::NewTopic orders = topic("orders", 1);
             orders.replication_factor = static_cast<decltype(orders.replication_factor)>(replication_factor);
-            VERIFY_HOLDS(watch.ask(orders), api::Done);
+            VERIFY_HOLDS(watch.ask(api::CreateTopics{{orders}}), api::Done);
             api::ProduceRecord batch = record("orders", "k", "v");
             batch.repeat = 10;
             VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);

@@ -64,10 +64,10 @@ private slots:
         cluster.submit(api::StartCluster{});
         QVERIFY(watcher.wait_for_state(api::ClusterState::running));
 
-        api::CreateTopic topic = cluster_test::topic("orders", 1);
+        api::NewTopic topic = cluster_test::topic("orders", 1);
         topic.configs = {
             {"remote.storage.enable", "true"}, {"local.retention.bytes", "1"}, {"segment.bytes", "1048576"}};
-        VERIFY_HOLDS(watcher.ask(topic), api::Done);
+        VERIFY_HOLDS(watcher.ask(api::CreateTopics{{topic}}), api::Done);
 
         for (int n = 0; n < 7; ++n)
             watcher.ask(cluster_test::record("orders", "confidential", std::string(300'000, 'v').c_str()));

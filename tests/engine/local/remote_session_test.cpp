@@ -28,7 +28,7 @@ struct RemoteSession {
 struct HostCluster {
     HostCluster() {
         watch.ask(api::StartCluster{});
-        watch.ask(topic("orders", 1));
+        watch.ask(create(topic("orders", 1)));
     }
     QTemporaryDir home;
     std::filesystem::path folder = home.path().toStdString();
@@ -67,7 +67,7 @@ private slots:
         VERIFY_EMPTY(host.watch.records);
 
         VERIFY_HOLDS(remote.watch.ask(api::StopCluster{}), api::Done);
-        VERIFY_HOLDS(remote.watch.ask(topic("late", 1)), api::Failed);
+        VERIFY_HOLDS(remote.watch.ask(create(topic("late", 1))), api::Failed);
 
         host.watch.ask(api::StartCluster{});
         QVERIFY(remote.watch.wait_for_state(api::ClusterState::running));

@@ -76,7 +76,8 @@ private slots:
         QVERIFY(watch.wait_for([&] { return !watch.cluster.security.open_without_acl; }));
         QCOMPARE(described_configs(watch)["allow.everyone.if.no.acl.found"], "false");
         QVERIFY(!alice_may_write());
-        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done); // The window's own client is not locked out.
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))),
+                     api::Done); // The window's own client is not locked out.
 
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         QVERIFY(!watch.cluster.security.open_without_acl);

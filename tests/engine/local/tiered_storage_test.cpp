@@ -28,10 +28,10 @@ std::string error_of(const api::ResponseBody& response) {
 }
 
 bool offload_first_segment(Watcher& watcher) {
-    api::CreateTopic topic = cluster_test::topic("events", 1);
+    api::NewTopic topic = cluster_test::topic("events", 1);
     topic.configs = {
         {"remote.storage.enable", "true"}, {"segment.bytes", "1048576"}, {"local.retention.bytes", "1"}};
-    if (watcher.ask(topic).is<api::Failed>()) return false;
+    if (watcher.ask(api::CreateTopics{{topic}}).is<api::Failed>()) return false;
 
     for (int i = 0; i < 2; ++i)
         (void)watcher.ask(cluster_test::record("events", "key", std::string(600'000, 'x').c_str()));

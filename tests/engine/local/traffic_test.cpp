@@ -18,9 +18,9 @@ private slots:
         local::EmbeddedCluster session(layout, {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        api::CreateTopic orders = topic("orders", 3);
+        api::NewTopic orders = topic("orders", 3);
         orders.configs["max.message.bytes"] = "500000";
-        VERIFY_HOLDS(watch.ask(orders), api::Done);
+        VERIFY_HOLDS(watch.ask(api::CreateTopics{{orders}}), api::Done);
         watch.ask(api::StartLoadGenerators{
             "shop", api::ProducerPlan{.topic = "orders", .acks = 1, .delivery = api::Delivery::plain}});
         watch.ask(api::StartLoadGenerators{

@@ -120,8 +120,12 @@ inline api::ProduceRecord record(const char* topic, const char* key, const char*
     return record;
 }
 
-inline api::CreateTopic topic(const char* name, std::int32_t partitions) {
-    api::CreateTopic command;
+inline api::CreateTopics create(const api::NewTopic& topic) {
+    return {{topic}};
+}
+
+inline api::NewTopic topic(const char* name, std::int32_t partitions) {
+    api::NewTopic command;
     command.name = name;
     command.partitions = partitions;
     return command;

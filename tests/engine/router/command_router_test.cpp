@@ -17,11 +17,11 @@ struct RouterFixture {
         return failed ? failed->code : ErrorCode::none;
     }
     void add_delete_topic(router::Precondition precondition) {
-        commands.add_immediate<api::DeleteTopic>(std::move(precondition),
-                                                 [this](const api::DeleteTopic& command) {
-                                                     deleted.push_back(command.name);
-                                                     return base::Result<>();
-                                                 });
+        commands.add_immediate<api::DeleteTopics>(std::move(precondition),
+                                                  [this](const api::DeleteTopics& command) {
+                                                      deleted.push_back(command.names[0]);
+                                                      return base::Result<>();
+                                                  });
     }
 
     std::map<api::RequestId, api::ResponseBody> responses;
@@ -39,27 +39,27 @@ private slots:
     void a_command_reaches_only_the_handler_of_its_type() {
         RouterFixture f;
         f.add_delete_topic({});
-        QCOMPARE(f.submit(api::DeleteTopic{"orders"}), ErrorCode::none);
-        QCOMPARE(f.submit(api::CreateTopic{"orders"}), ErrorCode::unsupported_version);
+        QCOMPARE(f.submit(api::DeleteTopics{{"orders"}}), ErrorCode::none);
+        QCOMPARE(f.submit(api::CreateTopics{{api::NewTopic{"orders"}}}), ErrorCode::unsupported_version);
         QCOMPARE(f.deleted, std::vector<std::string>{"orders"});
     }
     void a_failed_precondition_is_the_response() {
         RouterFixture f;
         f.add_delete_topic([]() -> base::Result<> { return base::Error(ErrorCode::broker_not_available); });
-        QCOMPARE(f.submit(api::DeleteTopic{"orders"}), ErrorCode::broker_not_available);
+        QCOMPARE(f.submit(api::DeleteTopics{{"orders"}}), ErrorCode::broker_not_available);
         VERIFY_EMPTY(f.deleted);
     }
     void a_decorator_decides_whether_the_original_handler_runs() {
         RouterFixture f;
         f.add_delete_topic({});
-        f.commands.decorate<api::DeleteTopic>(
-            {}, [&](api::RequestId id, api::DeleteTopic command, const router::CommandRouter::Handler& next) {
-                if (command.name == "internal") return f.responder.fail(id, base::ErrorCategory::refused, "");
-                next(id, std::move(command));
-            });
+        f.commands.decorate<api::DeleteTopics>({}, [&](api::RequestId id, api::DeleteTopics command,
+                                                       const router::CommandRouter::Handler& next) {
+            if (command.names[0] == "internal") return f.responder.fail(id, base::ErrorCategory::refused, "");
+            next(id, std::move(command));
+        });
 
-        QCOMPARE(f.submit(api::DeleteTopic{"internal"}), ErrorCode::policy_violation);
-        QCOMPARE(f.submit(api::DeleteTopic{"orders"}), ErrorCode::none);
+        QCOMPARE(f.submit(api::DeleteTopics{{"internal"}}), ErrorCode::policy_violation);
+        QCOMPARE(f.submit(api::DeleteTopics{{"orders"}}), ErrorCode::none);
         QCOMPARE(f.deleted, std::vector<std::string>{"orders"});
     }
     void a_response_with_a_callback_does_not_reach_the_sink() {
@@ -68,14 +68,14 @@ private slots:
         bool done = false;
         const auto id =
             f.responder.request_with_callback([&](api::ResponseBody body) { done = body.is<api::Done>(); });
-        f.commands.dispatch(id, api::DeleteTopic{"orders"});
+        f.commands.dispatch(id, api::DeleteTopics{{"orders"}});
         QVERIFY(done);
         VERIFY_EMPTY(f.responses);
     }
     void capabilities_follow_from_the_registered_commands() {
         RouterFixture f;
         QVERIFY(!router::capabilities_of(f.commands).manage_topics);
-        f.commands.add<api::CreateTopic>({}, [](api::RequestId, const api::CreateTopic&) {});
+        f.commands.add<api::CreateTopics>({}, [](api::RequestId, const api::CreateTopics&) {});
         QVERIFY(router::capabilities_of(f.commands).manage_topics);
         QVERIFY(!router::capabilities_of(f.commands).local_cluster);
     }

@@ -72,7 +72,7 @@ private slots:
         api::SessionClient session(
             std::unique_ptr<api::Session>(new local::EmbeddedCluster(*api::preset("single"), {})));
         QVERIFY(session.request(api::StartCluster{}));
-        QVERIFY(session.request(cluster_test::topic("orders", 1)));
+        QVERIFY(session.request(cluster_test::create(cluster_test::topic("orders", 1))));
 
         const auto should_continue = [] { return true; };
         std::vector<const char*> rows;

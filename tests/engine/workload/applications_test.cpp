@@ -20,7 +20,7 @@ class ApplicationsTest : public QObject {
     struct Shop {
         explicit Shop(const char* preset = "ha") : session(*api::preset(preset), {}) {
             ok(api::StartCluster{});
-            ok(topic("orders", 6));
+            ok(create(topic("orders", 6)));
         }
         void ok(api::Command command) { VERIFY_HOLDS(watch.ask(std::move(command)), api::Done); }
         std::string refused(api::Command command) {
@@ -81,7 +81,7 @@ private slots:
         Shop shop("single");
         shop.consume("billing");
         QVERIFY(shop.wait_until("billing", [](const auto& row) { return !row.partitions.empty(); }));
-        shop.ok(api::DeleteTopic{"orders"});
+        shop.ok(api::DeleteTopics{{"orders"}});
         QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.partitions.empty(); }));
         shop.control("billing", LoadGeneratorAction::kill);
         QVERIFY(shop.wait_for_state("billing", LoadGeneratorState::killed));

@@ -180,7 +180,7 @@ private slots:
         QCOMPARE(f.canvas.state().topic, "events-731");
         QCOMPARE(f.card(1)->broker().replicas.size(), 1U);
 
-        f.cluster.bridge().submit(api::DeleteTopic{"events-731"});
+        f.cluster.bridge().submit(api::DeleteTopics{{"events-731"}});
         QTRY_COMPARE(f.canvas.state().summary, u"The topic does not exist."_s);
     }
 

@@ -115,11 +115,11 @@ private slots:
 
         press(dialog, u"Tiered storage"_s);
         press(dialog, u"Tier within seconds"_s);
-        const decltype(api::CreateTopic::configs) expected{{"cleanup.policy", "delete"},
-                                                           {"remote.storage.enable", "true"},
-                                                           {"local.retention.ms", "10000"},
-                                                           {"segment.ms", "5000"},
-                                                           {"segment.bytes", "1048576"}};
+        const decltype(api::NewTopic::configs) expected{{"cleanup.policy", "delete"},
+                                                        {"remote.storage.enable", "true"},
+                                                        {"local.retention.ms", "10000"},
+                                                        {"segment.ms", "5000"},
+                                                        {"segment.bytes", "1048576"}};
         QCOMPARE(dialog.command().configs, expected);
 
         field<QComboBox>(dialog, u"Cleanup policy"_s)->setCurrentIndex(1);

@@ -110,7 +110,7 @@ private slots:
         QVERIFY(click(u"createAndStart"_s));
         QTRY_VERIFY(window_->currentCluster()->isRunning());
 
-        bridge().submit(api::CreateTopic{.name = "orders", .partitions = 15});
+        bridge().submit(api::CreateTopics{{api::NewTopic{.name = "orders", .partitions = 15}}});
         QTRY_COMPARE(replicasPerBroker(), std::vector<std::int64_t>(3, 15));
         bridge().submit(api::StartLoadGenerators{"writer", api::ProducerPlan{.topic = "orders", .acks = -1}});
         QTRY_COMPARE_GT(generator("writer").acknowledged, 100);

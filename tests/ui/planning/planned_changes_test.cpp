@@ -503,7 +503,7 @@ private slots:
 
     void unknown_topics_do_not_make_a_broker_look_drained() {
         PlanningFixture f;
-        f.cluster.bridge().submit(api::DeleteTopic{"orders"});
+        f.cluster.bridge().submit(api::DeleteTopics{{"orders"}});
         for (const int id : {101, 102, 103})
             f.cluster.bridge().submit(api::KillNode{{api::NodeKind::controller, id}});
         f.settle();

@@ -106,7 +106,7 @@ class ScenariosAndLabsTest : public QObject {
         ui::ClusterContext* cluster =
             window_->openDocument(write(name + u".riparium"_s, "version: 1\nname: shop\npreset: ha\n"), true);
         if (!cluster || !eventually([&] { return cluster->isRunning(); }) ||
-            !submit(api::CreateTopic{"orders", 3, 3, {}}) ||
+            !submit(api::CreateTopics{{api::NewTopic{"orders", 3, 3, {}}}}) ||
             !eventually([&] { return cluster->bridge().topics().contains({"orders"}); }))
             return false;
 

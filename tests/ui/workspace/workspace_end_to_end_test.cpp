@@ -126,7 +126,7 @@ class WorkspaceEndToEndTest : public QObject {
         waitUntil("the cluster", [&] { return cluster->isRunning(); });
 
         for (const char* topic : {"orders", "invoices", "orders.DLT"}) {
-            execute(api::CreateTopic{.name = topic, .partitions = 1});
+            execute(api::CreateTopics{{api::NewTopic{.name = topic, .partitions = 1}}});
             waitUntil(topic, [&] { return bridge().topics().contains({topic}); });
         }
         execute(api::RegisterSchema{

@@ -218,7 +218,7 @@ private slots:
         f.writeDraft(u"unsent"_s);
         QTRY_VERIFY(f.canSend());
 
-        f.cluster().bridge().submit(api::DeleteTopic{"orders"});
+        f.cluster().bridge().submit(api::DeleteTopics{{"orders"}});
         TRY_VERIFY_CONTAINS(f.find<ui::Banner>("topicProblem")->message(), u"There is no topic"_s);
         QVERIFY(!f.canSend());
 
@@ -237,7 +237,7 @@ private slots:
         WorkspaceFixture f;
         f.writeDraft(u"unsent"_s);
         api::TopicRow orders = f.cluster().bridge().topics().at({"orders"});
-        f.cluster().bridge().submit(api::DeleteTopic{"orders"});
+        f.cluster().bridge().submit(api::DeleteTopics{{"orders"}});
         QTRY_VERIFY(f.pane().hasTopicProblem());
 
         orders.id = {};

@@ -424,12 +424,12 @@ void ConnectDialog::showMessage(const QString& message, bool good) {
 }
 
 void ConnectDialog::createTopic() {
-    api::CreateTopic command;
+    api::NewTopic command;
     command.name = topic_.toStdString();
     command.partitions = defaultPartitions(cluster_.bridge().brokers().size());
 
     createTopicButton_->setEnabled(false);
-    cluster_.bridge().submit(command, this, [this](const api::ResponseBody& response) {
+    cluster_.bridge().submit(api::CreateTopics{{command}}, this, [this](const api::ResponseBody& response) {
         createTopicButton_->setEnabled(true);
         const auto* failed = response.get_if<api::Failed>();
         if (!failed) return;

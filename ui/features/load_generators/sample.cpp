@@ -65,17 +65,18 @@ void startSample(ClusterContext& cluster, const std::string& topic, QWidget* win
 void createAndStartSample(ClusterContext& cluster, const std::string& topic, QWidget* window) {
     if (cluster.bridge().topics().contains({topic})) return startSample(cluster, topic, window);
 
-    const api::CreateTopic create{.name = topic,
-                                  .partitions = 6,
-                                  .configs = {{"retention.bytes", std::to_string(sample_retention_bytes)},
-                                              {"segment.bytes", std::to_string(sample_segment_bytes)}}};
+    const api::NewTopic create{.name = topic,
+                               .partitions = 6,
+                               .configs = {{"retention.bytes", std::to_string(sample_retention_bytes)},
+                                           {"segment.bytes", std::to_string(sample_segment_bytes)}}};
     const bool isConfirmed = cluster.bridge().isConfirmed();
-    cluster.bridge().submit(create, window, [=, &cluster](const api::ResponseBody& response) {
-        if (const auto* failed = response.get_if<api::Failed>())
-            return showMessageBox(window, Sample::tr("Load sample"), failureMessage(*failed));
-        const auto start = [&] { startSample(cluster, topic, window); };
-        isConfirmed ? cluster.bridge().runConfirmed(start) : start();
-    });
+    cluster.bridge().submit(
+        api::CreateTopics{{create}}, window, [=, &cluster](const api::ResponseBody& response) {
+            if (const auto* failed = response.get_if<api::Failed>())
+                return showMessageBox(window, Sample::tr("Load sample"), failureMessage(*failed));
+            const auto start = [&] { startSample(cluster, topic, window); };
+            isConfirmed ? cluster.bridge().runConfirmed(start) : start();
+        });
 }
 
 } // namespace

@@ -38,7 +38,7 @@ CreateTopicDialog::CreateTopicDialog(ClusterContext& cluster, QWidget* parent)
 
     setSubmit(tr("Create topic"), [this] {
         beginWork(tr("Creating the topic…"));
-        cluster_.bridge().submit(command(), this,
+        cluster_.bridge().submit(api::CreateTopics{{command()}}, this,
                                  [this](const api::ResponseBody& response) { onResponse(response); });
     });
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &DialogFrame::validate);
@@ -183,8 +183,8 @@ QString CreateTopicDialog::overridesProblem() const {
     return {};
 }
 
-api::CreateTopic CreateTopicDialog::command() const {
-    api::CreateTopic command;
+api::NewTopic CreateTopicDialog::command() const {
+    api::NewTopic command;
     command.name = name_->text().toStdString();
     command.partitions = partitions_->value();
     command.replication_factor = static_cast<std::int16_t>(replication_->value());

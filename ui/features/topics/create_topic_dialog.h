@@ -19,7 +19,7 @@ public:
 
     void setName(const QString& name) { name_->setText(name); }
     /// The command that the "Create topic" button submits.
-    api::CreateTopic command() const;
+    api::NewTopic command() const;
 
 private:
     void addName();

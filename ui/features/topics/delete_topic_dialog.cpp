@@ -74,7 +74,7 @@ QWidget* promptDeleteTopic(ClusterContext& cluster, const api::TopicRow& topic, 
         DeleteTopicDialog::tr("%1: %2. This cannot be undone.").arg(qt(topic.name), topicContents(topic)),
         window);
     return openTopicDeletion(dialog, cluster, topic, DeleteTopicDialog::tr("Delete topic"),
-                             [name = topic.name] { return api::DeleteTopic{name}; });
+                             [name = topic.name] { return api::DeleteTopics{{name}}; });
 }
 
 QWidget* promptDeleteRecords(ClusterContext& cluster, const api::TopicRow& topic, QWidget* window) {
@@ -132,7 +132,7 @@ QWidget* promptDeleteTopics(ClusterContext& cluster, const std::vector<api::Topi
         window);
 
     const auto commands = [](const api::TopicRow& topic) {
-        return std::vector<api::Command>{api::DeleteTopic{topic.name}};
+        return std::vector<api::Command>{api::DeleteTopics{{topic.name}}};
     };
     return openBatchDeletion(dialog, cluster, topics, {DeleteTopicDialog::tr("Delete topics"), commands});
 }

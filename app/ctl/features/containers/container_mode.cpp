@@ -250,7 +250,8 @@ base::Result<> ContainerMode::provision(const api::ClusterLayout& layout, local:
     }
 
     for (const auto& [name, partitions, replicas, configs] : config_.topics) {
-        const auto created = runner.execute(api::CreateTopic{name, partitions, replicas, configs});
+        const auto created =
+            runner.execute(api::CreateTopics{{api::NewTopic{name, partitions, replicas, configs}}});
         if (!created && created.error().code != kafka::ErrorCode::topic_already_exists)
             base::log::warn("app", "Cannot create the topic {}: {}", name, created.error().detail);
     }

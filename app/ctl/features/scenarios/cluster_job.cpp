@@ -89,10 +89,8 @@ base::Result<> require_topics(api::SessionClient& session, const RunPlan& plan, 
         if (!creates)
             return scenario_option_error(fmt::format("The topic {} does not exist. Create it first.", topic));
 
-        auto done = session.request(api::CreateTopic{topic, 6, -1, {}});
-        if (done || done.error().code == kafka::ErrorCode::topic_already_exists)
-            done = session.request(api::AwaitTopic{topic});
-        if (!done) {
+        auto done = session.request(api::CreateTopics{{api::NewTopic{topic, 6, -1, {}}}});
+        if (!done && done.error().code != kafka::ErrorCode::topic_already_exists) {
             return scenario_option_error(
                 fmt::format("Cannot create the topic {}: {}", topic, done.error().detail));
         }

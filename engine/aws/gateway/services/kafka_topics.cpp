@@ -112,11 +112,12 @@ JsonObject change_topic(Call& call, const auto& in, Call::ClusterRequests reques
 }
 
 JsonObject create_topic(Call& call, const aws::kafka::CreateTopic& in) {
-    const api::CreateTopic topic{in.topic_name, static_cast<std::int32_t>(in.partition_count),
-                                 static_cast<std::int16_t>(in.replication_factor),
-                                 configs_of(call, *in.configs)};
-    return change_topic(call, in, {{&topic_reconciler(call, in.cluster_arn, false), topic}}, "CREATING",
-                        topic.partitions);
+    const api::NewTopic topic{in.topic_name, static_cast<std::int32_t>(in.partition_count),
+                              static_cast<std::int16_t>(in.replication_factor),
+                              configs_of(call, *in.configs)};
+    return change_topic(call, in,
+                        {{&topic_reconciler(call, in.cluster_arn, false), api::CreateTopics{{topic}}}},
+                        "CREATING", topic.partitions);
 }
 
 JsonObject update_topic(Call& call, const aws::kafka::UpdateTopic& in) {
@@ -140,7 +141,7 @@ JsonObject delete_topic(Call& call, const aws::kafka::DeleteTopic& in) {
     ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
     const api::TopicRow& topic = topic_of(reconciler, in.topic_name);
     if (topic.internal) throw_bad_request("topicName", "Internal topics cannot be deleted.");
-    return change_topic(call, in, {{&reconciler, api::DeleteTopic{topic.name}}}, "DELETING", 0);
+    return change_topic(call, in, {{&reconciler, api::DeleteTopics{{topic.name}}}}, "DELETING", 0);
 }
 
 template <class Summary>

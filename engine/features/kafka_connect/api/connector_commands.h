@@ -67,6 +67,7 @@ struct AlterConnectorOffsets {
     bool reset = false; ///< Deletes all offsets instead.
 
     Impact impact() const { return destructive(Risk::alter_connectors, 1, {ref.name}); }
+    Refresh refresh() const { return {.polls = {PollKind::groups}, .group = "connect-" + ref.name}; }
 };
 /// Passes records through the configuration's converters and transforms, and writes nothing. It needs local
 /// workers. Response: ConnectorPreviewResponse.

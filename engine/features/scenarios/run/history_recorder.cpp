@@ -1,6 +1,7 @@
 #include "features/scenarios/run/history_recorder.h"
 
-#include "api/commands/bulk_commands.h"
+#include "api/commands/config_commands.h"
+#include "api/commands/topic_commands.h"
 #include "api/rows/internal.h"
 #include "api/session_client.h"
 #include "features/scenarios/audit/input_feed.h"

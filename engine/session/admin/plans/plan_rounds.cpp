@@ -2,7 +2,6 @@
 
 #include "api/commands/config_commands.h"
 #include "planner/plan_check.h"
-#include "session/admin/permissions.h"
 
 #include <fmt/format.h>
 
@@ -28,7 +27,7 @@ client::Assignments cancellations_of(const std::vector<api::PartitionKey>& parti
 Awaitable<base::Result<MoveRejections>> assign_replicas(client::ClusterClient& client,
                                                         const client::Assignments& assignments) {
     const auto rejected = co_await client::alter_reassignments(client, assignments);
-    if (!rejected) co_return with_needed_permission(typeid(api::ExecutePlan), rejected.error());
+    if (!rejected) co_return api::ExecutePlan::permissions.explain(rejected.error());
 
     MoveRejections rejections;
     for (const auto& [partition, error] : *rejected) rejections[{partition.first, partition.second}] = error;
@@ -37,7 +36,7 @@ Awaitable<base::Result<MoveRejections>> assign_replicas(client::ClusterClient& c
 
 base::Result<> explain_throttle_error(const base::Result<>& result) {
     if (result || !result.error().is_kafka_error) return result;
-    const base::Error error = with_needed_permission(typeid(api::AlterConfig), result.error());
+    const base::Error error = api::AlterConfig::permissions.explain(result.error());
     return base::Error(error, "The replication throttle cannot be changed: " + error.detail);
 }
 
