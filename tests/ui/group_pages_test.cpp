@@ -41,6 +41,14 @@ struct GroupPagesFixture : rig::Context {
         }
         drain();
     }
+    /// Responds to the latest PlanOffsetReset with these new offsets of emptyGroup(), and returns its reset.
+    api::OffsetReset planOffsets(std::int64_t first, std::int64_t second) {
+        const auto [id, command] = sent<api::PlanOffsetReset>().back();
+        answer(id, api::OffsetResetPlan{{{{"orders", 0, first}, 400, 1000 - first},
+                                         {{"orders", 1, second}, 990, 1000 - second}}});
+        return command.reset;
+    }
+
     /// Responds to the latest request.
     void respondWith(std::vector<api::Group> groups) {
         answer(sent<api::DescribeGroups>().back().first, api::GroupsResponse{std::move(groups)});
@@ -205,6 +213,7 @@ private slots:
         for (ui::DataTable* table : page.findChildren<ui::DataTable*>())
             if (table->accessibleName() == "Partitions"_L1) table->selectRow(0);
         rig::button(page, u"Reset offsets…"_s)->click();
+        rig.planOffsets(100, 100);
         rig::button(page, u"Reset offsets"_s)->click();
 
         const std::vector<api::GroupOffset> wanted{{"orders", 0, 100}};
@@ -229,22 +238,20 @@ private slots:
         ui::ResetGroupDialog dialog(*rig.cluster, emptyGroup());
         dialog.show();
         const QString table = u"Before and after"_s;
+        QCOMPARE(rig.planOffsets(100, 100).target, api::OffsetReset::Target::earliest);
         QCOMPARE(textAt(dialog, table, 0, 2), u"400"_s);
         QCOMPARE(textAt(dialog, table, 0, 3), u"100"_s);
         auto* target = dialog.findChild<QComboBox*>();
-        target->setCurrentIndex(ui::ResetGroupDialog::offset);
-        for (auto* edit : dialog.findChildren<QLineEdit*>())
-            if (edit->accessibleName() == "Offset"_L1) edit->setText(u"5000"_s);
-        QCOMPARE(textAt(dialog, table, 0, 4), u"0"_s); // The offset is clamped to the log end.
         target->setCurrentIndex(ui::ResetGroupDialog::shift);
         for (auto* edit : dialog.findChildren<QLineEdit*>())
             if (edit->accessibleName() == "Offset"_L1) edit->setText(u"-50"_s);
-        QCOMPARE(textAt(dialog, table, 0, 3), u"350"_s);
+        QCOMPARE(rig.planOffsets(350, 940).value, -50);
+        QCOMPARE(textAt(dialog, table, 0, 4), u"650"_s);
 
         auto* act = rig::button(dialog, u"Reset offsets"_s);
         target->setCurrentIndex(ui::ResetGroupDialog::time);
         QVERIFY(!act->isEnabled());
-        rig.answer(rig.sent<api::FindOffsets>().back().first, api::OffsetsResponse{{{"orders", 0, 700}}});
+        QCOMPARE(rig.planOffsets(700, 1000).target, api::OffsetReset::Target::time);
         QCOMPARE(textAt(dialog, table, 0, 3), u"700"_s);
         QVERIFY(act->isEnabled());
         act->click();
@@ -273,6 +280,9 @@ private slots:
 
         api::Group audit{"audit", "Empty", "classic", "", {}, {{"orders", 1, 300}, {"gone", 0, 5}}};
         rig.answer(rig.sent<api::DescribeGroups>().back().first, api::GroupsResponse{{group, audit}});
+        const auto [id, request] = rig.sent<api::PlanOffsetReset>().back();
+        QCOMPARE(request.reset.source_group, "audit");
+        rig.answer(id, api::OffsetResetPlan{{{{"orders", 1, 300}, std::nullopt, 700}}});
         const QString table = u"Before and after"_s;
         QCOMPARE(textAt(dialog, table, 0, 3), QString(ui::format::none)); // This offset is unchanged.
         QCOMPARE(textAt(dialog, table, 1, 2), QString(ui::format::none)); // No offset was committed.

@@ -45,6 +45,33 @@ struct DescribeGroups {
     static constexpr Effect effect = Effect::reads;
     std::string id; ///< Empty describes all groups. Only then are Group::type and Group::protocol set.
 };
+/// Where a reset moves a group. The result is always within the log. Source: KIP-122.
+struct OffsetReset {
+    enum class Target {
+        earliest,
+        latest,
+        offset,
+        shift,   ///< Leaves a partition without a commit alone, or fails if `topics` names it.
+        time,    ///< The end of the log, if no record is that recent.
+        group,   ///< The commits of `source_group`. It leaves other partitions alone.
+        current, ///< The commit, or else the end of the log.
+    };
+
+    Target target = Target::latest;
+    std::int64_t value = 0; ///< The offset, the shift, or the time in milliseconds since 1970.
+    std::string source_group{};
+};
+
+/// Reads the group and the logs anew, and changes nothing. Response: OffsetResetPlan, which is not empty.
+struct PlanOffsetReset {
+    static constexpr Permissions permissions{.topic = "Describe", .group = "Describe"};
+    static constexpr Effect effect = Effect::reads;
+    std::string id;
+    OffsetReset reset;
+    /// Each is TOPIC or TOPIC:0,1,2. Empty selects the existing topics in which there is a commit.
+    std::vector<std::string> topics{};
+};
+
 /// Commits these offsets for the group. Fails while it has members, which would overwrite them.
 struct ResetGroup {
     static constexpr Permissions permissions{.topic = "Read", .group = "Read"};
@@ -123,6 +150,22 @@ struct GroupsResponse {
     bool is_partial = false; ///< Groups may be missing, because a coordinator is offline.
 };
 
+struct OffsetResetPlan {
+    struct Step {
+        GroupOffset after;
+        std::optional<std::int64_t> before; ///< Unset without a commit.
+        std::int64_t lag = 0;               ///< After the reset.
+    };
+    std::vector<Step> steps;  ///< Sorted by topic and partition.
+    bool has_members = false; ///< ResetGroup would fail.
+
+    std::vector<GroupOffset> offsets() const {
+        std::vector<GroupOffset> all;
+        for (const Step& step : steps) all.push_back(step.after);
+        return all;
+    }
+};
+
 /// Omits partitions that have no record at or after the timestamp.
 struct OffsetsResponse {
     std::vector<GroupOffset> offsets;
@@ -139,12 +182,12 @@ struct RecordTimesResponse {
     std::vector<GroupOffset> exhausted; ///< At most markers, aborted records and open transactions follow.
 };
 
-using GroupCommands = base::TypeList<DescribeGroups, ResetGroup, DeleteGroups, DeleteGroupOffsets,
-                                     FindOffsets, FindRecordTimes>;
+using GroupCommands = base::TypeList<DescribeGroups, PlanOffsetReset, ResetGroup, DeleteGroups,
+                                     DeleteGroupOffsets, FindOffsets, FindRecordTimes>;
 template <base::ListedIn<GroupCommands> T>
 inline constexpr bool is_command<T> = true;
 
-using GroupResponses = base::TypeList<GroupsResponse, OffsetsResponse, RecordTimesResponse>;
+using GroupResponses = base::TypeList<GroupsResponse, OffsetResetPlan, OffsetsResponse, RecordTimesResponse>;
 template <base::ListedIn<GroupResponses> T>
 inline constexpr bool is_response<T> = true;
 

@@ -11,6 +11,7 @@
 #include "session/admin/commit_verification.h"
 #include "session/admin/config_admin.h"
 #include "session/admin/group_admin.h"
+#include "session/admin/offset_reset.h"
 #include "session/admin/plans/plan_rounds.h"
 #include "session/admin/quota_admin.h"
 #include "session/admin/record_admin.h"
@@ -240,6 +241,7 @@ void AdminService::register_group_commands(router::CommandRouter& router) {
     add_query<api::FindRecordTimes>(router, [this](ClusterClient& client, api::FindRecordTimes command) {
         return find_record_times(client, std::move(command), clock_.wall_ms());
     });
+    add_query<api::PlanOffsetReset>(router, plan_offset_reset);
     add_action<api::ResetGroup>(router, reset_group);
     add_action<api::DeleteGroupOffsets>(
         router, [](ClusterClient& client, const api::DeleteGroupOffsets& command) {

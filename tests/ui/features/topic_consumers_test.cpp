@@ -4,6 +4,7 @@
 #include "tables.h"
 #include "ui/context.h"
 #include "ui/features/groups/consumers_tab.h"
+#include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/reset_group_dialog.h"
 
 using namespace Qt::StringLiterals;
@@ -25,6 +26,15 @@ struct ConsumedTopics : rig::Context {
                              "classic", "",
                              {},        {{"empty", 0, 1'000}, {"orders", 0, 24'000}, {"orders", 1, 23'000}}};
 };
+
+void planResetToEarliest(ConsumedTopics& it) {
+    api::OffsetResetPlan plan;
+    for (const api::GroupOffset& at : ui::groupOffsetsOf(*it.cluster, it.billing)) {
+        const auto before = at.offset < 0 ? std::nullopt : std::optional(at.offset);
+        plan.steps.push_back({{at.topic, at.partition, 1'000}, before, 24'000});
+    }
+    it.answer(it.sent<api::PlanOffsetReset>().back().first, plan);
+}
 
 } // namespace
 
@@ -61,6 +71,7 @@ private slots:
     void resets_only_the_checked_partitions() {
         ConsumedTopics it;
         ui::ResetGroupDialog dialog(*it.cluster, it.billing);
+        planResetToEarliest(it);
         ui::DataTable* table = rig::tableNamed(dialog, u"Before and after"_s);
         rig::bringToFront(dialog, table);
         QPushButton* reset = rig::button(dialog, u"Reset offsets"_s);
@@ -80,6 +91,7 @@ private slots:
     void lags_use_digit_grouping_but_offsets_do_not() {
         ConsumedTopics it;
         const ui::ResetGroupDialog dialog(*it.cluster, it.billing);
+        planResetToEarliest(it);
         const ui::DataTable* table = rig::tableNamed(dialog, u"Before and after"_s);
         QCOMPARE(rig::columnText(*table, 2), u"1000|—|—|24000|23000|—"_s);
         VERIFY_STARTS_WITH(rig::columnText(*table, 4), u"24\u202f000|"_s);

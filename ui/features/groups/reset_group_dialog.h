@@ -15,6 +15,7 @@ class TimeEdit;
 class ResetGroupDialog : public DialogFrame {
     Q_OBJECT
 public:
+    /// In the order of api::OffsetReset::Target.
     enum Target { earliest, latest, offset, shift, time, copy };
 
     /// REQUIRES: `group` has no members and has committed offsets.
@@ -25,16 +26,8 @@ public:
 private:
     void buildTable();
     void plan();
-    void findTime();
     /// Loads the groups that offsets can be copied from.
     void findGroups();
-    void copyFrom(const QString& group);
-    /// Returns the target offset of a partition, or nullopt to leave it unchanged. `before.offset` is -1 if
-    /// nothing was committed. The result is clamped to the log's range.
-    using TargetOffsetFunction =
-        std::function<std::optional<std::int64_t>(const api::GroupOffset& before, const api::PartitionRow&)>;
-    void propose(const TargetOffsetFunction& wanted);
-    void propose(const std::vector<api::GroupOffset>& places, const TargetOffsetFunction& wanted);
     void showPlanError(const QString& reason);
     /// The planned offsets of the checked partitions.
     std::vector<api::GroupOffset> checkedOffsets() const;
@@ -42,9 +35,8 @@ private:
 
     ClusterContext& cluster_;
     api::Group group_;
-    std::vector<api::Group> otherGroups_;          ///< Groups with committed offsets.
-    std::vector<api::GroupOffset> plannedOffsets_; ///< The planned offsets of all partitions.
-    QString planError_;                            ///< Why there is no plan, or empty.
+    api::OffsetResetPlan plan_; ///< For all partitions.
+    QString planError_;         ///< Why there is no plan, or empty.
     LinesModel model_;
     CheckedRows checked_{model_, true};
     QLabel* countLabel_ = nullptr;

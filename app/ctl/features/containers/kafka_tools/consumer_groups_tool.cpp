@@ -1,6 +1,5 @@
 // kafka-consumer-groups. As in Kafka, a missing or active group is an error with the exit code 0.
 
-#include "analysis/offset_reset.h"
 #include "app/ctl/features/containers/kafka_tools/tool_call.h"
 #include "app/ctl/option_values.h"
 #include "base/text.h"
@@ -8,6 +7,8 @@
 #include "kafka/client/admin/groups.h"
 #include "kafka/client/admin/inspection.h"
 #include "kafka/metadata/configs/config_definition.h"
+#include "session/admin/group_admin.h"
+#include "session/admin/offset_reset.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
@@ -165,25 +166,6 @@ void run_groups_describe(ToolCall& call) {
 
 // ---- --reset-offsets
 
-/// Resolves TOPIC or TOPIC:0,1,2.
-client::PartitionSet partitions_named(ToolCall& call, const std::string& text) {
-    const std::size_t colon = text.find(':');
-    const std::string topic = text.substr(0, colon);
-    client::PartitionSet all = client::partitions_in(call.wait(call.cluster().metadata(std::vector{topic})));
-    if (colon == text.npos) return all;
-
-    const auto indexes = parse_id_list(text.substr(colon + 1));
-    if (!indexes) throw ToolError("--topic must be TOPIC or TOPIC:0,1,2.");
-
-    client::PartitionSet named;
-    for (const std::int32_t index : *indexes) {
-        if (!all.contains({topic, index}))
-            throw ToolError(fmt::format("Topic {} has no partition {}.", topic, index));
-        named.emplace(topic, index);
-    }
-    return named;
-}
-
 std::int64_t reset_timestamp(const ToolCall& call) {
     if (const auto text = call.value("by-duration")) {
         const auto duration_ms = metadata::parse_duration(*text);
@@ -205,41 +187,20 @@ api::OffsetReset requested_reset(const ToolCall& call) {
 
     if (option == "to-earliest") return {To::earliest};
     if (option == "to-latest") return {To::latest};
-    if (option == "to-current") return {To::shift, 0};
+    if (option == "to-current") return {To::current};
     if (option == "to-offset") return {To::offset, *call.number<std::int64_t>(option)};
     if (option == "shift-by") return {To::shift, *call.number<std::int64_t>(option)};
-    return {To::time, std::max<std::int64_t>(0, reset_timestamp(call))};
+    return {To::time, reset_timestamp(call)};
 }
 
-std::vector<client::GroupOffset> plan_group_reset(ToolCall& call, const std::string& id,
-                                                  const api::OffsetReset& reset) {
-    const PartitionOffsets committed = commits_of_group(call, id);
-    client::PartitionSet partitions;
-    if (call.one_of("topic all-topics") == "all-topics")
-        for (const auto& [partition, offset] : committed) partitions.insert(partition);
-    for (const std::string& text : call.values("topic")) partitions.merge(partitions_named(call, text));
+/// In Kafka, --all-topics selects only the partitions that have a commit.
+std::vector<std::string> topics_to_reset(ToolCall& call, const std::string& id) {
+    if (call.one_of("topic all-topics") == "topic") return call.values("topic");
 
-    PartitionOffsets at_time;
-    if (reset.target == api::OffsetReset::Target::time) at_time = call.offsets(partitions, reset.value);
-    PartitionOffsets starts = call.offsets(partitions, client::earliest);
-
-    std::vector<client::GroupOffset> plan;
-    for (const auto& [partition, end] : call.offsets(partitions, client::latest)) {
-        const bool has_commit = committed.contains(partition);
-        if (!has_commit && call.has("shift-by")) {
-            throw ToolError(fmt::format("Cannot shift {}-{}, which has no committed offset.", partition.first,
-                                        partition.second));
-        }
-
-        api::OffsetReset::Positions positions{.log_start = starts[partition], .log_end = end};
-        positions.committed = has_commit ? committed.at(partition) : end;
-        if (at_time.contains(partition)) positions.at_time = at_time.at(partition);
-
-        client::GroupOffset& entry = plan.emplace_back();
-        std::tie(entry.topic, entry.partition) = partition;
-        entry.offset = reset.offset_for(positions);
-    }
-    return plan;
+    std::vector<std::string> committed;
+    for (const auto& [partition, offset] : commits_of_group(call, id))
+        committed.push_back(fmt::format("{}:{}", partition.first, partition.second));
+    return committed;
 }
 
 void run_groups_reset(ToolCall& call) {
@@ -258,10 +219,13 @@ void run_groups_reset(ToolCall& call) {
             continue;
         }
 
-        const auto plan = plan_group_reset(call, id, reset);
-        if (call.has("execute") && !plan.empty())
-            call.wait(client::commit_group_offsets(call.cluster(), id, plan));
-        for (const client::GroupOffset& entry : plan)
+        const api::PlanOffsetReset request{id, reset, topics_to_reset(call, id)};
+        if (request.topics.empty()) continue;
+
+        const api::ResetGroup command{id,
+                                      call.wait(admin::plan_offset_reset(call.cluster(), request)).offsets()};
+        if (call.has("execute")) call.wait(admin::reset_group(call.cluster(), command));
+        for (const api::GroupOffset& entry : command.offsets)
             rows.push_back({id, entry.topic, std::to_string(entry.partition), std::to_string(entry.offset)});
     }
 
@@ -299,7 +263,8 @@ void run_groups_delete_offsets(ToolCall& call) {
         throw unsupported_in(call.tool(), "--delete-offsets with a list of partitions");
 
     ToolRows rows = {{"TOPIC", "PARTITION", "STATUS"}};
-    for (const auto& [name, index] : partitions_named(call, topic))
+    for (const auto& [name, index] :
+         client::partitions_in(call.wait(call.cluster().metadata(std::vector{topic}))))
         rows.push_back({name, std::to_string(index), "Successful"});
     call.wait(client::delete_group_offsets(call.cluster(), id, topic));
 
