@@ -56,7 +56,7 @@ Impact SendBackPlan::impact() const {
         all.count += records.size();
         if (all.names.empty() || all.names.back() != route.topic) all.names.push_back(route.topic);
     }
-    return all;
+    return all.count == 1 ? write_impact(all.names.front(), 1, tombstones() > 0) : all;
 }
 
 std::int64_t SendBackPlan::tombstones() const {

@@ -87,7 +87,6 @@ void populate(const Settings& settings) {
     for (int i = 0; i < settings.topics; ++i) {
         require_done(
             watch.ask(api::CreateTopics{{api::NewTopic{topic_name(i), partitions_per_topic, 3, {}}}}));
-        require_done(watch.ask(api::AwaitTopic{topic_name(i)}));
     }
 
     for (int i = 0; i < settings.groups; ++i) {

@@ -177,21 +177,15 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
         remove_broker(leaves->broker);
     } else if (const auto* add = command.get_if<api::AddPartitions>()) {
         add_topic(add->topic, add->total, topics_[add->topic].records);
-    } else if (const auto* produce = command.get_if<api::ProduceRecord>()) {
-        auto& row = topics_[produce->topic];
-        for (std::int32_t i = 1; i <= produce->repeat; ++i) {
-            feed_.respond(request_id,
-                          api::ProduceResponse{
-                              produce->partition.value_or(0), row.records++, 412, i, produce->repeat, {}});
-        }
-        feed_.put(row);
-        return;
     } else if (const auto* many = command.get_if<api::ProduceRecords>()) {
         const auto count = static_cast<std::int32_t>(many->records.size());
         auto& row = topics_[many->records.front().topic];
         row.records += count;
 
-        feed_.respond(request_id, api::ProduceResponse{0, row.records, 412, count, count, {}});
+        feed_.respond(
+            request_id,
+            api::ProduceResponse{
+                many->records[0].partition.value_or(0), row.records - count, 412, count, count, {}});
         feed_.put(row);
         return;
     } else if (const auto* when = command.get_if<api::CountByTime>()) {

@@ -554,7 +554,7 @@ private slots:
         QCOMPARE(rule.error, kafka::ErrorCode::none);
 
         submit(u"topic.bad_record"_s, u"Corrupt"_s);
-        QCOMPARE(f.session().commands().back().get<api::ProduceRecord>().value,
+        QCOMPARE(f.session().commands().back().get<api::ProduceRecords>().records.at(0).value,
                  std::vector<base::Byte>(3, 0xFF));
 
         submit(u"topic.clean"_s, {});

@@ -324,7 +324,7 @@ private slots:
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         QVERIFY(soon([&] { return !seen<QDialog>(); }));
 
-        cluster->bridge().submit(api::ProduceRecord{.topic = "orders"});
+        cluster->bridge().submit(api::ProduceRecords{{api::ProduceRecord{.topic = "orders"}}});
         QVERIFY(soon([&] { return seen<QLabel>(u"pipelineProblem"_s); }));
 
         QVERIFY(press(u"inspectBatch"_s));

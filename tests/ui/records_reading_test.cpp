@@ -305,7 +305,7 @@ private slots:
         QVERIFY(!records[0].timestamp_ms);
 
         api::ProduceResponse done;
-        done.done = done.repeat = 2;
+        done.done = done.total = 2;
         reader.context.answer(sent[0].first, done);
 
         VERIFY_CONTAINS(labelTextsOf(*dialog), "2 records were written"_L1);
@@ -345,7 +345,7 @@ private slots:
         const auto answer = [&] {
             const auto sent = context.sent<api::ProduceRecords>().back();
             api::ProduceResponse done;
-            done.done = done.repeat = static_cast<std::int32_t>(sent.second.records.size());
+            done.done = done.total = static_cast<std::int32_t>(sent.second.records.size());
             context.answer(sent.first, done);
         };
 

@@ -317,25 +317,14 @@ bool send_checked_pipe(RecordSender& checker, RecordSender& sender) {
     return false;
 }
 
-/// Returns what the equivalent commands of a session declare.
-api::Impact produce_impact(const Invocation& call, const GeneratedRecords* generated) {
-    api::ProduceRecord record{.topic = generated ? generated->topic() : call.arguments[0]};
-    const bool is_tombstone = generated ? generated->are_tombstones() : call.has("--tombstone");
-    if (is_tombstone) return record.impact();
-
-    record.value.emplace();
-    const std::int64_t count = generated ? generated->count() : 0;
-    const bool is_bulk = count > 1 || call.has("--sample") || call.has("--json");
-    if (!is_bulk && record.impact().effect == api::Effect::changes) return record.impact();
-    return api::destructive(api::Risk::write_records, static_cast<std::size_t>(count), {record.topic});
-}
-
 int produce_generated(const Invocation& call, ProduceOptions& options) {
     auto records = GeneratedRecords::from_options(call, options.prototype);
     if (!records) return records.error();
     options.prototype.topic = records->topic();
 
-    auto client = connect_client(call, {produce_impact(call, &*records)});
+    const auto count = static_cast<std::size_t>(records->count());
+    auto client =
+        connect_client(call, {api::write_impact(records->topic(), count, records->are_tombstones())});
     if (!client) return client.error();
 
     RecordSender sender(call, **client, options, RecordSender::Mode::send);
@@ -352,7 +341,9 @@ int produce(const Invocation& call) {
     if (!options) return exit_usage;
     if (options->generates) return produce_generated(call, *options);
 
-    auto client = connect_client(call, {produce_impact(call, nullptr)});
+    const bool is_single = call.has("--tombstone") || (options->whole && !options->as_json);
+    auto client = connect_client(
+        call, {api::write_impact(call.arguments[0], is_single ? 1 : 0, call.has("--tombstone"))});
     if (!client) return client.error();
     if (const int code = read_encoder(call, "key", options->key_encoder)) return code;
     if (const int code = read_encoder(call, "value", options->value_encoder)) return code;

@@ -118,14 +118,14 @@ Impact ElectLeaders::impact() const {
     return destructive(Risk::unclean_election, partitions.size());
 }
 
-Impact ProduceRecord::impact() const {
-    if (value && repeat <= 1 && !has_internal_name(topic)) return {Effect::changes};
-    return destructive(Risk::write_records, static_cast<std::size_t>(repeat), {topic});
+Impact write_impact(const std::string& topic, std::size_t count, bool has_tombstone) {
+    if (count == 1 && !has_tombstone && !has_internal_name(topic)) return {Effect::changes};
+    return destructive(Risk::write_records, count, {topic});
 }
 
 Impact ProduceRecords::impact() const {
     if (records.empty()) return {Effect::changes};
-    return destructive(Risk::write_records, records.size(), {records.front().topic});
+    return write_impact(records.front().topic, records.size(), !records.front().value);
 }
 
 Impact StartLoadGenerators::impact() const {

@@ -26,7 +26,6 @@ struct Header {
     std::optional<std::vector<base::Byte>> value; ///< Unset means a null value.
 };
 
-/// Response: one ProduceResponse per record, until `repeat` records are done.
 struct ProduceRecord {
     std::string topic;
     /// If unset: `partitioner` hashes the key. Records without a key go round-robin.
@@ -37,14 +36,15 @@ struct ProduceRecord {
     std::optional<std::int64_t> timestamp_ms; ///< Unset means the current time.
     Compression compression = Compression::none;
     std::int16_t acks = -1;
-    std::int32_t repeat = 1;
     base::Partitioner partitioner = base::Partitioner::murmur2;
-
-    Impact impact() const;
 };
 
+/// The one production guard for sending. A single record with a value needs no confirmation, unless its topic
+/// has an internal name. A `count` of 0 stands for an input that has not been read yet.
+Impact write_impact(const std::string& topic, std::size_t count, bool has_tombstone);
+
 /// Produces the records as fast as possible, in order within each partition. Response: one ProduceResponse,
-/// in which `done` of `repeat` records were written.
+/// in which `done` of `total` records were written.
 struct ProduceRecords {
     static constexpr Permissions permissions{.topic = "Write", .cluster = "IdempotentWrite"};
     std::vector<ProduceRecord> records; ///< All for one topic. The first record's acks and compression apply.
@@ -148,7 +148,7 @@ struct AnalyzeTopic {
     std::string topic;
     bool resolve_schemas = false; ///< Look up the schemas that are needed to decode the keys.
 };
-/// Cancels a scan, an analysis or a repeating ProduceRecord.
+/// Cancels a scan, an analysis or an apply.
 struct CancelScan {
     static constexpr Permissions permissions{};
     static constexpr Effect effect = Effect::reads;
@@ -169,13 +169,13 @@ struct AcknowledgePage {
 };
 
 struct ProduceResponse {
-    std::int32_t partition = -1;
-    std::int64_t offset = -1;    ///< For ProduceRecords, the offset of the first record.
+    std::int32_t partition = -1; ///< Set for a single record, like `latency_us`.
+    std::int64_t offset = -1;    ///< The offset of the first record.
     std::int64_t latency_us = 0; ///< From the request's first byte to its response.
-    std::int32_t done = 0;       ///< The records written so far, out of `repeat`.
-    std::int32_t repeat = 1;
-    std::optional<Failed> failure; ///< If set, this is the last response.
-    bool may_be_written = false;   ///< With `failure`: the leader may have written the record anyway.
+    std::int32_t done = 0;       ///< The records written, out of `total`.
+    std::int32_t total = 1;
+    std::optional<Failed> failure;
+    bool may_be_written = false; ///< With `failure`: the leader may have written the record anyway.
 };
 
 /// Whether read_committed consumers see a record: yes, never, or not yet.
@@ -243,8 +243,8 @@ struct AnalysisResponse {
     std::vector<std::shared_ptr<const serde::ResolvedSchema>> schemas; ///< As in RecordsResponse.
 };
 
-using RecordCommands = base::TypeList<ProduceRecord, ProduceRecords, ScanRecords, CountByTime, AnalyzeTopic,
-                                      CancelScan, PauseScan, AcknowledgePage>;
+using RecordCommands = base::TypeList<ProduceRecords, ScanRecords, CountByTime, AnalyzeTopic, CancelScan,
+                                      PauseScan, AcknowledgePage>;
 template <base::ListedIn<RecordCommands> T>
 inline constexpr bool is_command<T> = true;
 
@@ -254,8 +254,6 @@ inline constexpr bool is_response<T> = true;
 
 /// Whether this is the final response to its request.
 inline bool is_last(const ResponseBody& what) {
-    if (const auto* produced = what.get_if<ProduceResponse>())
-        return produced->failure || produced->done >= produced->repeat;
     if (const auto* analysis = what.get_if<AnalysisResponse>()) return analysis->finished;
     const auto* records = what.get_if<RecordsResponse>();
     return !records || records->finished;

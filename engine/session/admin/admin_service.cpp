@@ -218,7 +218,6 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
 }
 
 void AdminService::register_record_commands(router::CommandRouter& router) {
-    add_handler<api::ProduceRecord>(router, produce_record);
     add_handler<api::ProduceRecords>(router, produce_records);
 
     add_handler<api::ScanRecords>(

@@ -38,37 +38,29 @@ client::ProducerRecord to_client(const api::ProduceRecord& command) {
     return record;
 }
 
-Awaitable<void> produce(ConnectionPtr connection, api::RequestId request_id, api::ProduceRecord command) {
+/// For a single record, the client also tells where it went, and whether a failure may have written it.
+Awaitable<void> produce_single(ConnectionPtr connection, api::RequestId request_id,
+                               client::ProducerRecord record) {
     api::ProduceResponse response;
-    response.repeat = std::max(1, command.repeat);
+    const auto produced =
+        co_await connection->client.produce_one(std::move(record), &response.may_be_written);
 
-    while (response.done < response.repeat && connection->unfinished.contains(request_id)) {
-        client::ProducerRecord record = to_client(command);
-        const auto produced =
-            co_await connection->client.produce_one(std::move(record), &response.may_be_written);
-        if (!produced) {
-            response.failure = api::Failed{api::ProduceRecord::permissions.explain(produced.error())};
-            connection->finish(request_id, response);
-            co_return;
-        }
-
-        ++response.done;
+    if (produced) {
+        response.done = 1;
         response.partition = produced->partition;
         response.offset = produced->offset;
         response.latency_us =
             std::chrono::duration_cast<std::chrono::microseconds>(produced->latency).count();
-
-        if (response.done == response.repeat)
-            connection->finish(request_id, response);
-        else if (connection->unfinished.contains(request_id))
-            connection->responder.respond(request_id, response);
+    } else {
+        response.failure = api::Failed{api::ProduceRecords::permissions.explain(produced.error())};
     }
+    connection->finish(request_id, response);
 }
 
 Awaitable<void> produce_all(ConnectionPtr connection, api::RequestId request_id,
                             api::ProduceRecords command) {
     api::ProduceResponse response;
-    response.repeat = static_cast<std::int32_t>(command.records.size());
+    response.total = static_cast<std::int32_t>(command.records.size());
 
     std::vector<client::ProducerRecord> records;
     for (const api::ProduceRecord& record : command.records) records.push_back(to_client(record));
@@ -265,12 +257,10 @@ struct Analysis {
 
 } // namespace
 
-void produce_record(const ConnectionPtr& connection, api::RequestId request_id, api::ProduceRecord command) {
-    connection->spawn(produce(connection, request_id, std::move(command)));
-}
-
 void produce_records(const ConnectionPtr& connection, api::RequestId request_id,
                      api::ProduceRecords command) {
+    if (command.records.size() == 1)
+        return connection->spawn(produce_single(connection, request_id, to_client(command.records[0])));
     connection->spawn(produce_all(connection, request_id, std::move(command)));
 }
 
@@ -309,7 +299,7 @@ void cancel_scan(const ConnectionPtr& connection, api::RequestId request_id, con
     const auto found = connection->scans.find(command.scan);
     if (found != connection->scans.end())
         found->second->cancel();
-    else // A repeating produce stops when its request is finished.
+    else // An apply stops when its request is finished.
         connection->finish(command.scan, api::Failed{base::ErrorCategory::aborted, "Stopped."});
     connection->finish(request_id, api::Done{});
 }

@@ -8,7 +8,6 @@
 
 namespace admin {
 
-void produce_record(const ConnectionPtr& connection, api::RequestId request_id, api::ProduceRecord command);
 void produce_records(const ConnectionPtr& connection, api::RequestId request_id, api::ProduceRecords command);
 void scan_records(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
                   api::RequestId request_id, const api::ScanRecords& command);

@@ -56,8 +56,7 @@ void SessionServer::on_message(std::uint64_t number, std::string_view message) {
     if (auto* cancel = request.command.get_if<api::CancelScan>()) cancel->scan = global_id(cancel->scan);
     if (auto* pause = request.command.get_if<api::PauseScan>()) pause->scan = global_id(pause->scan);
     if (auto* page = request.command.get_if<api::AcknowledgePage>()) page->scan = global_id(page->scan);
-    if (request.command.is<api::ScanRecords>() || request.command.is<api::AnalyzeTopic>() ||
-        request.command.is<api::ProduceRecord>())
+    if (request.command.is<api::ScanRecords>() || request.command.is<api::AnalyzeTopic>())
         sessions_.at(number)->streaming_requests.insert(global_id(request.request_id));
 
     host_.run(global_id(request.request_id), std::move(request.command));

@@ -12,7 +12,7 @@ namespace router {
 api::Capabilities capabilities_of(const CommandRouter& router) {
     return {.local_cluster = router.handles<api::StartCluster>(),
             .manage_topics = router.handles<api::CreateTopics>(),
-            .produce = router.handles<api::ProduceRecord>(),
+            .produce = router.handles<api::ProduceRecords>(),
             .consume = router.handles<api::ScanRecords>(),
             .move_replicas = router.handles<api::ExecutePlan>()};
 }

@@ -100,7 +100,7 @@ private slots:
                                    api::TransactionOutcomes::unknown);
             QCOMPARE(plan.next_command().records.size(), 2U);
 
-            plan.advance({.done = 1, .repeat = 2, .failure = api::Failed()});
+            plan.advance({.done = 1, .total = 2, .failure = api::Failed()});
             const api::ProduceRecord rest = plan.next_command().records.at(0);
             QCOMPARE(rest.topic, name);
             QCOMPARE(rest.partition.value_or(-1), 3);

@@ -78,7 +78,7 @@ private slots:
         QVERIFY(external.add(denial));
         QTRY_COMPARE_WITH_TIMEOUT(external.write("orders"), kafka::ErrorCode::topic_authorization_failed,
                                   20'000);
-        const auto own = watch.ask(record("orders", "k", "v"));
+        const auto own = watch.ask(produce(record("orders", "k", "v")));
         VERIFY_HOLDS(own, api::ProduceResponse);
         QVERIFY(!own.get<api::ProduceResponse>().failure);
         VERIFY_HOLDS(watch.ask(create(topic("payments", 1))),

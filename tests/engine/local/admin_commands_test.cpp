@@ -113,8 +113,7 @@ private slots:
         QCOMPARE(quotas[0].limits.at("producer_byte_rate"), 1.0);
 
         api::ProduceRecord record = cluster_test::record("orders", "key", "more than one byte a second");
-        record.repeat = 5;
-        session.submit(record);
+        for (int i = 0; i < 5; ++i) session.submit(produce(record));
         const auto is_throttled = [&] {
             return std::ranges::any_of(watch.brokers[1].clients, [](const api::ClientTraffic& client) {
                 return client.throttle_ms > 0 && client.throttled_by == "producer_byte_rate";

@@ -74,7 +74,7 @@ private slots:
         const char* topic = base::connect_config_topic;
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(cluster_test::create(cluster_test::topic(topic, 1))), api::Done);
-        QVERIFY(!watch.ask(cluster_test::record(topic, "connector-a", "{}")).is<api::Failed>());
+        QVERIFY(!watch.ask(produce(record(topic, "connector-a", "{}"))).is<api::Failed>());
 
         const auto log = options.data_dir / "broker-1/__riparium_connect_configs-0/00000000000000000000.log";
         for (const bool changed : {false, true}) {

@@ -46,7 +46,8 @@ private slots:
 
             VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
             for (int i = 0; i < 20; ++i) {
-                const auto produced = watch.ask(record("orders", ("k" + std::to_string(i)).c_str(), "v"));
+                const auto produced =
+                    watch.ask(produce(record("orders", ("k" + std::to_string(i)).c_str(), "v")));
                 VERIFY_HOLDS(produced, api::ProduceResponse);
                 QVERIFY(!produced.get<api::ProduceResponse>().failure);
             }
@@ -90,12 +91,8 @@ private slots:
 
             // Power loss right after a sync loses nothing, so try several times.
             for (int cuts = 0; cuts < 20 && reported.empty(); ++cuts) {
-                const std::int64_t before = watch.topics["orders"].records;
-                api::ProduceRecord endless = record("orders", "", "v");
-                endless.key.reset();
-                endless.repeat = 10'000'000;
-                session.submit(endless);
-                QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records > before + 500; }));
+                for (int i = 0; i < 100; ++i)
+                    watch.ask(produce(record("orders", std::to_string(i).c_str(), "v")));
 
                 VERIFY_HOLDS(watch.ask(api::LosePower{}), api::Done);
                 VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
@@ -301,7 +298,7 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
-        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
 
         const auto leader = [&]() -> const api::BrokerRow& {
             return watch.brokers[watch.partitions[{"orders", 0}].leader];
@@ -325,7 +322,7 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
-        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 1; }));
 
         api::ScanRecords scan;

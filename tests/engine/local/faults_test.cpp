@@ -111,7 +111,8 @@ private slots:
         Watcher watch(session);
         start(watch);
         for (int i = 0; i < 12; ++i)
-            VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
+            VERIFY_HOLDS(watch.ask(produce(record("orders", std::to_string(i).c_str(), "v"))),
+                         api::ProduceResponse);
 
         VERIFY_HOLDS(watch.ask(api::KillNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::offline; }));
@@ -138,7 +139,7 @@ private slots:
 
         VERIFY_HOLDS(watch.ask(api::ThawNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.brokers[2].frozen && watch.faults.empty(); }));
-        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
     }
     void a_command_does_not_block_on_a_frozen_broker() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
@@ -189,8 +190,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::SetDisk{broker_2, api::DiskState::full}), api::Done);
 
         // A broker detects a full disk only when it writes.
-        api::ProduceRecord batch = record("orders", "k", "v");
-        batch.repeat = 200;
+        const api::ProduceRecords batch = produce(record("orders", "k", "v"), 200);
         VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return event_index(watch, NodeState::fenced) >= 0; }));
 
@@ -230,8 +230,7 @@ private slots:
         Watcher watch(session);
         start(watch);
 
-        api::ProduceRecord batch = record("orders", "k", "v");
-        batch.repeat = 200;
+        const api::ProduceRecords batch = produce(record("orders", "k", "v"), 200);
         VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records_in_rate > 0; }));
 
@@ -248,7 +247,7 @@ private slots:
 
         VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty() && all_online(watch); }));
-        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
         QCOMPARE(watch.topics["orders"].partitions, 6);
     }
     void a_cluster_with_active_faults_stops_and_restarts_healthy() {
@@ -267,7 +266,7 @@ private slots:
 
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(all_online(watch));
-        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
     }
     void maintenance_restarts_every_broker_once() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
@@ -339,7 +338,7 @@ private slots:
         QVERIFY(watch.wait_for(
             [&] { return watch.cluster.maintenance && watch.cluster.maintenance->down_until_ms; }));
         QCOMPARE(watch.brokers[1].state, NodeState::offline);
-        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
 
         VERIFY_HOLDS(watch.ask(api::StopMaintenance{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
@@ -357,7 +356,8 @@ private slots:
         Watcher watch(session);
         start(watch);
         for (int i = 0; i < 12; ++i)
-            VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
+            VERIFY_HOLDS(watch.ask(produce(record("orders", std::to_string(i).c_str(), "v"))),
+                         api::ProduceResponse);
 
         const std::filesystem::path folder = watch.cluster.data_dir + "/broker-2";
         QVERIFY(std::filesystem::exists(folder));

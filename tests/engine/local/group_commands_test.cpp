@@ -28,7 +28,7 @@ private slots:
             api::ProduceRecord command = record("orders", "key", "value");
             command.partition = 0;
             command.timestamp_ms = 1'700'000'000'000 + time;
-            VERIFY_HOLDS(watch.ask(command), api::ProduceResponse);
+            VERIFY_HOLDS(watch.ask(cluster_test::produce(command)), api::ProduceResponse);
         }
 
         const std::vector<api::GroupOffset> committed{{"orders", 0, 2}, {"orders", 1, 0}};

@@ -93,7 +93,7 @@ private slots:
 
         QVERIFY(session_.request(api::StartCluster{}));
         QVERIFY(session_.request(cluster_test::create(cluster_test::topic("orders", 1))));
-        QVERIFY(session_.wait_for(cluster_test::record("orders", "key", "first")));
+        QVERIFY(session_.wait_for(cluster_test::produce(cluster_test::record("orders", "key", "first"))));
         QTRY_VERIFY(session_.request(api::ResetGroup{"billing", {{"orders", 0, 0}}}));
 
         const auto instance_of = [](int process) {

@@ -64,7 +64,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
 
         VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
-        const auto produced = watch.ask(record("orders", "k", "v"));
+        const auto produced = watch.ask(produce(record("orders", "k", "v")));
         VERIFY_HOLDS(produced, api::ProduceResponse);
         QVERIFY(!produced.get<api::ProduceResponse>().failure);
 
@@ -222,7 +222,7 @@ private slots:
         QVERIFY(watch.cluster.security.plan.in_cluster_tls);
         VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::plaintext));
 
-        const auto over_tls = watch.ask(record("orders", "k", "secret"));
+        const auto over_tls = watch.ask(produce(record("orders", "k", "secret")));
         VERIFY_HOLDS(over_tls, api::ProduceResponse);
         QVERIFY(!over_tls.get<api::ProduceResponse>().failure);
 

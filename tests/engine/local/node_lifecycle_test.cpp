@@ -29,7 +29,8 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
         for (int i = 0; i < 12; ++i)
-            VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
+            VERIFY_HOLDS(watch.ask(produce(record("orders", std::to_string(i).c_str(), "v"))),
+                         api::ProduceResponse);
         const std::string address = watch.brokers[2].address;
         VERIFY_HOLDS(watch.ask(api::StopNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::offline; }));
@@ -52,7 +53,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
         while (watch.brokers[1].bytes_in_rate == 0)
-            VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+            VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
         VERIFY_HOLDS(watch.ask(api::FreezeNode{{NodeKind::broker, 1}}), api::Done);
         QCOMPARE(watch.brokers[1].bytes_in_rate, 0.0);
     }
@@ -90,7 +91,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::AddBroker{"a"}), api::Done);
         const std::string value(900'000, 'v');
         for (int i = 0; i < 4; ++i)
-            VERIFY_HOLDS(watch.ask(record("orders", "k", value.c_str())), api::ProduceResponse);
+            VERIFY_HOLDS(watch.ask(produce(record("orders", "k", value.c_str()))), api::ProduceResponse);
 
         const api::RequestId removal = session.submit(api::RemoveBroker{.broker = 2, .throttle = 1'000});
         QVERIFY(watch.wait_for([&] { return !watch.partitions[{"orders", 0}].adding.empty(); }));

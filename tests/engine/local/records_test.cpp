@@ -20,7 +20,7 @@ class RecordsTest : public QObject {
         api::ProduceRecord command = record("orders", key, value);
         command.partition = partition;
         command.timestamp_ms = time;
-        const auto response = watch.ask(command);
+        const auto response = watch.ask(cluster_test::produce(command));
         VERIFY_HOLDS(response, api::ProduceResponse);
         QVERIFY(!response.get<api::ProduceResponse>().failure);
     }

@@ -23,8 +23,7 @@ class RecoveryTest : public QObject {
             api::NewTopic orders = topic("orders", 1);
             orders.replication_factor = static_cast<decltype(orders.replication_factor)>(replication_factor);
             VERIFY_HOLDS(watch.ask(api::CreateTopics{{orders}}), api::Done);
-            api::ProduceRecord batch = record("orders", "k", "v");
-            batch.repeat = 10;
+            const api::ProduceRecords batch = produce(record("orders", "k", "v"), 10);
             VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
             QVERIFY(watch.wait_for([this] { return partition().high_watermark == 10; }));
         }
@@ -97,7 +96,7 @@ private slots:
         QVERIFY(it.does(api::LoseVolume{leader}));
         QVERIFY(it.reaches(leader, Step::recovered));
         QVERIFY(it.watch.wait_for([&] { return it.partition().lost.committed == 10; }));
-        VERIFY_HOLDS(it.watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(it.watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
     }
     void a_waiting_recovery_ends_when_the_user_starts_the_broker_or_switches_it_off() {
         Cluster it;

@@ -47,7 +47,7 @@ private slots:
             RemoteSession remote(host.folder);
             remote.session.submit(api::ScanRecords{.topic = "orders", .start = api::LiveTail{}});
             for (const char* value : {R"({"n":1})", R"({"n":2})"})
-                remote.watch.ask(record("orders", "k", value));
+                remote.watch.ask(produce(record("orders", "k", value)));
 
             VERIFY_HOLDS(remote.watch.ask(api::KillNode{{api::NodeKind::broker, 3}}), api::Done);
             QVERIFY(remote.watch.wait_for(
@@ -137,7 +137,7 @@ private slots:
     void a_produce_is_traced_to_both_followers_and_their_log_files() {
         HostCluster host;
         host.watch.ask(api::StartCapture{1, {.nodes = true}, 60'000});
-        for (int i = 0; i < 5; ++i) host.watch.ask(record("orders", "k", "v"));
+        for (int i = 0; i < 5; ++i) host.watch.ask(produce(record("orders", "k", "v")));
 
         const auto produces = host.watch.ask(api::ReadWire{.api = 0}).get<api::WireResponse>().exchanges;
         QCOMPARE_GE(produces.size(), 4);
@@ -159,7 +159,7 @@ private slots:
     }
 
     void a_truncated_request_is_not_decoded() {
-        const std::string bytes = ipc::encode(ipc::IpcRequest{7, record("orders", "k", "v")});
+        const std::string bytes = ipc::encode(ipc::IpcRequest{7, produce(record("orders", "k", "v"))});
         for (std::size_t size = 0; size <= bytes.size(); ++size) {
             ipc::IpcRequest request;
             QCOMPARE(ipc::decode(bytes.substr(0, size), request), size == bytes.size());

@@ -106,6 +106,10 @@ private:
     bool woken_ = false;
 };
 
+inline api::ProduceRecords produce(const api::ProduceRecord& record, std::size_t copies = 1) {
+    return {std::vector(copies, record)};
+}
+
 inline api::ProduceRecord record(const char* topic, const char* key, const char* value) {
     api::ProduceRecord record;
     record.topic = topic;

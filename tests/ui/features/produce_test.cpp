@@ -131,7 +131,7 @@ private slots:
         f.panel.setDraft(afterRestart(draft));
         f.panel.send();
 
-        const api::ProduceRecord sent = f.sent<api::ProduceRecord>().at(0).second;
+        const api::ProduceRecord sent = f.sent<api::ProduceRecords>().at(0).second.records.at(0);
         QCOMPARE(sent.key, rig::bytes(raw));
         QCOMPARE(sent.value, rig::bytes(raw));
         QCOMPARE(sent.partition, 4);
@@ -203,7 +203,8 @@ private slots:
         auto* editor = f.child<ui::CodeEdit>("produceValue");
         rig::bringToFront(f.panel, editor);
         QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier);
-        const auto [id, sent] = f.sent<api::ProduceRecord>().at(0);
+        const auto [id, command] = f.sent<api::ProduceRecords>().at(0);
+        const api::ProduceRecord& sent = command.records.at(0);
         QVERIFY(!sent.key);
         QVERIFY(!sent.partition);
         QVERIFY(!sent.timestamp_ms);
@@ -225,7 +226,8 @@ private slots:
 
         f.type("produceValue", u"{\"n\": {{sequence}} }"_s);
         f.panel.send();
-        QCOMPARE(f.sent<api::ProduceRecord>().at(0).second.value, rig::bytes(unhex("000000000702")));
+        QCOMPARE(f.sent<api::ProduceRecords>().at(0).second.records.at(0).value,
+                 rig::bytes(unhex("000000000702")));
     }
 
     void a_glue_schema_is_named_after_the_topic() {
@@ -253,7 +255,7 @@ private slots:
             VERIFY_CONTAINS(f.textOf("produceNotice").toLower(), expected);
 
             f.panel.send();
-            VERIFY_EMPTY(f.sent<api::ProduceRecord>());
+            VERIFY_EMPTY(f.sent<api::ProduceRecords>());
         }
     }
 
@@ -281,7 +283,7 @@ private slots:
               std::tuple(ErrorCode::message_too_large, false, u"max.message.bytes"_s),
               std::tuple(ErrorCode::not_enough_replicas_after_append, true, u"The leader appended"_s),
               std::tuple(ErrorCode::request_timed_out, true, u"may have been written"_s)}) {
-            f.answer(f.sent<api::ProduceRecord>().back().first,
+            f.answer(f.sent<api::ProduceRecords>().back().first,
                      api::ProduceResponse{.failure = api::Failed{code, {}}, .may_be_written = mayBeWritten});
             VERIFY_CONTAINS(f.textOf("produceNotice"), expected);
             f.panel.send();
@@ -295,7 +297,7 @@ private slots:
         QCOMPARE(f.textOf("send"), u"Stop"_s);
 
         f.click("send");
-        f.answer(f.sent<api::ProduceRecords>().at(0).first, api::ProduceResponse{.done = 500, .repeat = 500});
+        f.answer(f.sent<api::ProduceRecords>().at(0).first, api::ProduceResponse{.done = 500, .total = 500});
         QVERIFY(!f.panel.isSending());
 
         f.click("send");
@@ -308,7 +310,7 @@ private slots:
         f.click("send");
 
         QTest::keyClick(f.panel.focusProxy(), Qt::Key_Escape);
-        f.answer(f.sent<api::ProduceRecords>().at(0).first, api::ProduceResponse{.done = 500, .repeat = 500});
+        f.answer(f.sent<api::ProduceRecords>().at(0).first, api::ProduceResponse{.done = 500, .total = 500});
         QVERIFY(!f.panel.isSending());
     }
 
@@ -318,8 +320,7 @@ private slots:
             f.panel.setDraft({.key = {.text = u"{{sequence}}"_s}, .count = count});
             f.panel.send();
 
-            const auto id = count == 1 ? f.sent<api::ProduceRecord>().at(0).first
-                                       : f.sent<api::ProduceRecords>().at(0).first;
+            const auto id = f.sent<api::ProduceRecords>().at(0).first;
             f.answer(id, api::Failed{base::Error(base::ErrorCategory::unavailable, "Stopped.")});
             VERIFY_CONTAINS(f.textOf("produceNotice"), u"may have been written"_s);
             QCOMPARE(f.panel.draft().sequence, count);
@@ -345,7 +346,7 @@ private slots:
 
         f.panel.setDraft(large);
         f.panel.send();
-        VERIFY_EMPTY(f.sent<api::ProduceRecord>());
+        VERIFY_EMPTY(f.sent<api::ProduceRecords>());
     }
 
     void plain_text_gets_a_warning_while_the_registry_is_turned_off() {
@@ -363,7 +364,7 @@ private slots:
         ProduceRig f;
         f.panel.send();
         f.type("produceValue", u"n"_s);
-        f.answer(f.sent<api::ProduceRecord>().at(0).first,
+        f.answer(f.sent<api::ProduceRecords>().at(0).first,
                  api::ProduceResponse{.failure = api::Failed{kafka::ErrorCode::not_enough_replicas, {}}});
         f.type("produceValue", u"next"_s);
         VERIFY_CONTAINS(f.textOf("produceNotice"), u"Nothing was written"_s);
@@ -381,7 +382,7 @@ private slots:
         f.dialog()->submit();
         f.panel.send();
 
-        const api::ProduceRecord sent = f.sent<api::ProduceRecord>().at(0).second;
+        const api::ProduceRecord sent = f.sent<api::ProduceRecords>().at(0).second.records.at(0);
         QVERIFY(!sent.partition);
         QCOMPARE(sent.partitioner, base::Partitioner::consistent_random);
         QCOMPARE(sent.acks, 1);
@@ -410,7 +411,7 @@ private slots:
         f.panel.setDraft({.key = {.text = u"{{uuid}}"_s}, .count = 6});
         f.panel.send();
 
-        api::ProduceResponse partial{.done = 2, .repeat = 6};
+        api::ProduceResponse partial{.done = 2, .total = 6};
         partial.failure = api::Failed{kafka::ErrorCode::not_enough_replicas, {}};
         f.answer(f.sent<api::ProduceRecords>().at(0).first, partial);
         VERIFY_CONTAINS(f.textOf("produceNotice"), u"may not be the first"_s);
@@ -425,7 +426,7 @@ private slots:
         f.dialog()->submit();
         f.panel.send();
 
-        const api::ProduceRecord sent = f.sent<api::ProduceRecord>().at(0).second;
+        const api::ProduceRecord sent = f.sent<api::ProduceRecords>().at(0).second.records.at(0);
         QCOMPARE(sent.headers.at(0).value, sent.key);
     }
 

@@ -123,7 +123,7 @@ private slots:
         VERIFY_CONTAINS(routes, u"Not sent: gone does not exist"_s);
 
         dialog->submit();
-        it.answer(it.session->last, api::ProduceResponse{.done = 1, .repeat = 2, .failure = api::Failed()});
+        it.answer(it.session->last, api::ProduceResponse{.done = 1, .total = 2, .failure = api::Failed()});
         VERIFY_STARTS_WITH(dialog->findChild<QLabel*>(u"dialogError"_s)->text(),
                            u"Sending to orders failed"_s);
 

@@ -154,7 +154,7 @@ class WorkspaceEndToEndTest : public QObject {
                                   {"__connect.errors.offset", rig::bytes(std::to_string(order.offset))},
                                   {"__connect.errors.exception.message", rig::bytes("Unknown currency")}}};
         }
-        bridge().submit(output);
+        bridge().submit(api::ProduceRecords{{output}});
     }
 
     // ---- The user's work
@@ -180,7 +180,8 @@ class WorkspaceEndToEndTest : public QObject {
         QVERIFY(output.isVisible());
     }
     void repairADeadLetter() {
-        execute(api::ProduceRecord{.topic = "orders", .value = rig::bytes(avroOrder("VDN"))});
+        execute(api::ProduceRecords{
+            {api::ProduceRecord{.topic = "orders", .value = rig::bytes(avroOrder("VDN"))}}});
         waitUntil("the dead letter", [&] { return bridge().topics().at({"orders.DLT"}).records == 1; });
 
         use(*pane().parentWidget(), "openTopic", "Ctrl+T");

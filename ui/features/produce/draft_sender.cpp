@@ -62,7 +62,6 @@ void DraftSender::send(const Draft& draft, const DraftRenderer& renderer, api::P
     clearResult();
 
     preview.topic = topic_.toStdString();
-    preview.repeat = draft.count;
     const bool isRouted = target || base::keyed_partition(draft.partitioner, preview.key, partitions);
     const qint64 chunkRecords =
         isRouted ? Sending::maxChunkRecords : evenChunkRecords(draft.count, partitions);
@@ -72,7 +71,9 @@ void DraftSender::send(const Draft& draft, const DraftRenderer& renderer, api::P
     recordSize_ = producedSize(preview);
     isStopped_ = false;
     wasEditedWhileSending_ = false;
-    confirmJob(cluster_, owner_, preview.impact(), [=, this] { start(renderer, chunkRecords); });
+    const api::Impact impact =
+        api::write_impact(preview.topic, static_cast<std::size_t>(draft.count), !preview.value);
+    confirmJob(cluster_, owner_, impact, [=, this] { start(renderer, chunkRecords); });
 }
 
 void DraftSender::start(const DraftRenderer& renderer, qint64 chunkRecords) {
@@ -83,7 +84,7 @@ void DraftSender::start(const DraftRenderer& renderer, qint64 chunkRecords) {
                                      .keepTimes = true,
                                      .partitioner = draft_.partitioner,
                                      .rate = draft_.rate,
-                                     .oneByOne = draft_.count == 1,
+                                     .isSingle = draft_.count == 1,
                                      .chunkRecords = chunkRecords};
     job_ = new Sending(cluster_, std::make_unique<DraftRecordSource>(renderer, draft_), settings, this);
     connect(job_, &Sending::progressChanged, this, &DraftSender::onProgress);
@@ -119,7 +120,7 @@ void DraftSender::onProgress() {
 
     // Any record of a failed chunk may have been written, so none of its numbers is used again.
     const bool isUncertain = last.failure && (draft_.count > 1 || last.may_be_written);
-    const qint64 used = isUncertain ? written - last.done + last.repeat : written;
+    const qint64 used = isUncertain ? written - last.done + last.total : written;
     if (draft_.hasVariables()) emit sequenceAdvanced(used - std::exchange(reported_, used));
 
     if (job_->isFinished()) {

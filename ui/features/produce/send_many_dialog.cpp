@@ -214,7 +214,7 @@ void SendManyDialog::send() {
     if (isSending()) return job_->stop();
 
     const api::Impact impact =
-        api::destructive(api::Risk::write_records, recordsToResend_.size(), {settings().topic.toStdString()});
+        api::write_impact(topic_->text(), recordsToResend_.size(), !firstRecord_->value);
     confirmJob(cluster_, this, impact, [this] { startJob(); });
 }
 

@@ -230,7 +230,7 @@ void Sending::sendChunk() {
     if (due <= 0) return source_->progress() < 1 ? pause_.start() : finish({});
 
     api::ProduceRecords chunk;
-    const qint64 limit = settings_.oneByOne ? 1 : std::min(due, settings_.chunkRecords);
+    const qint64 limit = std::min(due, settings_.chunkRecords);
     QString problem = source_->next(chunk.records, static_cast<std::size_t>(limit));
     for (std::size_t index = 0; index < chunk.records.size(); ++index) {
         const QString invalid =
@@ -247,8 +247,7 @@ void Sending::sendChunk() {
         return finish(tr("The topic %1 was deleted.").arg(settings_.topic));
 
     const auto count = static_cast<std::int32_t>(chunk.records.size());
-    api::Command command =
-        settings_.oneByOne ? api::Command(std::move(chunk.records.front())) : api::Command(std::move(chunk));
+    api::Command command = std::move(chunk);
     if (isConfirmed_) command.confirm();
 
     inFlight_.start();
@@ -259,7 +258,7 @@ void Sending::sendChunk() {
                                      return onResponse(response, problem);
 
                                  api::ProduceResponse unknown{.failure = *failed, .may_be_written = true};
-                                 unknown.repeat = count;
+                                 unknown.total = count;
                                  onResponse(unknown, problem);
                              });
 }
@@ -276,7 +275,7 @@ void Sending::onResponse(const api::ResponseBody& response, const QString& sourc
         // A chunk is written partition by partition.
         QStringList lines{failureMessage(*produced->failure)};
         if (produced->done > 0) lines << tr("The records that were written may not be the first ones.");
-        if (produced->may_be_written && !settings_.oneByOne)
+        if (produced->may_be_written && !settings_.isSingle)
             lines << tr("More records may have been written. Check before you send them again.");
         return finish(lines.join(u'\n'));
     }

@@ -53,9 +53,8 @@ public:
         /// They encode the keys and values that do not name a schema yet.
         std::optional<serde::Encoder> keys, values;
         base::Partitioner partitioner = base::Partitioner::murmur2;
-        int rate = 0; ///< Records per second; 0 is unlimited.
-        /// Sends each record by itself, so that lastResponse() has its partition.
-        bool oneByOne = false;
+        int rate = 0;          ///< Records per second; 0 is unlimited.
+        bool isSingle = false; ///< The caller says whether a failed record may have been written.
         qint64 chunkRecords = maxChunkRecords;
 
         /// Applies the settings. Returns why the record, which is the `number`th, cannot be encoded.

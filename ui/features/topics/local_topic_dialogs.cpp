@@ -42,7 +42,7 @@ void writeBadRecord(ClusterContext& cluster, const api::BadRecord& bad, DialogFr
         const auto record = api::make_bad_record(bad, *scanned);
         if (!record)
             return done(LocalTopic::tr("There is no committed record to duplicate. Produce one first."));
-        cluster.bridge().submit(*record, dialog, onProduced);
+        cluster.bridge().submit(api::ProduceRecords{{*record}}, dialog, onProduced);
     };
 
     cluster.bridge().submit(api::newest_record_scan(bad), dialog, onScanned);

@@ -36,7 +36,7 @@ int write_bad_record(const Invocation& call) {
     const auto record = api::make_bad_record(bad, scanned->records);
     if (!record) return report_failure("There is no committed record to duplicate. Produce one first.");
 
-    const auto written = cluster.send_request<api::ProduceResponse>(*record, subject);
+    const auto written = cluster.send_request<api::ProduceResponse>(api::ProduceRecords{{*record}}, subject);
     if (!written) return cluster.exit_code();
     if (written->failure) return report_error(*written->failure, subject);
 
