@@ -130,6 +130,8 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
     reader.headers(record);
     reader.number("timestamp", record.timestamp_ms);
     reader.number("partition", record.partition);
+    if (const auto topic = json->member(0, "topic"); topic && json->node(*topic).kind == JsonKind::string)
+        record.topic = json->value(*topic);
 
     if (!reader.conflict.empty()) return base::Error(ErrorCategory::invalid_argument, reader.conflict);
     if (reader.good) return record;

@@ -26,6 +26,13 @@ struct RecordDraft {
     std::vector<std::pair<std::string, Payload>> headers;
     std::optional<std::int64_t> timestamp_ms;
     std::optional<std::int32_t> partition;
+    std::string topic{}; ///< The topic that it was exported from, or empty.
+
+    /// Whether it returns to the partition that it names. Its producer may have used any partitioner, so only
+    /// that keeps the order and the compaction of its key. In another topic, the key decides.
+    bool keeps_partition_in(std::string_view target) const {
+        return partition && (topic.empty() || topic == target);
+    }
 };
 
 /// Parses {"key": ..., "value": ..., "headers": [["name", "value"], ...], "timestamp": ms, "partition": N}.

@@ -229,6 +229,7 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
 
     for (const std::string_view name : {"headers", "timestamp", "partition"})
         if (const std::string* text = column(name); text && !text->empty()) add(name, *text);
+    if (const std::string* topic = column("topic")) add("topic", quoted(*topic));
     auto record = parse_json_record(json + '}');
     if (!record) return line_error(record.error().detail);
     return record;

@@ -1,6 +1,8 @@
 // ripariumctl produce: reads records from standard input, or generates them from a template.
 
+#include "analysis/topic_sample.h"
 #include "api/commands/record_commands.h"
+#include "app/ctl/blocking_session.h"
 #include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
@@ -11,6 +13,7 @@
 #include "app/ctl/records/stdin_reader.h"
 #include "app/ctl/records/template_options.h"
 #include "app/ctl/table.h"
+#include "kafka/client/admin/topics.h"
 #include "kafka/client/sequenced_produce.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
@@ -171,13 +174,37 @@ private:
     std::fstream file_;
 };
 
+/// Compares the first record with the newest ones of its topic. A topic that cannot be read is not checked.
+void warn_about_mismatch(const Invocation& call, client::WaitingClient& client,
+                         const client::ProducerRecord& first) {
+    const auto partitions = client.wait(client::readable_partitions(*client, first.topic));
+    const auto selection = select_cluster(call);
+    if (!partitions || !selection) return;
+
+    BlockingSession session(*selection, BlockingSession::Rows::without, std::chrono::seconds(1));
+    const auto newest = session.request<api::RecordsResponse>(api::TopicSample::scan(first.topic));
+    if (!newest) return;
+
+    api::ProduceRecord record{.partition = first.partition,
+                              .key = first.key,
+                              .value = first.value,
+                              .partitioner = first.partitioner};
+    for (const client::RecordHeader& header : first.headers)
+        record.headers.push_back({header.key, header.value});
+
+    api::TopicSample sample;
+    sample.add(*newest);
+    if (const api::Text warning = sample.mismatch(record, *partitions); !warning.empty())
+        std::cerr << "Warning: " << warning.english() << '\n';
+}
+
 class RecordSender {
 public:
     enum class Mode { send, check_only };
 
     RecordSender(const Invocation& call, client::WaitingClient& client, const ProduceOptions& options,
                  Mode mode)
-        : client_(client), options_(options), importer_(call), mode_(mode) {}
+        : call_(call), client_(client), options_(options), importer_(call), mode_(mode) {}
 
     /// Reads standard input to its end, after `text`. Prints the error and returns false on failure.
     bool send_input(std::string text = {}) {
@@ -230,6 +257,7 @@ public:
 
     bool send(std::vector<client::ProducerRecord> records) {
         if (mode_ == Mode::check_only) return true;
+        if (records_written_ == 0 && !records.empty()) warn_about_mismatch(call_, client_, records.front());
 
         const client::ProduceAllResult done =
             client_.wait(client::produce_idempotent(*client_, std::move(records), producer_));
@@ -268,6 +296,7 @@ public:
     }
 
 private:
+    const Invocation& call_;
     client::WaitingClient& client_;
     const ProduceOptions& options_;
     client::ProducerSequences producer_;
@@ -399,7 +428,9 @@ Commands produce_commands() {
           {"--null", "", "Delimit records with a NUL byte instead of a newline"},
           {"--whole", "", "Send the whole input as one record"},
           {"--tombstone", "", "Send one record with a null value for --key, without reading input"}},
-         "TOPIC is required unless the template names one.\n"
+         "TOPIC is required unless the template names one. A line of --json returns to the partition that it "
+         "names, unless it is of another topic or you pass --partitioner. The first record is compared with "
+         "the newest ones of the topic, and a difference is a warning.\n"
          "  ripariumctl produce orders --template sample-orders --count 1000 --rate 100\n"
          "  ripariumctl produce orders --key-separator : < orders.txt\n"
          "  ripariumctl produce orders --value-subject orders-value --sample 100\n"

@@ -208,4 +208,11 @@ FramedPayload write_frame(const FrameInfo& frame, const Schema& schema, BarePayl
     return out;
 }
 
+bool has_schema_id(base::Bytes payload, std::optional<base::Bytes> header) {
+    const auto frame = parse_frame(payload, header);
+    if (!frame || frame->framing == Framing::avro_single_object) return false;
+    const auto* number = std::get_if<std::int32_t>(&frame->id);
+    return !number || *number > 0;
+}
+
 } // namespace serde

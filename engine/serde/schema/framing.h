@@ -81,4 +81,7 @@ struct FramedPayload {
 /// REQUIRES: the ID is a number for Framing::confluent and a UUID for Framing::glue.
 FramedPayload write_frame(const FrameInfo& frame, const Schema& schema, BarePayload payload);
 
+/// Binary data that merely starts with zeros, such as a small 64-bit number, has no schema ID.
+bool has_schema_id(base::Bytes payload, std::optional<base::Bytes> header);
+
 } // namespace serde

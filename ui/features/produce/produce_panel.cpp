@@ -194,6 +194,7 @@ void ProducePanel::connectSources() {
     validationDelay_.setSingleShot(true);
     validationDelay_.setInterval(500);
     connect(&validationDelay_, &QTimer::timeout, this, &ProducePanel::validateInPool);
+    connect(&sampler_, &TopicSampler::changed, this, &ProducePanel::showState);
     connect(&locator_, &KeyLocator::changed, this, &ProducePanel::showState);
 
     connect(sender_, &DraftSender::changed, this, &ProducePanel::showState);
@@ -478,6 +479,10 @@ ProducePanel::Message ProducePanel::notice() {
     for (const DraftPart* part : {&draft_.value, &draft_.key}) {
         if (part->original && part->format == part->original->format && !part->original->notice.isEmpty())
             return {part->original->notice.left(300), Tone::warning};
+    }
+    if (isVisible() && !isValidating_ && !draft_.value.text.isEmpty()) {
+        const QString mismatch = sampler_.mismatch(topic_.toStdString(), preview_.record);
+        if (!mismatch.isEmpty()) return {mismatch, Tone::warning};
     }
     if (!isValidating_ && preview_.record.headers.size() != draft_.headers.size())
         return {tr("The header with the schema ID is added or left out, as the format requires.")};

@@ -6,6 +6,7 @@
 #include "ui/core/widgets/card.h"
 #include "ui/features/produce/draft_records.h"
 #include "ui/features/produce/key_locator.h"
+#include "ui/features/produce/topic_sampler.h"
 
 class QBoxLayout;
 class QProgressBar;
@@ -101,6 +102,7 @@ private:
     int previewGeneration_ = 0; ///< Identifies the pool result that is still wanted.
     QTimer validationDelay_;
     KeyLocator locator_;
+    TopicSampler sampler_{cluster_.bridge()};
     DraftSender* sender_;
     TemplateMenu* templates_;
 

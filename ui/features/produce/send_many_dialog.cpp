@@ -21,7 +21,10 @@ SendManyDialog::SendManyDialog(ClusterContext& cluster, const QString& topic, st
                       .arg(format::number(std::ssize(again))),
                   tr("Keys, values, headers and the original order are kept."), parent),
       cluster_(cluster), recordsToResend_(std::move(again)), outcomes_(outcomes) {
-    if (!recordsToResend_.empty()) firstRecord_ = toProduceRecord(recordsToResend_.front(), {});
+    if (!recordsToResend_.empty()) {
+        firstRecord_ = toProduceRecord(recordsToResend_.front(), {});
+        origin_ = {.partition = recordsToResend_.front().partition, .topic = topic.toStdString()};
+    }
     build(topic);
 }
 
@@ -81,9 +84,9 @@ void SendManyDialog::build(const QString& topic) {
     for (PartSchema* part : {&keys_, &values_})
         connect(&part->watch, &SubjectWatch::changed, this, [this, part] { loadEncoder(*part); });
     const auto followTopic = [this, source = topic.toStdString()] {
-        // The records' producer may use any partitioner, and their topic's consumers can read their bytes.
+        // The consumers of the records' own topic can read their bytes.
         const bool isToOwnTopic = !path_ && topic_->text() == source;
-        if (!path_) keepPartitions_->setChecked(isToOwnTopic);
+        keepPartitions_->setChecked(origin_.keeps_partition_in(topic_->text()));
         withoutSchema_->setChecked(isToOwnTopic);
         for (PartSchema* part : {&keys_, &values_}) part->watch.setTopic(qt(topic_->text()));
     };
@@ -91,7 +94,20 @@ void SendManyDialog::build(const QString& topic) {
     connect(topic_, &Choice::changed, this, followTopic);
     connect(withoutSchema_, &QCheckBox::toggled, this, &SendManyDialog::showSchemas);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DialogFrame::validate);
+    connect(&sampler_, &TopicSampler::changed, this, &SendManyDialog::showMismatch);
     followTopic();
+    form().onChange([this] { showMismatch(); });
+}
+
+void SendManyDialog::showMismatch() {
+    QString warning;
+    if (firstRecord_ && problem().isEmpty()) {
+        api::ProduceRecord record = *firstRecord_;
+        record.partition = origin_.partition;
+        settings().prepare(record, 1);
+        warning = sampler_.mismatch(record.topic, record);
+    }
+    form().setHint(topic_, warning, true);
 }
 
 void SendManyDialog::loadEncoder(PartSchema& part) {
@@ -107,6 +123,7 @@ void SendManyDialog::loadEncoder(PartSchema& part) {
                   if (!now || now->schema.id != asked.id || now->schema.guid != asked.guid) return;
 
                   part.encoder = std::move(encoder);
+                  showMismatch();
                   validate();
               });
 }
@@ -127,6 +144,7 @@ void SendManyDialog::showSchemas() {
                              : tr("JSON is encoded with %1. Data that has a schema ID is sent unchanged.");
     form().setHint(withoutSchema_, names.isEmpty() ? QString() : hint.arg(names.join(u", "_s)), raw);
     form().setFieldVisible(withoutSchema_, !names.isEmpty() || failed);
+    showMismatch();
 
     validate();
 }
@@ -139,6 +157,7 @@ serde::RecordFile SendManyDialog::openFile() const {
 
 void SendManyDialog::preview() {
     firstRecord_.reset();
+    origin_ = {};
     if (job_ && job_->isFinished()) delete std::exchange(job_, nullptr); // It was of another file or format.
 
     QString text;
@@ -148,6 +167,9 @@ void SendManyDialog::preview() {
 
         const auto shown = [](const auto& part) { return part ? cellText(*part, 120) : tr("null"); };
         if (!first.empty()) firstRecord_ = first.front();
+        if (const auto draft = openFile().next(); draft && *draft)
+            origin_ = {.partition = (*draft)->partition, .topic = (*draft)->topic};
+
         text = firstRecord_      ? tr("key %1, value %2").arg(shown(first[0].key), shown(first[0].value))
                : error.isEmpty() ? tr("The file is empty.")
                                  : error;
@@ -155,6 +177,8 @@ void SendManyDialog::preview() {
         text = tr("There is no such file.");
     }
 
+    keepPartitions_->setChecked(key_->text().isEmpty() && origin_.keeps_partition_in(topic_->text()));
+    showMismatch();
     preview_->setText(text);
     style::setTone(preview_, firstRecord_ ? style::Tone::normal : style::Tone::bad);
     showProgress();

@@ -7,6 +7,7 @@
 #include "serde/record_file.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/produce/sending.h"
+#include "ui/features/produce/topic_sampler.h"
 #include "ui/features/records/subject_watch.h"
 
 class QProgressBar;
@@ -36,6 +37,7 @@ private:
     void build(const QString& topic);
     void loadEncoder(PartSchema& part);
     void showSchemas();
+    void showMismatch();
     /// Shows the file's first record, or the parse error.
     void preview();
     serde::RecordFile openFile() const;
@@ -54,6 +56,8 @@ private:
     PartSchema keys_{{cluster_.bridge(), serde::RecordPart::key, this}, {}};
     PartSchema values_{{cluster_.bridge(), serde::RecordPart::value, this}, {}};
     std::optional<api::ProduceRecord> firstRecord_; ///< Unset if none can be read.
+    serde::RecordDraft origin_;                     ///< Only the topic and the partition of the first record.
+    TopicSampler sampler_{cluster_.bridge()};
     QLineEdit *path_ = nullptr, *key_ = nullptr;
     Choice *fileFormat_ = nullptr, *topic_ = nullptr, *partitioner_ = nullptr;
     QCheckBox *withoutSchema_ = nullptr, *keepPartitions_ = nullptr, *keepTimestamps_ = nullptr;

@@ -12,14 +12,6 @@
 namespace ui {
 namespace {
 
-/// Binary data that merely starts with zeros, such as a small 64-bit number, has no schema ID.
-bool hasSchemaId(base::Bytes payload, std::optional<base::Bytes> header) {
-    const auto frame = serde::parse_frame(payload, header);
-    if (!frame || frame->framing == serde::Framing::avro_single_object) return false;
-    const auto* number = std::get_if<std::int32_t>(&frame->id);
-    return !number || *number > 0;
-}
-
 QString encodingErrorText(const serde::SchemaError& error) {
     return qt(serde::describe({.message = error.message, .path = error.path})).left(300);
 }
@@ -143,7 +135,8 @@ QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) co
         const bool isKey = part == serde::RecordPart::key;
         auto& payload = isKey ? record.key : record.value;
         const auto& encoder = isKey ? keys : values;
-        if (!encoder || !payload || hasSchemaId(*payload, serde::find_schema_header(record.headers, part)))
+        if (!encoder || !payload ||
+            serde::has_schema_id(*payload, serde::find_schema_header(record.headers, part)))
             continue;
 
         auto encoded = encoder->encode(base::as_text(*payload));

@@ -170,4 +170,23 @@ Awaitable<base::Result<>> await_topics(ClusterClient& cluster, std::vector<std::
     co_return base::Result<>();
 }
 
+Awaitable<std::optional<std::int32_t>> readable_partitions(const ClusterClient& cluster, std::string topic) {
+    constexpr std::int32_t read_operation = 1 << 3;
+
+    wire::MetadataRequest request;
+    request.topics.emplace().emplace_back().name = std::move(topic);
+    request.allow_auto_topic_creation = false;
+    request.include_topic_authorized_operations = true;
+
+    wire::MetadataResponse response;
+    bool was_sent = false;
+    const auto done = co_await send_admin_request(cluster.state(), std::nullopt, request, response, was_sent);
+    if (!done || response.topics.empty()) co_return std::nullopt;
+
+    const auto& found = response.topics.front();
+    if (found.error_code != 0 || (found.topic_authorized_operations & read_operation) == 0)
+        co_return std::nullopt;
+    co_return static_cast<std::int32_t>(found.partitions.size());
+}
+
 } // namespace client
