@@ -4,6 +4,7 @@
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "base/text.h"
 #include "features/containers/container_folders.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/files.h"
@@ -115,7 +116,7 @@ bool names_only_removed_brokers(const std::string& servers, const std::string& d
     if (!named || brokers.empty()) return false;
 
     return std::ranges::all_of(*named, [&](const net::Endpoint& server) {
-        const bool is_own = server.host.starts_with("127.") &&
+        const bool is_own = base::is_loopback_ipv4(server.host) &&
                             net::reservation_of(server) == net::reservation_of(brokers.front());
         return is_own && std::ranges::none_of(brokers, std::bind_front(net::is_same_node, server));
     });

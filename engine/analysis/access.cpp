@@ -2,6 +2,7 @@
 
 #include "analysis/json_names.h"
 #include "api/rows/schema_registry_row.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -29,7 +30,7 @@ bool is_loopback_range(const std::string& source) {
 
     const std::size_t slash = source.find('/');
     const int prefix_bits = slash == source.npos ? 32 : std::atoi(source.c_str() + slash + 1);
-    return source.starts_with("127.") && prefix_bits >= 8;
+    return base::is_loopback_ipv4(source.substr(0, slash)) && prefix_bits >= 8;
 }
 
 /// Whether a range contains any loopback address.

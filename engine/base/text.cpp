@@ -1,6 +1,7 @@
 #include "base/text.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace base {
 
@@ -24,6 +25,26 @@ std::string lower_case(std::string_view text) {
     std::string lower(text);
     for (char& c : lower) c = lower_case(c);
     return lower;
+}
+
+std::string percent_encoded(std::string_view text, std::string_view kept) {
+    std::string coded;
+    for (const char c : text) {
+        const bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                           c == '-' || c == '.' || c == '_' || c == '~' || kept.find(c) != kept.npos;
+        coded += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+    }
+    return coded;
+}
+
+bool is_loopback_ipv4(std::string_view host) {
+    const auto is_octet = [](const std::string& part) {
+        const bool is_number =
+            !part.empty() && part.size() <= 3 && part.find_first_not_of("0123456789") == part.npos;
+        return is_number && std::stoi(part) <= 255;
+    };
+    const std::vector<std::string> parts = split(host, '.');
+    return parts.size() == 4 && parts[0] == "127" && std::ranges::all_of(parts, is_octet);
 }
 
 } // namespace base

@@ -121,7 +121,7 @@ iam::SignedRequest to_signed_request(const HttpRequest& request, const Signature
 /// machine. Source: W3C Secure Contexts, "potentially trustworthy origin".
 bool gets_fetch_metadata(std::string_view header) {
     const std::string host = base::lower_case(header.substr(0, header.find(':')));
-    return header.starts_with("[::1]") || host.starts_with("127.") || host == "localhost" ||
+    return header.starts_with("[::1]") || base::is_loopback_ipv4(host) || host == "localhost" ||
            host.ends_with(".localhost");
 }
 

@@ -15,7 +15,7 @@ namespace containers {
 namespace {
 
 bool names_any_container(std::string_view host) {
-    return host.empty() || host == "localhost" || host == "0.0.0.0" || host.starts_with("127.");
+    return host.empty() || host == "localhost" || host == "0.0.0.0" || base::is_loopback_ipv4(host);
 }
 
 /// Whether a network alias can provide this name.

@@ -87,7 +87,7 @@ AwsResult<> AwsClient::put_object(const std::string& bucket, const std::string& 
                                   const std::stop_token& stop) const {
     http::ClientRequest request;
     request.method = "PUT";
-    request.url = fmt::format("/{}/{}", iam::percent_encoded(bucket), iam::percent_encoded(key, "/"));
+    request.url = fmt::format("/{}/{}", base::percent_encoded(bucket), base::percent_encoded(key, "/"));
     request.headers = {{"content-type", "application/octet-stream"}};
     request.body = std::move(body);
     request.timeout = std::chrono::minutes(5);

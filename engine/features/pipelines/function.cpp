@@ -32,8 +32,8 @@ std::string function_arn_part(std::string_view arn, std::size_t index) {
 
 std::string function_request_path(const std::string& arn, std::string_view resource) {
     const std::string qualifier = function_arn_part(arn, 7);
-    return fmt::format("/2015-03-31/functions/{}/{}{}", iam::percent_encoded(function_name(arn)), resource,
-                       qualifier.empty() ? "" : "?Qualifier=" + iam::percent_encoded(qualifier));
+    return fmt::format("/2015-03-31/functions/{}/{}{}", base::percent_encoded(function_name(arn)), resource,
+                       qualifier.empty() ? "" : "?Qualifier=" + base::percent_encoded(qualifier));
 }
 
 void fail_invocation(Invocation& invocation, std::string_view type, const std::string& message) {
@@ -110,13 +110,6 @@ AwsResult<Invocation> invoke_command(const AwsClient& aws, const FunctionTarget&
     return invocation;
 }
 
-/// Whether the request never reached the handler. Only libcurl's text tells this from a handler's crash.
-bool is_connect_failure(const base::Error& error) {
-    return error.detail.find("connect to server") != std::string::npos ||
-           error.detail.find("resolve host") != std::string::npos ||
-           error.detail.find("not a valid http") != std::string::npos;
-}
-
 AwsResult<Invocation> invoke_url(const FunctionTarget& target, std::string event,
                                  const std::stop_token& stop) {
     Invocation invocation{.request_id = new_request_id()};
@@ -128,11 +121,12 @@ AwsResult<Invocation> invoke_url(const FunctionTarget& target, std::string event
                                              {"Lambda-Runtime-Invoked-Function-Arn", target.arn}},
                                  .body = std::move(event),
                                  .timeout = target.timeout,
-                                 .max_response_bytes = max_payload_bytes},
+                                 .max_response_bytes = max_payload_bytes,
+                                 .unreachable_category = base::ErrorCategory::unavailable},
                                 stop);
     if (!response) {
         const base::Error& error = response.error();
-        if (stop.stop_requested() || is_connect_failure(error))
+        if (stop.stop_requested() || error.is(base::ErrorCategory::unavailable))
             return AwsError{0, {}, error.detail + ". Start the handler, or correct the function's URL."};
         if (error.is(base::ErrorCategory::timed_out))
             fail_with_timeout(invocation, target);

@@ -42,6 +42,7 @@ struct SourceProblem {
     enum class Kind { connection, authentication, authorization, missing_topic, other };
     Kind kind = Kind::other;
     std::string message;
+    bool is_other_cluster = false; ///< The address now leads to a cluster with another ID.
 };
 
 struct PollResult {

@@ -227,7 +227,8 @@ SourceProblem lookup_problem(const base::Error& error) {
     case kafka::ErrorCode::unknown_topic_or_partition:
         return {SourceProblem::Kind::missing_topic, error.detail};
     default:
-        return {SourceProblem::Kind::connection, error.detail};
+        return {SourceProblem::Kind::connection, error.detail,
+                error.code == kafka::ErrorCode::inconsistent_cluster_id};
     }
 }
 

@@ -18,13 +18,15 @@ namespace {
 
 constexpr std::string_view pem_begin = "-----BEGIN ", pem_end = "-----END ", pem_dashes = "-----";
 
-base::Error unreadable_store(std::string why) {
+base::Error unreadable_store(std::string why,
+                             base::ErrorCategory category = base::ErrorCategory::invalid_argument) {
     ERR_clear_error();
-    return {base::ErrorCategory::invalid_argument, std::move(why)};
+    return {category, std::move(why)};
 }
 
 base::Error store_password_error(const std::string& password) {
-    return unreadable_store(password.empty() ? "it needs a password" : "the password is wrong");
+    return unreadable_store(password.empty() ? "it needs a password" : "the password is wrong",
+                            base::ErrorCategory::unauthenticated);
 }
 
 template <class T, auto release, auto decode>
@@ -190,7 +192,8 @@ base::Result<Identity> read_pkcs12(std::string_view bytes, const std::string& pa
         if (has_password && PKCS12_verify_mac(store.get(), password.c_str(), -1) != 1)
             return store_password_error(password);
         return unreadable_store("its content is damaged, or is encrypted with another password or an "
-                                "unsupported algorithm");
+                                "unsupported algorithm",
+                                base::ErrorCategory::unauthenticated);
     }
 
     const Key key(raw_key);

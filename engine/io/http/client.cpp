@@ -90,7 +90,7 @@ public:
     base::Result<> prepare(bool shares_connections) {
         const std::string scheme = scheme_and_authority(request_.url).first;
         if (scheme != "http" && scheme != "https")
-            return base::Error(base::ErrorCategory::network, "the URL is not a valid http: or https: URL");
+            return base::Error(request_.unreachable_category, "the URL is not a valid http: or https: URL");
         if (has_line_break(request_.method) || std::ranges::any_of(request_.headers, [](const auto& header) {
                 return has_line_break(header.first) || has_line_break(header.second);
             }))
@@ -148,7 +148,10 @@ public:
             return failure("has a TLS certificate that is not trusted, or is for another host");
         if (code == CURLE_UNSUPPORTED_PROTOCOL || code == CURLE_WEIRD_SERVER_REPLY)
             return failure("did not respond with HTTP, or redirected to a protocol that is not allowed");
-        return failure(fmt::format("could not be called: {}", curl_easy_strerror(code)));
+
+        const base::Error error = failure(fmt::format("could not be called: {}", curl_easy_strerror(code)));
+        const bool is_unreachable = code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST;
+        return is_unreachable ? base::Error(request_.unreachable_category, error.detail) : error;
     }
 
     base::Error failure(std::string_view what) const {

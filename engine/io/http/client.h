@@ -40,6 +40,8 @@ struct ClientRequest {
     /// For mutual TLS: the client's certificate chain, its key, and the key's password if it is encrypted.
     std::string certificate_pem{}, key_pem{}, key_password{};
     Authority authority = Authority::proxy;
+    /// The category of the error if no connection was made, so that the server has certainly seen nothing.
+    base::ErrorCategory unreachable_category = base::ErrorCategory::network;
 };
 
 /// A request body that is sent while it is produced.

@@ -131,7 +131,7 @@ std::string SecurityGroups::missing_rule(const Endpoint& local, const Endpoint& 
     const auto now = policy();
     const std::string address = source_address(remote);
     std::string missing = now->missing_rule(address, {}, port);
-    if (missing.empty() || !(all_clients_are_local_ || address.starts_with("127."))) return missing;
+    if (missing.empty() || !(all_clients_are_local_ || base::is_loopback_ipv4(address))) return missing;
 
     // Only a process of the same user has a PID here, so nobody else can claim a group.
     const Peer peer = identify_peer_process(local, remote);

@@ -12,16 +12,6 @@ namespace iam {
 using base::as_bytes;
 using crypto::Digest;
 
-std::string percent_encoded(std::string_view text, std::string_view kept) {
-    std::string coded;
-    for (const char c : text) {
-        const bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                           c == '-' || c == '.' || c == '_' || c == '~' || kept.find(c) != kept.npos;
-        coded += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
-    }
-    return coded;
-}
-
 std::string percent_decoded(std::string_view text) {
     std::string plain;
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -72,7 +62,7 @@ std::optional<Scope> parse_credential_scope(std::string_view credential) {
 std::string canonical_request(const SignedRequest& request) {
     Pairs coded;
     for (const auto& [name, value] : request.query)
-        coded.emplace_back(percent_encoded(name), percent_encoded(value));
+        coded.emplace_back(base::percent_encoded(name), base::percent_encoded(value));
     std::ranges::sort(coded);
 
     std::string query, headers, names;
@@ -86,7 +76,7 @@ std::string canonical_request(const SignedRequest& request) {
 
     // SigV4 encodes the already encoded path a second time, except for S3.
     const std::string path =
-        request.scope.service == "s3" ? request.path : percent_encoded(request.path, "/");
+        request.scope.service == "s3" ? request.path : base::percent_encoded(request.path, "/");
     return fmt::format("{}\n{}\n{}\n{}\n{}\n{}", request.method, path, query, headers, names,
                        request.payload_hash);
 }

@@ -15,8 +15,6 @@ inline constexpr std::string_view signature_algorithm = "AWS4-HMAC-SHA256";
 
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 
-/// Encodes everything except letters, digits, "-._~" and `kept`.
-std::string percent_encoded(std::string_view text, std::string_view kept = {});
 /// A "%" without two hexadecimal digits stays as it is.
 std::string percent_decoded(std::string_view text);
 /// Decodes a query string or form such as "a=1&b=x+y", preserving the order.

@@ -1,6 +1,7 @@
 #include "kafka/node/advertised_host.h"
 
 #include "base/log.h"
+#include "base/text.h"
 #include "io/net/container/container_host.h"
 #include "kafka/node/refusals.h"
 
@@ -18,7 +19,7 @@ const Listener* find_published_listener(const Config& config, const std::string&
 
 bool advertises_loopback(const Listener& listener) {
     const std::string& host = listener.client_endpoint().host;
-    return !listener.advertises_local_address && (host == "localhost" || host.starts_with("127."));
+    return !listener.advertises_local_address && (host == "localhost" || base::is_loopback_ipv4(host));
 }
 
 std::string fix_for_localhost(const Config& config, const Listener& used) {

@@ -1,5 +1,6 @@
 #include "serde/templates/template_variable.h"
 
+#include "base/quantity.h"
 #include "base/times.h"
 #include "base/uuid.h"
 
@@ -74,20 +75,12 @@ TemplateVariable uuid_variable(VariableArguments arguments) {
 
 /// Parses "-5m" as milliseconds.
 std::optional<std::int64_t> time_offset_argument(std::string_view text) {
-    constexpr std::int64_t day = 86'400'000;
-    constexpr std::int64_t limit = 365'000 * day;
-    constexpr std::pair<std::string_view, std::int64_t> units[] = {
-        {"ms", 1}, {"s", 1000}, {"m", 60'000}, {"min", 60'000}, {"h", 3'600'000}, {"d", day}};
-
+    constexpr double thousand_years_ms = 365'000 * 86'400'000.0;
     if (!text.starts_with('+') && !text.starts_with('-')) return std::nullopt;
-    if (text.starts_with('+')) text.remove_prefix(1);
 
-    for (const auto& [suffix, factor] : units) {
-        if (!text.ends_with(suffix)) continue;
-        const auto amount = integer_argument(text.substr(0, text.size() - suffix.size()));
-        if (amount && std::abs(*amount) <= limit / factor) return *amount * factor;
-    }
-    return std::nullopt;
+    const auto ms = base::parse_duration_ms(text.substr(1));
+    if (!ms || *ms > thousand_years_ms) return std::nullopt;
+    return static_cast<std::int64_t>(text.starts_with('-') ? -*ms : *ms);
 }
 
 /// A load generator renders many records in one millisecond.

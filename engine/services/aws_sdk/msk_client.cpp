@@ -162,7 +162,7 @@ list_msk_clusters(const std::string& profile, const std::string& region, const s
 
         if (listing.state == "CREATING" || listing.state == "DELETING" || listing.state == "FAILED") continue;
         const std::string path =
-            fmt::format("/v1/clusters/{}/bootstrap-brokers", iam::percent_encoded(listing.arn));
+            fmt::format("/v1/clusters/{}/bootstrap-brokers", base::percent_encoded(listing.arn));
         const auto brokers =
             call_msk(*endpoint, {"kafka:GetBootstrapBrokers", path, {}, {}}, *credentials, stop);
         if (brokers)

@@ -163,7 +163,7 @@ base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const Se
 std::string query_string(const iam::Pairs& pairs) {
     std::string text;
     for (const auto& [name, value] : pairs)
-        text += (text.empty() ? "" : "&") + iam::percent_encoded(name) + '=' + iam::percent_encoded(value);
+        text += (text.empty() ? "" : "&") + base::percent_encoded(name) + '=' + base::percent_encoded(value);
     return text;
 }
 

@@ -1,6 +1,7 @@
 #include "services/s3/bucket_client.h"
 
 #include "base/rng.h"
+#include "base/text.h"
 #include "kafka/remote_storage/stores/store_helpers.h"
 
 #include <condition_variable>
@@ -117,7 +118,7 @@ http::ClientRequest BucketClient::signed_request(const BucketRequest& request,
                                                  const aws_sdk::Credentials& credentials) const {
     aws_sdk::ServiceRequest call;
     call.path = address_.path;
-    if (!request.key.empty() || call.path.empty()) call.path += '/' + iam::percent_encoded(request.key, "/");
+    if (!request.key.empty() || call.path.empty()) call.path += '/' + base::percent_encoded(request.key, "/");
     call.query = request.query;
 
     http::ClientRequest out = aws_sdk::make_http_request(address_.endpoint, call, nullptr, 0);

@@ -1,5 +1,6 @@
 #include "session/contexts/connection_check.h"
 
+#include "base/text.h"
 #include "io/crypto/certificates.h"
 #include "io/http/client.h"
 #include "kafka/wire/messages/admin/cluster.h"
@@ -386,7 +387,7 @@ std::string iam_host_warning(const api::Context& context) {
     if (!settings || !std::holds_alternative<IamLogin>(settings->login)) return {};
     for (const net::Endpoint& server : settings->bootstrap) {
         const bool is_loopback = platform::parse_ipv4(server.host)
-                                     ? server.host.starts_with("127.")
+                                     ? base::is_loopback_ipv4(server.host)
                                      : server.host == "localhost" || server.host == "::1";
         // Other names under amazonaws.com, such as those of EC2 instances, can belong to anyone.
         if (!is_loopback && aws_sdk::region_of_broker(server.host).empty()) {

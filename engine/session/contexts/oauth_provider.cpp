@@ -1,6 +1,7 @@
 // The client credentials grant. Source: RFC 6749, section 4.4; KIP-768.
 #include "base/base64.h"
 #include "base/json/members.h"
+#include "base/text.h"
 #include "io/crypto/key_stores.h"
 #include "io/http/client.h"
 #include "kafka/security/sasl_tokens.h"
@@ -20,20 +21,10 @@ using TokenCache = ExpiringCache<std::string>;
 constexpr auto token_request_timeout = std::chrono::seconds(7);
 constexpr std::int64_t default_token_lifetime_s = 60, max_token_lifetime_s = 24 * 3600;
 
-std::string form_encoded(std::string_view text) {
-    std::string encoded;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        const bool plain = std::isalnum(byte) || c == '-' || c == '.' || c == '_';
-        encoded += plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
-    }
-    return encoded;
-}
-
 http::ClientRequest token_request(const OAuthLogin& login, const std::optional<net::Endpoint>& proxy) {
-    const std::string user = login.url_encode
-                                 ? form_encoded(login.client_id) + ':' + form_encoded(login.client_secret)
-                                 : login.client_id + ':' + login.client_secret;
+    const std::string user = login.url_encode ? base::percent_encoded(login.client_id) + ':' +
+                                                    base::percent_encoded(login.client_secret)
+                                              : login.client_id + ':' + login.client_secret;
 
     http::ClientRequest request;
     request.method = "POST";
@@ -43,7 +34,7 @@ http::ClientRequest token_request(const OAuthLogin& login, const std::optional<n
                        {"Accept", "application/json"}};
 
     request.body = "grant_type=client_credentials";
-    if (!login.scope.empty()) request.body += "&scope=" + form_encoded(login.scope);
+    if (!login.scope.empty()) request.body += "&scope=" + base::percent_encoded(login.scope);
 
     request.timeout = token_request_timeout;
     request.ca_file = login.ca_file;

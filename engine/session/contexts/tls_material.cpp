@@ -70,7 +70,7 @@ base::Result<crypto::Identity> load_store(const StoreSource& source, StoreRole r
         const char* const password_key = !is_key                                 ? "ssl.truststore.password"
                                          : format == crypto::StoreFormat::pkcs12 ? "ssl.keystore.password"
                                                                                  : "ssl.key.password";
-        const bool by_password = content.error().detail.find("password") != std::string::npos;
+        const bool by_password = content.error().is(base::ErrorCategory::unauthenticated);
         return unusable_source(source, content.error().detail,
                                by_password ? fmt::format("Check {}.", password_key) : "Export it again.");
     }

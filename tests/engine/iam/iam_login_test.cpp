@@ -2,6 +2,7 @@
 #include "kafka/iam/login.h"
 
 #include "base/base64.h"
+#include "base/text.h"
 #include "base/times.h"
 #include "kafka/iam/sigv4.h"
 #include "support/test_program.h"
@@ -184,7 +185,7 @@ private slots:
     }
 
     void requests_are_canonicalized_as_sigv4_specifies() {
-        QCOMPARE(iam::percent_encoded("/09:@AZ[`az{-._~"), "%2F09%3A%40AZ%5B%60az%7B-._~");
+        QCOMPARE(base::percent_encoded("/09:@AZ[`az{-._~"), "%2F09%3A%40AZ%5B%60az%7B-._~");
         QCOMPARE(iam::percent_decoded(std::string_view("%41%4g%41", 8)), "A%4g%4");
         QCOMPARE(iam::parse_query_string("a=x+y&&b"), (iam::Pairs{{"a", "x y"}, {"b", ""}}));
         const iam::SignedRequest request{

@@ -5,6 +5,7 @@
 #include "app/ctl/quantities.h"
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/wire_format.h"
+#include "base/text.h"
 #include "session/local/security/account_file.h"
 
 #include <fmt/ranges.h>
@@ -54,7 +55,7 @@ aws_sdk::ServiceRequest service_request_of(const aws::OperationName& operation, 
     std::string path(operation.route.substr(space + 1));
     for (std::size_t open = path.find('{'); open != path.npos; open = path.find('{')) {
         const std::string label = path.substr(open + 1, path.find('}') - open - 1);
-        path.replace(open, label.size() + 2, iam::percent_encoded(base::text_at(input, label)));
+        path.replace(open, label.size() + 2, base::percent_encoded(base::text_at(input, label)));
         input.erase(label);
     }
 

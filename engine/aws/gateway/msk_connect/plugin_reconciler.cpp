@@ -3,6 +3,7 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "features/kafka_connect/plugins/plugin_archive.h"
 #include "features/kafka_connect/plugins/plugin_store.h"
@@ -44,8 +45,8 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
                                          const std::filesystem::path& file, const std::stop_token& stop) {
     const std::string bucket = from.bucket_arn.substr(from.bucket_arn.rfind(':') + 1);
     http::ClientRequest request;
-    request.url = fmt::format("/{}/{}", iam::percent_encoded(bucket), iam::percent_encoded(from.key, "/"));
-    if (!from.version.empty()) request.url += "?versionId=" + iam::percent_encoded(from.version);
+    request.url = fmt::format("/{}/{}", base::percent_encoded(bucket), base::percent_encoded(from.key, "/"));
+    if (!from.version.empty()) request.url += "?versionId=" + base::percent_encoded(from.version);
     request.timeout = std::chrono::minutes(5);
     request.max_response_bytes = 512 << 20;
 

@@ -9,6 +9,7 @@
 #include "aws/gateway/service_topic_guard.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/types/pipeline_rules.h"
+#include "base/text.h"
 #include "features/pipelines/lambda/event_filter.h"
 #include "kafka/iam/cluster_access.h"
 #include "kafka/iam/sigv4.h"
@@ -383,7 +384,7 @@ JsonObject with_upstream_mappings(Call& call, const std::string& function, JsonO
     upstream.run_in_background([self = call.shared_from_this(), aws = upstream.client(call.region), function,
                                 out](const std::stop_token& stop) -> Upstream::Continuation {
         const std::string path = "/2015-03-31/event-source-mappings?MaxItems=10000" +
-                                 (function.empty() ? "" : "&FunctionName=" + iam::percent_encoded(function));
+                                 (function.empty() ? "" : "&FunctionName=" + base::percent_encoded(function));
         return [self, out, response = aws.send("lambda", {.url = path}, stop)] {
             self->gateway.run(self, [&](Call& again) {
                 // The native mappings must stay visible, because they say that the emulator is unavailable.

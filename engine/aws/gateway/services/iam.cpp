@@ -3,6 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/services/iam_entities.h"
+#include "base/text.h"
 #include "kafka/iam/cluster_access.h"
 #include "kafka/iam/sigv4.h"
 
@@ -149,7 +150,7 @@ typename Request::Response get_inline_policy(Call& call, const Request& in) {
     const auto& [identity_name, policy_name] = in;
     const std::string* document = find_in(iam_identity_of(call, in).inline_policies, policy_name);
     if (!document) throw_no_such_entity("policy", policy_name);
-    return {identity_name, policy_name, iam::percent_encoded(*document)};
+    return {identity_name, policy_name, base::percent_encoded(*document)};
 }
 
 template <class Request>
@@ -455,7 +456,7 @@ aws::iam::Role describe_iam_role(const Call& call, const std::string& name) {
     const IamIdentity& role = iam_role_of(call, name);
     aws::iam::Role out{.role_name = name, .role_id = role.id, .arn = call.store().iam.arn_of("role", name)};
     describe_identity(call, role, out);
-    out.assume_role_policy_document = iam::percent_encoded(role.trust_policy);
+    out.assume_role_policy_document = base::percent_encoded(role.trust_policy);
     out.max_session_duration = role.max_session_seconds.value_or(3600);
     if (!role.description.empty()) out.description = role.description;
     return out;

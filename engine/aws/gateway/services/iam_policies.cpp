@@ -1,6 +1,7 @@
 // IAM: managed policies, their versions and attachments, and permissions boundaries.
 #include "aws/gateway/operations.h"
 #include "aws/gateway/services/iam_entities.h"
+#include "base/text.h"
 #include "kafka/iam/aws_managed_policies.h"
 #include "kafka/iam/sigv4.h"
 
@@ -151,7 +152,7 @@ aws::iam::GetPolicyVersion::Response get_policy_version(Call& call, const aws::i
     const ManagedPolicy policy = referenced_policy(call, policy_reference(call, in.policy_arn));
     const PolicyVersion& version = *requested_version(policy, in.version_id);
     aws::iam::PolicyVersion out = describe_policy_version(policy, version);
-    out.document = iam::percent_encoded(version.document);
+    out.document = base::percent_encoded(version.document);
     return {.policy_version = out};
 }
 

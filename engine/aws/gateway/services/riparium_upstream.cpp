@@ -3,6 +3,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/types/riparium.h"
+#include "base/text.h"
 #include "base/times.h"
 #include "base/utf8.h"
 #include "kafka/records/codec.h"
@@ -33,7 +34,7 @@ struct UpstreamQuery {
 };
 
 std::string upstream_bucket_path(const std::string& bucket) {
-    return '/' + iam::percent_encoded(bucket);
+    return '/' + base::percent_encoded(bucket);
 }
 
 /// These operations are the owner's alone, because they bypass the IAM checks of forwarded requests.
@@ -99,7 +100,7 @@ aws::NoResponse create_upstream_bucket(const UpstreamQuery& query, const aws::ri
     if (query.region != "us-east-1") {
         request.body = fmt::format("<CreateBucketConfiguration><LocationConstraint>{}</LocationConstraint></"
                                    "CreateBucketConfiguration>",
-                                   iam::percent_encoded(query.region));
+                                   base::percent_encoded(query.region));
     }
     query.send("s3", std::move(request));
     return {};
@@ -140,7 +141,7 @@ aws::riparium::ListObjects::Response list_upstream_objects(const UpstreamQuery& 
 class UpstreamObject {
 public:
     UpstreamObject(const UpstreamQuery& query, const std::string& bucket, const std::string& key)
-        : query_(query), path_(upstream_bucket_path(bucket) + '/' + iam::percent_encoded(key, "/")) {
+        : query_(query), path_(upstream_bucket_path(bucket) + '/' + base::percent_encoded(key, "/")) {
         try {
             const http::ClientResponse head = query.send("s3", {.method = "HEAD", .url = path_});
             size_ = leading_number(http::header_value(head.headers, "content-length"));
@@ -217,7 +218,7 @@ aws::riparium::ListFunctions::Response list_upstream_functions(const UpstreamQue
 
     for (int pages = 0; pages < max_pages && (pages == 0 || !marker.empty()); ++pages) {
         const std::string url =
-            "/2015-03-31/functions" + (marker.empty() ? "" : "?Marker=" + iam::percent_encoded(marker));
+            "/2015-03-31/functions" + (marker.empty() ? "" : "?Marker=" + base::percent_encoded(marker));
         const JsonObject page =
             base::parse_object(query.send("lambda", {.url = url}).body).value_or(JsonObject());
         for (const Json& item : array_at(page, "Functions")) {

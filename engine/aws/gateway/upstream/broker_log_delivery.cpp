@@ -5,6 +5,7 @@
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "base/enum_names.h"
+#include "base/text.h"
 #include "base/times.h"
 #include "base/utf8.h"
 #include "kafka/iam/sigv4.h"
@@ -43,7 +44,7 @@ std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesys
         };
         auto stored = put();
         if (!stored && stored.error().code == "NoSuchBucket" && creates_bucket &&
-            aws.send("s3", {.method = "PUT", .url = '/' + iam::percent_encoded(bucket)}, stop))
+            aws.send("s3", {.method = "PUT", .url = '/' + base::percent_encoded(bucket)}, stop))
             stored = put();
         if (!stored) return stored.error().message;
 

@@ -4,6 +4,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/network_cache.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "base/text.h"
 #include "kafka/iam/sigv4.h"
 
 #include <fmt/format.h>
@@ -92,7 +93,7 @@ void look_up_buckets(const std::shared_ptr<Call>& call, const ResourceLookup& id
         LookupResult found;
         for (const std::string& bucket : ids.buckets) {
             const auto response =
-                aws.send("s3", {.method = "HEAD", .url = '/' + iam::percent_encoded(bucket)}, stop);
+                aws.send("s3", {.method = "HEAD", .url = '/' + base::percent_encoded(bucket)}, stop);
             if (response) continue;
             found.missing_buckets.push_back(bucket);
             if (response.error().status / 100 != 4) found.failure = response.error().message;

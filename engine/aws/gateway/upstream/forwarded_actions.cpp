@@ -638,7 +638,7 @@ void convert_to_path_style(http::Request& request) {
     host.resize(host.size() -
                 std::string_view(host.ends_with(".s3.localhost") ? ".s3.localhost" : ".localhost").size());
     if (request.path() == "/") request.target.erase(0, 1);
-    request.target.insert(0, '/' + iam::percent_encoded(host));
+    request.target.insert(0, '/' + base::percent_encoded(host));
 }
 
 } // namespace gateway

@@ -31,9 +31,9 @@ iam::Credentials issue_stack_session(const Call& call, const std::string& arn, S
     constexpr std::size_t max_host_length = 260;
     const std::string key = fmt::format(
         "{}{}:{:d}:{:d}:{}:{}:{}:{}", stack_key_prefix, random_id(12), caller == StackCaller::owner,
-        call.has_session_token || arn != call.caller, iam::percent_encoded(call.from),
-        iam::percent_encoded(call.host.substr(0, max_host_length)), iam::percent_encoded(call.origin_key),
-        iam::percent_encoded(call.origin_token));
+        call.has_session_token || arn != call.caller, base::percent_encoded(call.from),
+        base::percent_encoded(call.host.substr(0, max_host_length)), base::percent_encoded(call.origin_key),
+        base::percent_encoded(call.origin_token));
     return call.gateway.identity_store().issue_session_credentials(arn, key, call.now + stack_session_ms,
                                                                    call.now);
 }

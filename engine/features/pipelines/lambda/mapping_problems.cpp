@@ -27,7 +27,7 @@ MappingProblem mapping_source_problem(const SourceProblem& problem) {
         break;
     }
 
-    if (cause.find("INCONSISTENT_CLUSTER_ID") != cause.npos) {
+    if (problem.is_other_cluster) {
         return {"Connection error", cause,
                 "The mapping continues once the address leads to its own cluster. To read a re-created "
                 "cluster, delete the mapping and create it again."};

@@ -22,7 +22,7 @@ constexpr const char* latest_schemas_target = "/schemas?latestOnly=true";
 constexpr std::chrono::seconds timeout_backoff{2};
 
 std::string subject_path(const std::string& subject) {
-    return "/subjects/" + iam::percent_encoded(subject);
+    return "/subjects/" + base::percent_encoded(subject);
 }
 
 std::string version_path(const std::string& subject, std::int32_t version) {
@@ -31,7 +31,7 @@ std::string version_path(const std::string& subject, std::int32_t version) {
 }
 
 std::string setting_path(const std::string& setting, const std::string& subject) {
-    return subject.empty() ? setting : setting + '/' + iam::percent_encoded(subject);
+    return subject.empty() ? setting : setting + '/' + base::percent_encoded(subject);
 }
 
 bool is_unsupported(const base::Result<base::Json>& result) {

@@ -1,5 +1,6 @@
 #include "features/schema_registry/server/server.h"
 
+#include "base/text.h"
 #include "io/net/peer_user.h"
 
 #include <condition_variable>
@@ -54,7 +55,7 @@ base::Result<std::uint16_t> Server::listen(const net::Endpoint& endpoint, const 
     options.tls = access.tls;
 
     // As for the brokers, network rules name the standard port of a listener that is not public.
-    const std::uint16_t firewall_port = endpoint.host.starts_with("127.") ? default_port : endpoint.port;
+    const std::uint16_t firewall_port = base::is_loopback_ipv4(endpoint.host) ? default_port : endpoint.port;
     options.admit = [rules = access.network_rules, firewall_port](const http::Request& request) {
         return !rules || rules->admit(net::source_address(request.remote), firewall_port);
     };

@@ -1,6 +1,7 @@
 #include "features/sql/client/rest_client.h"
 
 #include "base/secrets/secrets.h"
+#include "base/text.h"
 #include "features/sql/api/sql_script.h"
 #include "features/sql/api/sql_settings.h"
 #include "features/sql/client/entities.h"
@@ -156,7 +157,7 @@ void RestClient::list_queries(const Callback& callback) {
 }
 
 void RestClient::diagnose(const api::DiagnoseSqlQuery& command, const Callback& callback) {
-    read_extension({"/riparium/queries/" + iam::percent_encoded(command.query_id)}, callback,
+    read_extension({"/riparium/queries/" + base::percent_encoded(command.query_id)}, callback,
                    [callback](const base::Json& json) { callback(parse_diagnostics(members_of(json))); });
 }
 

@@ -1,5 +1,6 @@
 #include "io/net/container/container_host.h"
 
+#include "base/text.h"
 #include "io/net/container/name_rules.h"
 #include "platform/dns.h"
 #include "platform/signals.h"
@@ -101,7 +102,7 @@ bool ContainerHost::resolves_here(std::string_view name, LookupWait wait) {
 }
 
 std::vector<std::string> ContainerHost::reverse_names(const std::string& address, LookupWait wait) {
-    if (address.starts_with("127.") || canonical_host_name(address).empty()) return {};
+    if (base::is_loopback_ipv4(address) || canonical_host_name(address).empty()) return {};
 
     auto names = lookups_.get("ptr " + address, std::bind_front(platform::reverse_dns_names, address), wait);
     std::ranges::transform(names, names.begin(), canonical_host_name);

@@ -1,6 +1,7 @@
 // Applies link faults to external clients. During a partition, existing and new connections stall; they
 // resume when it heals. Latency, loss and bandwidth of both directions are applied as a delay of the
 // response. Source: decision 0012.
+#include "base/text.h"
 #include "io/net/channel.h"
 #include "io/net/network_rules.h"
 #include "platform/blackhole.h"
@@ -32,7 +33,7 @@ void Listener::State::update_link_state() {
                   config.rules->security_groups.is_closed(config.security_group_port);
 
     // A public listener accepts a connection to a closed port, so that it can report the source.
-    const bool is_local = config.endpoint.host.starts_with("127.");
+    const bool is_local = base::is_loopback_ipv4(config.endpoint.host);
     platform::set_blackhole(acceptor.native_handle(), is_local && (cut_off || port_closed));
 }
 

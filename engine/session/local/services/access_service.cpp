@@ -3,6 +3,7 @@
 #include "analysis/access.h"
 #include "analysis/text/access_text.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "io/net/tls/tls.h"
 #include "kafka/node/refusals.h"
 #include "session/local/topology/document.h"
@@ -19,7 +20,7 @@ void add_bound_listener(std::vector<api::BoundListener>& all, const node::Listen
                         api::ListenerReach public_reach) {
     api::BoundListener bound{.kind = node::listener_kind(listener.name),
                              .security_group_port = listener.security_group_port};
-    if (!listener.endpoint.host.starts_with("127.")) bound.reach = public_reach;
+    if (!base::is_loopback_ipv4(listener.endpoint.host)) bound.reach = public_reach;
     if (listener.tls) bound.certificate = static_cast<api::ClientCertificate>(listener.tls->client_auth());
 
     auto same = std::ranges::find_if(all, [&](const api::BoundListener& known) {

@@ -1,5 +1,6 @@
 #include "session/local/topology/node_list.h"
 
+#include "base/text.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "session/local/topology/data_format.h"
@@ -56,7 +57,7 @@ NodeList read(const json::value& from) {
         // Validate both values, because the name becomes part of file names and the node listens on the host.
         if (node.name != fmt::format("{}-{}", broker ? "broker" : "controller", node.ref.id))
             throw std::invalid_argument("a node's name does not match its id");
-        if (!node.endpoint.host.starts_with("127.") ||
+        if (!base::is_loopback_ipv4(node.endpoint.host) ||
             node.endpoint.host.find_first_not_of("0123456789.") != std::string::npos)
             throw std::invalid_argument("a node's host is not a loopback address");
     }

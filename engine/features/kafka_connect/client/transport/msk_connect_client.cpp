@@ -40,7 +40,7 @@ std::set<std::string> cluster_domains_of(const std::string& bootstrap_servers) {
 aws_sdk::ServiceRequest msk_connector_request(const std::string& verb, const char* method,
                                               const std::string& arn, const char* suffix = "") {
     return {"kafkaconnect:" + verb + "Connector",
-            "/v1/connectors/" + iam::percent_encoded(arn) + suffix,
+            "/v1/connectors/" + base::percent_encoded(arn) + suffix,
             {},
             {},
             {},

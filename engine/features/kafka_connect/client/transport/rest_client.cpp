@@ -49,7 +49,7 @@ base::Result<RestResponse> RestClient::poll(const std::string& target, Stop stop
 base::Result<RestResponse> RestClient::call_connector(const std::string& name, RestRequest request,
                                                       Stop stop) {
     if (const auto valid = check_connector_name(name); !valid) return valid.error();
-    request.target = "/connectors/" + iam::percent_encoded(name) + request.target;
+    request.target = "/connectors/" + base::percent_encoded(name) + request.target;
     return endpoint_.call(request, stop);
 }
 
@@ -65,7 +65,8 @@ base::Result<RestClient::Keys> RestClient::password_keys_of_class(const std::str
     lock.unlock();
 
     const auto response = endpoint_.call(
-        {"GET", "/connector-plugins/" + iam::percent_encoded(class_name) + "/config", {}, {}, is_poll}, stop);
+        {"GET", "/connector-plugins/" + base::percent_encoded(class_name) + "/config", {}, {}, is_poll},
+        stop);
     if (is_unreachable(response)) return response.error();
 
     lock.lock();
@@ -180,7 +181,7 @@ base::Result<api::ConnectorValidationResponse> RestClient::validate(const api::V
 
     auto request = config_request(command.ref.name, command.config, stop);
     if (!request) return request.error();
-    request->target = "/connector-plugins/" + iam::percent_encoded(class_name) + "/config/validate";
+    request->target = "/connector-plugins/" + base::percent_encoded(class_name) + "/config/validate";
     auto response = endpoint_.call(*request, stop);
 
     // Older workers fail the whole validation of a sink that has no topics yet.
