@@ -71,7 +71,7 @@ Arguments parse(const QCoreApplication& app) {
     parser.addOptions({start, folder, account, upstream});
     parser.process(app);
 
-    // `ripariumctl run` and `ripariumctl attach` set the variable for their command.
+    // `ripariumctl run` and `ripariumctl cluster attach` set the variable for their command.
     const QString named =
         parser.isSet(folder) ? parser.value(folder) : qEnvironmentVariable("RIPARIUM_DATA_DIR");
     const QString data =

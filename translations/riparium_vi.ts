@@ -5317,8 +5317,8 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Ứng dụng không phục hồi sau %1. Hãy chạy riêng kịch bản này.</translation>
     </message>
     <message>
-        <source>The faults were not all healed. Run &apos;ripariumctl heal&apos;. %1</source>
-        <translation>Chưa khắc phục hết các sự cố. Hãy chạy &apos;ripariumctl heal&apos;. %1</translation>
+        <source>The faults were not all healed. Run &apos;ripariumctl fault heal&apos;. %1</source>
+        <translation>Chưa khắc phục hết các sự cố. Hãy chạy &apos;ripariumctl fault heal&apos;. %1</translation>
     </message>
     <message>
         <source>The application got stuck in both %1 and %2. Fix that first.</source>
@@ -5397,8 +5397,8 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Kịch bản này cần ứng dụng đăng nhập bằng SCRAM hoặc IAM (--listeners scram hoặc --aws).</translation>
     </message>
     <message>
-        <source>The cluster already has a fault or a rolling restart. Run &apos;ripariumctl heal&apos;, or wait for it.</source>
-        <translation>Cluster đang có sự cố hoặc đang khởi động lại lần lượt. Hãy chạy &apos;ripariumctl heal&apos;, hoặc chờ nó kết thúc.</translation>
+        <source>The cluster already has a fault or a rolling restart. Run &apos;ripariumctl fault heal&apos;, or wait for it.</source>
+        <translation>Cluster đang có sự cố hoặc đang khởi động lại lần lượt. Hãy chạy &apos;ripariumctl fault heal&apos;, hoặc chờ nó kết thúc.</translation>
     </message>
     <message>
         <source>Set %1.</source>

@@ -11,10 +11,8 @@ struct Alias {
     std::string_view spelling, meaning;
 };
 
-/// Alternatives to a command's second word.
-constexpr Alias verb_aliases[] = {{"ls", "list"},    {"rm", "delete"},     {"rm", "remove"},
-                                  {"create", "add"}, {"delete", "remove"}, {"remove", "delete"},
-                                  {"add", "create"}};
+/// Alternatives to the last word of a command.
+constexpr Alias verb_aliases[] = {{"ls", "list"}, {"rm", "delete"}};
 
 /// Option spellings of Apache Kafka's tools. An alias applies to every command that has the option it maps
 /// to.
@@ -47,6 +45,7 @@ constexpr Alias short_flags[] = {
     {"-p", "--partitions"},
     {"-r", "--replication-factor"},
     {"-t", "--topic"},
+    {"-v", "--verbose"},
     {"-X", "--command-property"},
     {"-y", "--yes"},
     {"-z", "--compression"},
@@ -63,12 +62,13 @@ const Option* option_named(const Command& command, std::string_view name) {
 } // namespace
 
 std::vector<std::string> resolve_command_alias(std::vector<std::string> words) {
-    if (words.size() < 2 || find_command(words).second == 2) return words;
     for (const Alias& alias : verb_aliases) {
-        if (words[1] == alias.spelling && find_command({words[0], std::string(alias.meaning)}).second == 2) {
-            words[1] = alias.meaning;
-            break;
-        }
+        const auto at = static_cast<std::size_t>(std::ranges::find(words, alias.spelling) - words.begin());
+        if (at == words.size()) continue;
+
+        std::vector<std::string> resolved = words;
+        resolved[at] = alias.meaning;
+        if (find_command(resolved).second == at + 1) return resolved;
     }
     return words;
 }

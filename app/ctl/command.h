@@ -2,6 +2,7 @@
 // The command model of ripariumctl. One table (table.h) drives parsing, validation, completion, help and
 // the man page. Placeholders such as TOPIC or AZ are defined in values.h.
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,6 +14,7 @@ namespace ctl {
 /// Exit codes: 0 for success, 1 for failure, 2 for a usage error. `run` returns its command's exit code.
 inline constexpr int exit_failed = 1;
 inline constexpr int exit_usage = 2;
+inline constexpr int exit_unhealthy = 3; ///< `status` has read the health, and found a problem.
 
 struct Option {
     std::string_view name;  ///< "--partitions"
@@ -32,8 +34,7 @@ struct Command {
         any_cluster,   ///< Like `local_cluster`, but an external cluster is accepted too.
     };
 
-    std::string_view section;   ///< Help section. Empty hides the command.
-    std::string_view name;      ///< "topic create"; "az cut|heal" is two commands
+    std::string_view name;      ///< "topic create"; "fault az cut|heal" is two commands
     std::string_view arguments; ///< "TOPIC...", "AZ1 AZ2", "[AZ]"; "[--] COMMAND..." takes whatever follows
     std::string_view summary;   ///< one line, without a full stop
     Target target = Target::no_cluster;
@@ -42,7 +43,7 @@ struct Command {
     std::string_view description; ///< Long description. Indented lines are examples, and come last.
 };
 
-/// All commands, in the order of the help.
+/// All commands, including the hidden ones.
 const std::vector<Command>& commands();
 /// The cluster selection options and --help.
 const std::vector<Option>& common_options(Command::Target target);
@@ -50,9 +51,11 @@ const std::vector<Option>& common_options(Command::Target target);
 /// A parsed and validated command line.
 struct Invocation {
     const Command* command = nullptr;
-    std::string command_name; ///< "az cut"
+    std::string command_name; ///< "fault az cut"
     std::vector<std::string> arguments;
     std::vector<std::pair<std::string_view, std::string>> options; ///< Keyed by the name in the table.
+    /// The shared --timeout. Unset also for a command that has its own option of that name.
+    std::optional<std::chrono::milliseconds> timeout{};
 
     bool has(std::string_view option) const;
     bool wants_json() const { return value("--output") == "json"; }

@@ -135,7 +135,7 @@ void add_cluster_names(const Invocation& call, ValueKind::Completion source, Can
         return;
     } else if (source == azs) {
         for (const auto& [name, az] : cluster.rows().azs) candidates.add(name);
-    } else if (call.command_name.starts_with("controller")) {
+    } else if (call.command_name.starts_with("fault controller")) {
         for (const auto& [key, row] : cluster.rows().controllers) candidates.add(std::to_string(key.id));
     } else {
         for (const auto& [key, row] : cluster.rows().brokers) candidates.add(std::to_string(key.id));
@@ -189,19 +189,13 @@ void add_values(const Invocation& call, std::string_view word, Candidates& candi
 
 /// Adds the next word of each command that starts with `words`.
 void add_commands(const std::vector<std::string>& words, Candidates& candidates) {
-    for (const Command& command : commands()) {
-        const auto own = split_words(command.name);
-        if (command.section.empty() || own.size() <= words.size()) continue;
+    for (const Command* command : commands_below(words)) {
+        const auto own = split_words(command->name);
+        if (own.size() == words.size()) continue;
 
-        bool fits = true;
-        for (std::size_t i = 0; i < words.size(); ++i)
-            fits = fits && std::ranges::count(alternatives(own[i]), words[i]) > 0;
-
-        const bool last = own.size() == words.size() + 1;
-        if (fits) {
-            for (const std::string_view word : alternatives(own[words.size()]))
-                candidates.add(word, last ? command.summary : "");
-        }
+        const bool is_last = own.size() == words.size() + 1;
+        for (const std::string_view word : alternatives(own[words.size()]))
+            candidates.add(word, is_last ? command->summary : "");
     }
 }
 
@@ -264,14 +258,13 @@ int complete(const std::vector<std::string>& words) {
     std::vector<std::string> command_words;
     for (const std::string_view word : split_words(call.command_name)) command_words.emplace_back(word);
     if (call.arguments.empty() && call.options.empty())
-        add_commands(command_words, candidates); // "maintenance stop"
+        add_commands(command_words, candidates); // "cluster maintenance stop"
     return print(candidates.text());
 }
 
 Commands completion_commands() {
     return {
-        {section::other,
-         "completion",
+        {"completion",
          "bash|zsh|fish",
          "Print a shell completion script",
          Target::no_cluster,

@@ -137,7 +137,7 @@ std::string practice_fix_command(const api::PracticeFinding& finding, const Heal
         std::string azs;
         for (std::size_t n = 0; std::cmp_less(n, finding.target); ++n)
             azs += ' ' + pasteable_word(report.local_azs[n % report.local_azs.size()]);
-        return fmt::format("for az in{}; do ripariumctl broker add \"$az\"{}; done && {}", azs, where,
+        return fmt::format("for az in{}; do ripariumctl broker create \"$az\"{}; done && {}", azs, where,
                            reassign("--balance"));
     }
     case api::PracticeFix::manual:
@@ -154,11 +154,11 @@ std::string remedy_command(api::Remedy remedy, const api::Problem& problem, cons
     case api::Remedy::partitions:
         return "status --partitions";
     case api::Remedy::what_if:
-        return fmt::format("what-if --broker {}", problem.node->id);
+        return fmt::format("cluster what-if --broker {}", problem.node->id);
     case api::Remedy::dismiss:
-        return "losses dismiss";
+        return "cluster dismiss-losses";
     case api::Remedy::keys:
-        return "key list";
+        return "cluster key list";
     case api::Remedy::certificates:
         return "certificate list";
     case api::Remedy::transactions:
@@ -177,7 +177,7 @@ std::string remedy_command(api::Remedy remedy, const api::Problem& problem, cons
     case api::Remedy::grow_storage:
         return fmt::format("broker resize {} --storage-gib N", problem.node->id);
     case api::Remedy::client:
-        return "clients";
+        return "client list";
     case api::Remedy::create_topic:
         return "topic create " + pasteable_word(problem.client->health.topic);
     case api::Remedy::group:

@@ -3,6 +3,7 @@
 #include "app/ctl/aliases.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -18,13 +19,15 @@ constexpr std::string_view conventions =
     "Otherwise select a local cluster with -d NAME or -d DIR, "
     "or any Kafka cluster with -b HOST:PORT or --context NAME. After 'context use NAME', commands use that "
     "context. Results go to standard "
-    "output. List and describe commands print JSON with -o json. Confirmations "
+    "output. Commands with a result print JSON with -o json. Confirmations "
     "and progress go to standard error. Destructive commands ask first "
     "on a terminal, unless you pass -y. You can "
-    "write ls for list, and rm for delete or remove.";
+    "write ls for list, and rm for delete.";
 constexpr std::string_view exit_codes =
-    "The exit code is 0 on success, 1 on failure, and 2 on a usage error or if no cluster is selected. "
-    "'compare' and 'schema check' return 1 for a difference or an incompatibility, and 2 after any error. "
+    "The exit code is 0 on success, 1 on failure, 2 on a usage error or if no cluster is selected, and 3 if "
+    "'status --check' or 'status --wait' finds a problem. "
+    "'cluster compare' and 'schema check' return 1 for a difference or an incompatibility, and 2 after any "
+    "error. "
     "'run' returns its command's exit code.";
 constexpr const char* help_footer =
     "\nRun 'ripariumctl COMMAND --help' for its subcommands, options and examples.\n";
@@ -87,46 +90,40 @@ void for_each_line(std::string_view text, Paragraph paragraph, Example example) 
     }
 }
 
-/// Lists the commands whose first word is `first`, or all if it is empty.
+/// Lists the commands that start with the words of `first`, or all if it is empty.
 std::string command_lines(std::string_view first) {
     std::string out;
-    std::string_view section;
+    std::string_view group;
+    for (const Command* command : commands_below(base::split(first, ' '))) {
+        const std::string_view word = split_words(command->name).front();
+        if (std::exchange(group, word) != word) out += '\n';
 
-    for (const Command& command : commands()) {
-        if (command.section.empty() || (!first.empty() && split_words(command.name)[0] != first)) continue;
-        if (command.section != section) out += fmt::format("\n{}\n", section = command.section);
-
-        std::string left = "  " + std::string(command.name);
-        if (!command.arguments.empty()) left += ' ' + std::string(command.arguments);
-        out += two_column_line(left, 47, command.summary);
+        std::string left = "  " + std::string(command->name);
+        if (!command->arguments.empty()) left += ' ' + std::string(command->arguments);
+        out += two_column_line(left, 47, command->summary);
     }
     return out;
 }
 
-/// One line for each section, with the first words of its commands.
+/// One line for each first word.
 std::string overview_text() {
-    std::vector<std::pair<std::string_view, std::vector<std::string_view>>> sections;
-    for (const Command& command : commands()) {
-        if (command.section.empty()) continue;
-
-        if (sections.empty() || sections.back().first != command.section)
-            sections.push_back({command.section, {}});
-        const std::string_view word = split_words(command.name)[0];
-        if (std::ranges::count(sections.back().second, word) == 0) sections.back().second.push_back(word);
-    }
-
     std::string out = "ripariumctl: a real, multi-AZ, Kafka-compatible cluster in one process\n\n"
-                      "Usage: ripariumctl COMMAND [SUBCOMMAND] [OPTION...]\n\nCommands:\n";
-    for (const auto& [title, words] : sections) {
-        out += two_column_line(fmt::format("  {}", title.substr(0, title.find_first_of("(:"))), 47,
-                               fmt::format("{}", fmt::join(words, ", ")));
+                      "Usage: ripariumctl COMMAND [SUBCOMMAND...] [OPTION...]\n";
+
+    std::string_view heading;
+    for (const CommandGroup& group : command_groups()) {
+        if (std::exchange(heading, group.heading) != group.heading) out += fmt::format("\n{}:\n", heading);
+
+        const std::string word(group.word);
+        out += two_column_line("  " + word, 15,
+                               group.summary.empty() ? find_command({word}).first->summary : group.summary);
     }
 
     return out +
-           "\nExamples:\n  ripariumctl serve --preset ha\n  ripariumctl topic create orders -p 6 -r 3\n"
-           "  ripariumctl topic ls -b localhost:9092 -o json\n" +
+           "\nExamples:\n  ripariumctl serve --preset ha\n  ripariumctl topic create orders -p 6 -r 3\n" +
            help_footer +
-           "Run 'ripariumctl help all' for every command and the exit codes, or 'ripariumctl --version'.\n";
+           "Run 'ripariumctl help options' for the shared options, and 'ripariumctl help all' for every "
+           "command.\n";
 }
 
 // ---- troff
@@ -178,13 +175,8 @@ int man_page(const Invocation&) {
         out += man_page_entry(global_options(), option);
     out += fmt::format(".SH CONVENTIONS\n{}\n", escape_troff(conventions));
 
-    std::string_view section;
-    for (const Command& command : commands()) {
-        if (command.section.empty()) continue;
-        if (command.section != section)
-            out += fmt::format(".SH {}\n", escape_troff(section = command.section));
-        out += man_page_entry(command);
-    }
+    out += ".SH COMMANDS\n";
+    for (const Command* command : commands_below({})) out += man_page_entry(*command);
 
     out += fmt::format(".SH EXIT STATUS\n{}\n", escape_troff(exit_codes));
     return print(out);
@@ -195,6 +187,11 @@ int man_page(const Invocation&) {
 std::string help_text(std::string_view first) {
     const std::string family = first.empty() ? "" : command_lines(first);
     return family.empty() ? overview_text() : family + help_footer;
+}
+
+std::string shared_options_text() {
+    return "Options of the commands that act on a cluster:\n" +
+           option_lines(global_options(), common_options(Target::brokers));
 }
 
 std::string all_commands_text() {
@@ -212,19 +209,23 @@ std::string help_text(const Command& command) {
     const std::string prefix = std::string(command.name) + ' ';
     std::string subcommands;
     for (const Command& other : commands()) {
-        if (!other.section.empty() && other.name.starts_with(prefix))
+        if (other.name.starts_with(prefix))
             subcommands += two_column_line("  " + std::string(other.name), 36, other.summary);
     }
     if (!subcommands.empty()) out += "\nSubcommands:\n" + subcommands;
 
     if (!examples.empty()) out += "\nExamples:\n" + examples;
-    return out + "\nOptions:\n" + option_lines(command, command.options) +
-           option_lines(command, common_options(command.target));
+    if (!command.options.empty()) out += "\nOptions:\n" + option_lines(command, command.options);
+    if (command.target == Target::no_cluster) return out;
+
+    return out + fmt::format("\nSelect {}. See 'ripariumctl help options'.\n",
+                             command.target == Target::local_cluster ? "a local cluster with -d"
+                                                                     : "a cluster with -d, -b or --context");
 }
 
 Commands help_commands() {
     return {
-        {{}, "man-page", "", "Print the man page as troff", Target::no_cluster, man_page, {}, {}},
+        {"man-page", "", "Print the man page as troff", Target::no_cluster, man_page, {}, {}},
     };
 }
 

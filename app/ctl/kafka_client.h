@@ -1,6 +1,6 @@
 #pragma once
-// Connection settings for the Kafka protocol. `produce`, `consume` and `workload` connect directly as Kafka
-// clients, so their records do not pass through a session (decision 0063).
+// Connection settings for the Kafka protocol. `produce`, `consume` and `workload run` connect directly as
+// Kafka clients, so their records do not pass through a session (decision 0063).
 
 #include "app/ctl/output.h"
 

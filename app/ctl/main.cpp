@@ -5,6 +5,7 @@
 #include "app/ctl/features/containers/kafka_tools/tools.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "base/log.h"
 #include "features/containers/container_folders.h"
 #include "platform/signals.h"
 
@@ -25,16 +26,18 @@ int main(std::vector<std::string> words) {
 
     if (!words.empty() && words[0] == "help") words[0] = "--help";
     if (words.size() == 2 && words[0] == "--help" && words[1] == "all") return print(all_commands_text());
+    if (words.size() == 2 && words[0] == "--help" && words[1] == "options")
+        return print(shared_options_text());
 
     const ParseResult parsed = parse_command_line(words);
     if (parsed.help) {
         const Command* command = parsed.call.command;
-        std::cout << (command && !command->section.empty() ? help_text(*command)
-                                                           : help_text(parsed.call.command_name));
+        std::cout << (command ? help_text(*command) : help_text(parsed.call.command_name));
         return 0;
     }
 
     if (!parsed.error.empty()) return usage_error(parsed.error);
+    if (parsed.call.has("--verbose")) base::log::start(base::log::Level::debug);
     if (const auto named = parsed.call.value("--data-dir"); named && !named->empty()) {
         if (const auto folder = supported_data_dir(*named); !folder)
             return report_failure(folder.error().detail);

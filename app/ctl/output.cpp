@@ -41,7 +41,7 @@ std::string_view hint_for(ErrorCode code) {
     case ErrorCode::group_authorization_failed:
         return "Check the principal's ACLs or IAM policy, and pass its credentials with --command-config or "
                "--context. With --data-dir, admin commands act as the owner, and so do produce and consume "
-               "after 'ripariumctl listeners LISTENERS --inter-broker tls'.";
+               "after 'ripariumctl cluster listeners LISTENERS --inter-broker tls'.";
     default:
         return {};
     }

@@ -4,8 +4,10 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
+#include "base/quantity.h"
 #include "base/secrets/secrets.h"
 #include "base/spelling.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <array>
@@ -53,11 +55,11 @@ constexpr std::array value_kinds{
     ValueKind{"DIR", "a folder", Completion::folders},
     ValueKind{"PATH", "a cluster file, a data folder or an AWS account folder", Completion::files},
     ValueKind{"COMPONENT", "a name from 'components list'", Completion::component_names},
-    ValueKind{"PLUGIN", "a name from 'plugin list'", Completion::plugin_names},
+    ValueKind{"PLUGIN", "a name from 'connect plugin list'", Completion::plugin_names},
     ValueKind{"FUNCTION", "the name or ARN of a Lambda function", Completion::nothing},
     ValueKind{"STREAM", "the name of a Firehose stream", Completion::nothing},
     ValueKind{"PREFIX", "the start of an S3 key", Completion::nothing},
-    ValueKind{"MAPPING", "a UUID or a function from 'mapping list'", Completion::nothing},
+    ValueKind{"MAPPING", "a UUID or a function from 'aws mapping list'", Completion::nothing},
     ValueKind{"APPROVAL-ID", "an ID from 'approval list'", Completion::nothing},
     ValueKind{"CERTIFICATE", "a file with a certificate", Completion::files},
     ValueKind{"KEY-FILE", "a file with its key", Completion::files},
@@ -75,34 +77,55 @@ std::string suggestion(std::string_view spelling) {
     return spelling.empty() ? "" : fmt::format(" Did you mean {}?", spelling);
 }
 
-/// Returns the subcommands of `first`, if it has any.
-std::vector<std::string_view> subcommands_of(std::string_view first) {
+/// Returns the words that can follow `name`, such as "fault az".
+std::vector<std::string_view> subcommands_of(std::string_view name) {
+    const std::vector<std::string> words = base::split(name, ' ');
+
     std::vector<std::string_view> found;
-    for (const Command& command : commands()) {
-        const auto words = split_words(command.name);
-        if (words.size() < 2 || !is_alternative(words[0], first)) continue;
-        for (const std::string_view second : alternatives(words[1])) found.push_back(second);
+    for (const Command* command : commands_below(words)) {
+        const auto own = split_words(command->name);
+        if (own.size() == words.size()) continue;
+
+        for (const std::string_view next : alternatives(own[words.size()]))
+            if (std::ranges::count(found, next) == 0) found.push_back(next);
     }
     return found;
 }
 
-std::string unknown_command(const std::vector<std::string>& words) {
-    const auto subcommands = subcommands_of(words[0]);
-    const std::string choice = fmt::format("{}", fmt::join(subcommands, ", "));
-    if (!subcommands.empty() && (words.size() < 2 || words[1].starts_with("-")))
-        return fmt::format("{} requires a subcommand: {}.", words[0], choice);
-    if (!subcommands.empty())
-        return fmt::format("{} has no subcommand \"{}\". Use one of: {}.", words[0], words[1], choice);
+/// Returns the first words, as far as any command starts with them.
+std::vector<std::string> known_words(std::vector<std::string> words) {
+    while (commands_below(words).empty()) words.pop_back();
+    return words;
+}
 
-    std::vector<std::string_view> firsts;
-    for (const Command& command : commands()) {
-        if (!command.section.empty()) {
-            for (const std::string_view one : alternatives(split_words(command.name)[0]))
-                firsts.push_back(one);
-        }
+/// Returns the only place in which `word` is a subcommand after `known`, such as "fault az" for "az".
+std::string find_elsewhere(const std::vector<std::string>& known, const std::string& word) {
+    std::vector<std::string> found;
+    for (const CommandGroup& group : command_groups()) {
+        std::vector<std::string> words{std::string(group.word)};
+        words.insert(words.end(), known.begin(), known.end());
+        words.push_back(word);
+        if (!commands_below(words).empty()) found.push_back(fmt::to_string(fmt::join(words, " ")));
     }
-    return fmt::format("unknown command \"{}\".{}", words[0],
-                       suggestion(base::closest_spelling(words[0], firsts)));
+    return found.size() == 1 ? found.front() : std::string();
+}
+
+std::string unknown_command(const std::vector<std::string>& words) {
+    const std::vector<std::string> known = known_words(words);
+    const std::string name = fmt::to_string(fmt::join(known, " "));
+    const auto subcommands = subcommands_of(name);
+    if (!known.empty() && (words.size() == known.size() || words[known.size()].starts_with('-')))
+        return fmt::format("{} requires a subcommand: {}.", name, fmt::join(subcommands, ", "));
+
+    const std::string& word = words[known.size()];
+    std::string meant = find_elsewhere(known, word);
+    if (!known.empty()) {
+        return fmt::format("{} has no subcommand \"{}\". Use one of: {}.{}", name, word,
+                           fmt::join(subcommands, ", "), suggestion(meant));
+    }
+
+    if (meant.empty()) meant = base::closest_spelling(word, subcommands);
+    return fmt::format("unknown command \"{}\".{}", word, suggestion(meant));
 }
 
 std::string unknown_option(const Invocation& call, const std::string& name) {
@@ -243,8 +266,16 @@ private:
         if (choices.size() > 1 && std::ranges::find(choices, value) == choices.end())
             fail(fmt::format("{} must be one of {}.", name, fmt::join(choices, ", ")));
 
+        if (option->summary == timeout_option.summary) set_timeout(value);
         result_.call.options.emplace_back(option->name, std::move(value));
         return takes_value && !attached ? 1 : 0;
+    }
+
+    void set_timeout(const std::string& value) {
+        constexpr double week_ms = 7 * 86'400'000.0;
+        const double ms = base::parse_duration_ms(value).value_or(0);
+        if (ms < 1 || ms > week_ms) return fail("--timeout must be a duration with a unit, e.g. 10s.");
+        result_.call.timeout = std::chrono::milliseconds(static_cast<std::int64_t>(ms));
     }
 
     ParseResult& result_;
@@ -342,10 +373,11 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
 
     const auto [command, length] = find_command(own);
     if (!command) {
-        const bool has_second_word = own.size() > 1 && !own[1].starts_with('-');
-        const bool names_group = !has_second_word && !subcommands_of(own[0]).empty();
+        const std::vector<std::string> known = known_words(own);
+        const bool names_group =
+            !known.empty() && (own.size() == known.size() || own[known.size()].starts_with('-'));
         parsed.help = names_group && std::ranges::any_of(words, is_help_flag);
-        parsed.call.command_name = own[0];
+        parsed.call.command_name = fmt::to_string(fmt::join(known, " "));
         parsed.error = parsed.help ? "" : unknown_command(own);
         return parsed;
     }

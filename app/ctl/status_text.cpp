@@ -136,8 +136,8 @@ std::string applications_line(const api::Summary& summary) {
 }
 
 std::string rolling_restart_text(const api::MaintenanceProgress& progress) {
-    return fmt::format("Rolling restart: {} of {} done, {}. 'maintenance stop' cancels it.\n", progress.done,
-                       pluralize(progress.total, "broker"),
+    return fmt::format("Rolling restart: {} of {} done, {}. 'cluster maintenance stop' cancels it.\n",
+                       progress.done, pluralize(progress.total, "broker"),
                        progress.waiting_for_isr
                            ? "waiting until the cluster is healthy"
                            : fmt::format("restarting {} {}", json_name(api::local_node(progress.broker).kind),

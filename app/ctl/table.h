@@ -4,6 +4,8 @@
 
 #include "app/ctl/command.h"
 
+#include <span>
+
 namespace api {
 struct FeatureSettings;
 struct ClusterResources;
@@ -13,22 +15,15 @@ namespace ctl {
 
 class BlockingSession;
 
-/// The sections of the help.
-namespace section {
-inline constexpr std::string_view clusters = "Clusters";
-inline constexpr std::string_view scenarios = "Scenarios and labs";
-inline constexpr std::string_view documents = "Cluster files (any Kafka cluster)";
-inline constexpr std::string_view contexts = "Contexts: saved connections to external clusters";
-inline constexpr std::string_view kafka = "Topics, records, groups and configs (any Kafka cluster)";
-inline constexpr std::string_view schemas = "Schemas (any schema registry)";
-inline constexpr std::string_view connect = "Kafka Connect";
-inline constexpr std::string_view sql = "Streaming SQL";
-inline constexpr std::string_view nodes = "Nodes and fault injection (local cluster)";
-inline constexpr std::string_view security = "Certificates and encryption at rest (local cluster)";
-inline constexpr std::string_view monitoring = "Metrics, alarms, logs and request capture (local cluster)";
-inline constexpr std::string_view aws = "Lambda and Firehose (AWS account)";
-inline constexpr std::string_view other = "Other commands";
-} // namespace section
+/// A first word of the command line.
+struct CommandGroup {
+    std::string_view heading, word;
+    std::string_view summary{}; ///< Empty if the word is a command itself.
+};
+/// In the order of the help. A command whose first word is not listed is hidden.
+std::span<const CommandGroup> command_groups();
+/// The commands that start with these words and are not hidden, in the order of the help.
+std::vector<const Command*> commands_below(const std::vector<std::string>& words);
 
 using Target = Command::Target;
 using Commands = std::vector<Command>;
@@ -44,6 +39,8 @@ inline constexpr Option yes_option{"--yes", "", "Do not ask for confirmation"};
 inline constexpr Option confirm_option{
     "--confirm", "NAME",
     "In a production context, confirm a destructive change with this name instead of typing it", true};
+inline constexpr Option timeout_option{"--timeout", "TIME",
+                                       "Fail if a request to the cluster takes longer, e.g. 10s"};
 inline constexpr Option broker_filter_option{"--broker", "ID", "Filter by broker"};
 
 Commands acl_commands();
@@ -102,7 +99,7 @@ Commands transaction_commands();
 Commands user_commands();
 Commands workload_commands();
 
-/// An option of `context add` and `context set` that sets a client property.
+/// An option of `context create` and `context set` that sets a client property.
 struct ContextOption : Option {
     const char* property;
     const char* required_option = nullptr; ///< This one has no effect unless that one is set.
@@ -114,7 +111,6 @@ struct ContextOption : Option {
 /// Everything that one folder of features/ adds to the command line. Only `commands` is required.
 struct Feature {
     std::vector<Commands (*)()> commands;
-    Commands (*listed_after)() = user_commands; ///< Their place in the help.
     std::vector<ContextOption> context_options{};
     /// Options of `serve` and `run`, and the function that applies them.
     std::vector<Option> layout_options{};
@@ -158,9 +154,10 @@ const Command& global_options();
 /// Prints completion candidates for the last of `words`, one per line.
 int complete(const std::vector<std::string>& words);
 
-/// Help for the commands that start with `first` (an overview if none does), or for one command.
+/// Help for the commands that start with the words of `first` (an overview if none does), or for one command.
 std::string help_text(std::string_view first);
 std::string help_text(const Command& command);
 std::string all_commands_text();
+std::string shared_options_text();
 
 } // namespace ctl

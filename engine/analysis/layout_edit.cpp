@@ -99,11 +99,11 @@ std::string layout_refusal_message(const LayoutEditRefusal& refusal) {
     case LayoutEditRefusal::Kind::removes_replicas:
         return fmt::format(
             "{}, and replicas move only while the cluster runs. Start it, and run 'ripariumctl "
-            "broker remove {}'.",
+            "broker delete {}'.",
             holds, refusal.broker);
     case LayoutEditRefusal::Kind::moves_replicas:
         return fmt::format("{}, so it cannot change its AZ. Replace it: add a broker in AZ {}, start the "
-                           "cluster, and run 'ripariumctl broker remove {}'.",
+                           "cluster, and run 'ripariumctl broker delete {}'.",
                            holds, refusal.az, refusal.broker);
     case LayoutEditRefusal::Kind::shrinks_volume:
         return fmt::format("{}, so its storage can only grow. Replace it with a smaller broker instead.",

@@ -127,11 +127,11 @@ steps:
     compare:
       - label: Load generators
         wanted: a producer and a consumer
-        run: load-generator list
+        run: workload list
         show: $[*].name
     solution:
-      - run: load-generator produce orders
-      - run: load-generator consume orders --group billing
+      - run: workload produce orders
+      - run: workload consume orders --group billing
 
   - title: Lose an availability zone
     text: >-
@@ -170,7 +170,7 @@ steps:
         run: status
         until: ($.azs[0].cut && $.azs[1].cut) || ($.azs[0].cut && $.azs[2].cut) || ($.azs[1].cut && $.azs[2].cut)
     solution:
-      - run: az cut b
+      - run: fault az cut b
     measure:
       - label: Brokers online
         unit: brokers
@@ -203,7 +203,7 @@ steps:
         run: status
         show: $.brokers_online
     solution:
-      - run: heal
+      - run: fault heal
     measure:
       - label: In-sync replicas of partition 0
         unit: (broker IDs)

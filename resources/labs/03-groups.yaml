@@ -75,7 +75,7 @@ steps:
         in: $[*]
         until: $.group != "billing" && $.members > 0 && !($.group ~ "_")
     solution:
-      - run: load-generator consume orders --group billing
+      - run: workload consume orders --group billing
     measure:
       - label: Lag of billing
         unit: records
@@ -116,7 +116,7 @@ steps:
         until: $.group == "billing"
         show: $.members
     solution:
-      - run: load-generator consume orders --group billing --count 3
+      - run: workload consume orders --group billing --count 3
     measure:
       - label: Members
         unit: consumers
@@ -159,12 +159,12 @@ steps:
         show: $[0].lag
     mistakes:
       - say: A paused consumer is still a member. Choose **Stop** instead.
-        run: load-generator list
+        run: workload list
         until: $[*].state == "paused"
     solution:
       - shell: |
-          ripariumctl load-generator list | while read -r name kind rest; do
-            if [ "$kind" = consumer ]; then ripariumctl load-generator stop "$name" || true; fi
+          ripariumctl workload list | while read -r name kind rest; do
+            if [ "$kind" = consumer ]; then ripariumctl workload stop "$name" || true; fi
           done
       - run: produce orders --key order-301
         input: created
@@ -230,7 +230,7 @@ steps:
         run: group describe billing
         show: $[0].lag
     solution:
-      - run: load-generator consume orders --group billing
+      - run: workload consume orders --group billing
     measure:
       - label: Lag of billing
         unit: records

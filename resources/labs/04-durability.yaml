@@ -16,9 +16,9 @@ lab:
     count-lost.sh: |
       # Stops the producer $1, and prints how many of its acknowledged records the topic $2 lacks.
       # Each record has a unique header, so a duplicate counts once.
-      ripariumctl load-generator stop "$1" || true
+      ripariumctl workload stop "$1" || true
       ripariumctl consume "$2" --grep riparium-number --format '%h\n' > "$2.headers"
-      ripariumctl load-generator list | while read -r name kind state acknowledged rest; do
+      ripariumctl workload list | while read -r name kind state acknowledged rest; do
         if [ "$name" = "$1" ]; then echo $((acknowledged - $(sort -u "$2.headers" | wc -l))); fi
       done
   questions:
@@ -69,7 +69,7 @@ steps:
     setup:
       - run: reassign payments 0 1,2,3
       - run: reassign clicks 0 1,2,3
-      - shell: ripariumctl elect-leaders; ripariumctl topic describe payments clicks -o json
+      - shell: ripariumctl topic elect-leaders; ripariumctl topic describe payments clicks -o json
         until: $[0].partition_details[0].leader == 1 && $[1].partition_details[0].leader == 1
     predict:
       question: Broker 3 is down. What happens to a write with acks=all?
@@ -95,7 +95,7 @@ steps:
         run: status
         until: $.brokers[0].state != "online" || $.brokers[1].state != "online"
     solution:
-      - run: broker stop 3
+      - run: fault broker stop 3
     measure:
       - label: Write with acks=all
         run: produce payments --acks all
@@ -133,7 +133,7 @@ steps:
         run: status
         until: $.brokers[0].state != "online"
     solution:
-      - run: broker stop 2
+      - run: fault broker stop 2
     measure:
       - label: Write with acks=1
         run: produce payments --acks 1
@@ -162,7 +162,7 @@ steps:
         run: status
         show: $.brokers_online
     solution:
-      - run: heal
+      - run: fault heal
     measure:
       - label: ISR of payments
         unit: (broker IDs)
@@ -178,13 +178,13 @@ steps:
       Followers are always a little behind their leader. To make that visible, the lab delays the traffic from AZ a by
       150 ms.
     setup:
-      - shell: ripariumctl elect-leaders; ripariumctl topic describe payments clicks -o json
+      - shell: ripariumctl topic elect-leaders; ripariumctl topic describe payments clicks -o json
         until: $[0].partition_details[0].leader == 1 && $[1].partition_details[0].leader == 1
-      - run: load-generator produce clicks --name fast --acks 1 --rate 50 --timeout 1h
-      - run: load-generator produce payments --name safe --rate 50 --timeout 1h
+      - run: workload produce clicks --name fast --acks 1 --rate 50 --timeout 1h
+      - run: workload produce payments --name safe --rate 50 --timeout 1h
       - {fault: link, az: a, to_az: b, latency: 150ms}
       - {fault: link, az: a, to_az: c, latency: 150ms}
-      - {run: load-generator list, in: '$[*]', until: $.name == "fast" && $.acknowledged > 0}
+      - {run: workload list, in: '$[*]', until: $.name == "fast" && $.acknowledged > 0}
     predict:
       question: AZ a becomes unreachable. What happens to the two partitions?
       choices:
@@ -216,7 +216,7 @@ steps:
         run: status
         until: $.azs[1].cut || $.azs[2].cut
     solution:
-      - run: az cut a
+      - run: fault az cut a
     measure:
       - label: New leader of payments
         unit: (broker ID)
@@ -255,7 +255,7 @@ steps:
         run: status
         show: $.brokers_online
     solution:
-      - run: heal
+      - run: fault heal
     measure:
       - label: Records lost with acks=1
         unit: records

@@ -68,7 +68,7 @@ steps:
     hint: Choose **Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.
     page: home
     check:
-      - {run: events, until: $.event == "maintenance_changed" && $.step == "finished"}
+      - {run: cluster events, until: $.event == "maintenance_changed" && $.step == "finished"}
     compare:
       - label: States of the brokers
         wanted: each restarts in turn
@@ -79,14 +79,14 @@ steps:
         run: status
         until: $.faults[*].kind ~ "killed"
     solution:
-      - run: maintenance --hold 6s
+      - run: cluster maintenance --hold 6s
     measure:
       - label: Failed records of shop
         unit: records
-        run: load-generator list
+        run: workload list
         show: $[0].failed
       - label: Topic that had no leader
-        run: events
+        run: cluster events
         until: $.event == "leader_changed" && !($.to > 0 && $.to != null)
         show: $.topic
         timeout: 10s
@@ -115,7 +115,7 @@ steps:
         run: topic describe orders
         show: $[0].partition_details[*].leader
     solution:
-      - run: elect-leaders
+      - run: topic elect-leaders
     measure:
       - label: Leaders of the partitions of orders
         unit: (broker IDs)
@@ -177,9 +177,9 @@ steps:
         run: status
         show: $.brokers[*].az
     solution:
-      - run: broker add a
-      - run: broker add b
-      - run: broker add c
+      - run: broker create a
+      - run: broker create b
+      - run: broker create c
     measure:
       - label: Replicas on broker 1
         unit: replicas
@@ -220,9 +220,9 @@ steps:
         show: $[0].partition_details[*].leader
       - label: Acknowledged records of shop
         unit: records
-        run: load-generator list
+        run: workload list
         show: $[0].acknowledged
       - label: Failed records of shop
         unit: records
-        run: load-generator list
+        run: workload list
         show: $[0].failed

@@ -134,7 +134,7 @@ steps:
         shell: ripariumctl produce reports --whole --compression zstd < report.txt
       - label: Bytes in the log
         unit: bytes
-        run: segments reports
+        run: topic segments reports
         show: $[0].size
 
   - title: Raise a topic's limit

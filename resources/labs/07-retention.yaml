@@ -189,7 +189,7 @@ steps:
         run: status
         until: $.topics[*].records > 1500 && $.brokers[0].disk_used < 50000000
     solution:
-      - run: load-generator produce video --name camera --rate 500 --size 100000
+      - run: workload produce video --name camera --rate 500 --size 100000
     measure:
       - label: Used on broker 1
         unit: bytes
@@ -211,8 +211,8 @@ steps:
       After an increase, you must wait at least six hours for the next one.
     setup:
       - shell: |
-          ripariumctl load-generator list | while read -r name kind rest; do
-            if [ "$kind" = producer ]; then ripariumctl load-generator kill "$name" || true; fi
+          ripariumctl workload list | while read -r name kind rest; do
+            if [ "$kind" = producer ]; then ripariumctl workload kill "$name" || true; fi
           done
     task: The lab has stopped the producer. Grow the full volume to 2 GiB.
     hint: Right-click broker 1 and choose **Grow storage…**. Repeat that for any other full broker.
@@ -256,7 +256,7 @@ steps:
     hint: Open `audit` and its **Storage** tab. Click **Enable tiering…** and set **Local retention**.
     page: topics
     check:
-      - {run: tiered-storage status audit, until: '$.partitions[0].remote.local_log_start_offset >= 1000'}
+      - {run: cluster tiered-storage describe audit, until: '$.partitions[0].remote.local_log_start_offset >= 1000'}
     compare:
       - label: remote.storage.enable of audit
         wanted: 'true'
@@ -274,7 +274,7 @@ steps:
       - run: topic alter audit -c remote.storage.enable=true -c local.retention.ms=3600000
     measure:
       - label: First offset on the leader's disk
-        run: tiered-storage status audit
+        run: cluster tiered-storage describe audit
         show: $.partitions[0].remote.local_log_start_offset
       - label: First offset that a consumer reads
         run: consume audit --max-messages 1

@@ -15,7 +15,7 @@ lab:
       # Prints the first record of the topic $1, as read with a certificate for CN=billing.
       if [ ! -d lab-client ]; then
         ripariumctl certificate issue --name CN=billing --out lab-client > /dev/null 2>&1
-        ripariumctl client-config --certificate lab-client/billing.pem --out lab-client > /dev/null 2>&1
+        ripariumctl client config --certificate lab-client/billing.pem --out lab-client > /dev/null 2>&1
       fi
       ripariumctl consume "$1" --max-messages 1 --command-config lab-client/client.properties 2> error.txt ||
         { cut -d . -f 1 error.txt; exit 1; }
@@ -101,7 +101,7 @@ steps:
         run: status
         until: $.cluster.listeners.tls && !$.cluster.listeners.mtls
     solution:
-      - run: listeners mtls,scram
+      - run: cluster listeners mtls,scram
     measure:
       - label: Connecting to port 9092
         shell: ripariumctl topic list --bootstrap-server "$KAFKA_BOOTSTRAP_SERVERS"

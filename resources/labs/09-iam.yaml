@@ -364,16 +364,16 @@ steps:
         run: consume answer --tail 1
         until: $.value && (!($.value ~ "kinesis") || $.value ~ "demand")
     solution:
-      - run: cost
+      - run: aws cost
         until: success
       - shell: echo Kinesis provisioned | ripariumctl produce answer
     measure:
       - label: Provisioned MSK
         unit: USD a month
-        shell: ripariumctl cost | while read -r row; do case $row in Provisioned*) echo "${row##* }" ;; esac; done
+        shell: ripariumctl aws cost | while read -r row; do case $row in Provisioned*) echo "${row##* }" ;; esac; done
       - label: MSK Serverless
         unit: USD a month
-        shell: ripariumctl cost | while read -r row; do case $row in Serverless*) echo "${row##* }" ;; esac; done
+        shell: ripariumctl aws cost | while read -r row; do case $row in Serverless*) echo "${row##* }" ;; esac; done
       - label: Kinesis provisioned
         unit: USD a month
-        shell: ripariumctl cost | while read -r row; do case $row in Kinesis?prov*) echo "${row##* }" ;; esac; done
+        shell: ripariumctl aws cost | while read -r row; do case $row in Kinesis?prov*) echo "${row##* }" ;; esac; done

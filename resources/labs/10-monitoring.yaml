@@ -87,14 +87,14 @@ steps:
         run: alarm list
         until: $.Trigger.MetricName == "SumOffsetLag" && $.Trigger.ComparisonOperator ~ "Less"
     solution:
-      - run: alarm add late --metric SumOffsetLag --above 700 --period 1s --no-notify --replace
+      - run: alarm create late --metric SumOffsetLag --above 700 --period 1s --no-notify --replace
 
   - title: Make the consumer hang
     text: >-
       The cluster also has alarms on its controller, partitions, disks and CPU. Suppose that `billing` waits for a
       locked database: it stays connected, but processes nothing.
     setup:
-      - {run: load-generator list, until: '$[1].read > 50'}
+      - {run: workload list, until: '$[1].read > 50'}
     predict:
       question: What shows that the consumer hangs?
       choices:
@@ -111,12 +111,12 @@ steps:
       periods.
     page: applications
     check:
-      - {run: load-generator list, until: '!($[1].state == "running")'}
+      - {run: workload list, until: '!($[1].state == "running")'}
       - {run: alarm list, until: $.Trigger.MetricName == "SumOffsetLag" && $.NewStateValue == "ALARM"}
     compare:
       - label: State of billing
         wanted: paused
-        run: load-generator list
+        run: workload list
         show: $[1].state
       - label: State of the alarm
         wanted: ALARM
@@ -125,10 +125,10 @@ steps:
         show: $.NewStateValue
     mistakes:
       - say: You paused the producer, so the lag cannot grow. Resume `shop`.
-        run: load-generator list
+        run: workload list
         until: $[0].state == "paused"
     solution:
-      - run: load-generator pause billing
+      - run: workload pause billing
     measure:
       - label: Lag of billing
         unit: records
@@ -136,7 +136,7 @@ steps:
         show: $[0].lag
       - label: Failed writes
         unit: records
-        run: load-generator list
+        run: workload list
         show: $[0].failed
       - label: Under-replicated partitions
         unit: partitions
@@ -157,7 +157,7 @@ steps:
     compare:
       - label: State of billing
         wanted: running
-        run: load-generator list
+        run: workload list
         show: $[1].state
       - label: State of the alarm
         wanted: OK
@@ -165,7 +165,7 @@ steps:
         until: $.Trigger.MetricName == "SumOffsetLag"
         show: $.NewStateValue
     solution:
-      - run: load-generator resume billing
+      - run: workload resume billing
     measure:
       - label: Lag of billing
         unit: records
@@ -239,7 +239,7 @@ steps:
     task: Kill one broker from the **Faults** menu. Then search **Logs** for `fenced`.
     hint: Choose **Faults → Brokers**, then broker 3 and **Kill**. The controller fences a broker whose heartbeats stop.
     commands:
-      - ripariumctl broker kill 3
+      - ripariumctl fault broker kill 3
       - ripariumctl logs --grep fenced
     page: logs
     check:
@@ -254,7 +254,7 @@ steps:
         run: status
         until: $.controllers_alive < 3
     solution:
-      - run: broker kill 3
+      - run: fault broker kill 3
     measure:
       - label: Under-replicated partitions, including internal ones
         unit: partitions

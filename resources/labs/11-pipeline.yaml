@@ -225,16 +225,16 @@ steps:
     hint: 'Give the field `currency` a default: `"default": "USD"`.'
     page: schemas
     check:
-      - {shell: ripariumctl schema get invoices-value, in: '$.fields[*]', until: $.name == "currency"}
-      - shell: ripariumctl schema get invoices-value | grep '"default"'
+      - {shell: ripariumctl schema describe invoices-value, in: '$.fields[*]', until: $.name == "currency"}
+      - shell: ripariumctl schema describe invoices-value | grep '"default"'
     compare:
       - label: Fields of the schema
         wanted: total, currency
-        shell: ripariumctl schema get invoices-value
+        shell: ripariumctl schema describe invoices-value
         show: $.fields[*].name
     mistakes:
       - say: Without a default for `currency`, this version cannot read the old invoices. Register one that has it.
-        shell: ripariumctl schema get invoices-value | tr -d '\n' | grep '"currency"' | grep -v '"default"'
+        shell: ripariumctl schema describe invoices-value | tr -d '\n' | grep '"currency"' | grep -v '"default"'
     solution:
       - shell: |
           echo '{"type": "record", "name": "Invoice", "fields": [{"name": "total", "type": "int"},
@@ -256,35 +256,35 @@ steps:
       interval**. The object then appears on **S3**.
     page: pipelines
     check:
-      - shell: ripariumctl firehose list -o json
+      - shell: ripariumctl aws firehose list -o json
         in: $[*]
         until: $.topics[0] == "orders" && $.target ~ "s3://lake/" && $.deliveredRecords >= 3
     compare:
       - label: Destination in S3
         wanted: s3://lake/
-        shell: ripariumctl firehose list -o json
+        shell: ripariumctl aws firehose list -o json
         show: $[*].target
       - label: Records delivered
         wanted: '3'
-        shell: ripariumctl firehose list -o json
+        shell: ripariumctl aws firehose list -o json
         show: $[*].deliveredRecords
       - label: Records that wait for the buffer interval
         wanted: '0'
-        shell: ripariumctl firehose list -o json
+        shell: ripariumctl aws firehose list -o json
         show: $[*].lag
     mistakes:
       - say: It reads another topic. Delete it, and create one whose **Topic** is `orders`.
-        shell: ripariumctl firehose list -o json
+        shell: ripariumctl aws firehose list -o json
         until: $[0] && !($[*].topics[0] == "orders")
       - say: >-
           It starts at the end of the topic, and waits for new records. Delete it, and create one that starts at the
           earliest record.
-        shell: ripariumctl firehose list -o json
+        shell: ripariumctl aws firehose list -o json
         in: $[*]
         until: $.lag == 0 && $.deliveredRecords == 0
     solution:
       - shell: >-
-          ripariumctl firehose create archive --cluster pipeline --topic orders --bucket lake --from-beginning --newline
+          ripariumctl aws firehose create archive --cluster pipeline --topic orders --bucket lake --from-beginning --newline
           --buffer-interval 2s
     measure:
       - label: The first line of the object in S3
@@ -298,7 +298,7 @@ steps:
 
       The topic now has five records. The fourth is broken, and makes the function `mailer` fail.
     setup:
-      - shell: ripariumctl function add mailer --command 'sh handler.sh'
+      - shell: ripariumctl aws function create mailer --command 'sh handler.sh'
       - run: produce orders
         input: |
           broken
@@ -319,33 +319,33 @@ steps:
       **Batch size** on the next tab.
     page: pipelines
     check:
-      - {shell: ripariumctl mapping list -o json, until: $.failedRecords > 0 && $.deliveredRecords >= 3, in: '$[*]'}
+      - {shell: ripariumctl aws mapping list -o json, until: $.failedRecords > 0 && $.deliveredRecords >= 3, in: '$[*]'}
     compare:
       - label: Records delivered
         wanted: '3'
-        shell: ripariumctl mapping list -o json
+        shell: ripariumctl aws mapping list -o json
         show: $[*].deliveredRecords
     mistakes:
       - say: It reads another topic. Delete it, and create one whose **Topic** is `orders`.
-        shell: ripariumctl mapping list -o json
+        shell: ripariumctl aws mapping list -o json
         until: $[0] && !($[*].topics[0] == "orders")
       - say: >-
           It starts at the end of the topic, and waits for new records. Delete it, and create one that starts at the
           earliest record.
-        shell: ripariumctl mapping list -o json
+        shell: ripariumctl aws mapping list -o json
         in: $[*]
         until: $.lag == 0 && $.deliveredRecords == 0
       - say: One bad record fails its whole batch. Click **Edit…**, and set **Batch size** to 1.
-        shell: ripariumctl mapping list -o json
+        shell: ripariumctl aws mapping list -o json
         in: $[*]
         until: $.failedRecords > 1 && $.deliveredRecords < 3
     solution:
       - shell: >-
-          ripariumctl mapping create mailer orders --cluster pipeline --group mailer --from-beginning --batch-size 1
+          ripariumctl aws mapping create mailer orders --cluster pipeline --group mailer --from-beginning --batch-size 1
     measure:
       - label: Records processed, of five
         unit: records
-        shell: ripariumctl mapping list -o json
+        shell: ripariumctl aws mapping list -o json
         in: $[*]
         until: $.failedRecords > 0
         show: $.deliveredRecords
@@ -360,7 +360,7 @@ steps:
     page: pipelines
     check:
       - {run: topic describe orders-dlq, until: '$[0].partition_details[0].end_offset > 0'}
-      - {shell: ripariumctl mapping list -o json, until: '$[*].lag == 0'}
+      - {shell: ripariumctl aws mapping list -o json, until: '$[*].lag == 0'}
     compare:
       - label: Records in orders-dlq
         wanted: '1'
@@ -368,16 +368,16 @@ steps:
         show: $[0].partition_details[0].end_offset
       - label: Lag of the mapping
         wanted: '0'
-        shell: ripariumctl mapping list -o json
+        shell: ripariumctl aws mapping list -o json
         show: $[*].lag
     mistakes:
       - say: Without a destination, the mapping has discarded the record. Set one, and produce `broken` to `orders`.
-        shell: test -z "$(ripariumctl consume orders-dlq)"; ripariumctl mapping list -o json
+        shell: test -z "$(ripariumctl consume orders-dlq)"; ripariumctl aws mapping list -o json
         until: $[*].lag == 0
     solution:
-      - shell: ripariumctl mapping delete mailer --yes
+      - shell: ripariumctl aws mapping delete mailer --yes
       - shell: >-
-          ripariumctl mapping create mailer orders --cluster pipeline --group mailer --from-beginning --batch-size 1
+          ripariumctl aws mapping create mailer orders --cluster pipeline --group mailer --from-beginning --batch-size 1
           --max-retries 1 --on-failure kafka://orders-dlq
     measure:
       - label: Records in orders-dlq
@@ -386,5 +386,5 @@ steps:
         show: $[0].partition_details[0].end_offset
       - label: Lag of the mapping
         unit: records
-        shell: ripariumctl mapping list -o json
+        shell: ripariumctl aws mapping list -o json
         show: $[0].lag

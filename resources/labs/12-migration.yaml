@@ -213,7 +213,7 @@ steps:
         in: $[*]
         until: $.group != "billing" && $.members > 0 && !($.group ~ "_")
     solution:
-      - run: load-generator consume orders --name billing --group billing
+      - run: workload consume orders --name billing --group billing
     measure:
       - label: Lag on the new cluster
         unit: records

@@ -41,7 +41,7 @@ def open_window(programs, bootstrap, page):
           running('Xvfb', '-displayfd', '1', '-screen', '0', '1440x900x24', stdout=subprocess.PIPE, text=True) as display):
         environment = {**os.environ, 'DISPLAY': ':' + display.stdout.readline().strip(), 'QT_QPA_PLATFORM': 'xcb',
                        **{f'XDG_{kind}_HOME': f'{home}/{kind}' for kind in ('CONFIG', 'STATE', 'DATA')}}
-        subprocess.run([programs / 'ripariumctl', 'context', 'add', 'kafka', '-b', bootstrap, '--socks-proxy', proxy.address],
+        subprocess.run([programs / 'ripariumctl', 'context', 'create', 'kafka', '-b', bootstrap, '--socks-proxy', proxy.address],
                        env=environment, check=True, capture_output=True)
 
         settings = pathlib.Path(home, 'CONFIG/Riparium/Riparium.conf')

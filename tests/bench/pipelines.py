@@ -92,7 +92,7 @@ def delay_after_window_ms(account, arn):
 
 def mapping_records_per_second(account, arn):
     sink = Sink()
-    subprocess.run([CTL, 'function', 'add', 'sink', '--url', sink.url, '--account', account.folder], check=True, capture_output=True)
+    subprocess.run([CTL, 'aws', 'function', 'create', 'sink', '--url', sink.url, '--account', account.folder], check=True, capture_output=True)
     create_mapping(account, arn, 'sink', 'bulk')
     started, body = sink.requests.get(timeout=120)
     first = received = body.count(b'"offset"')

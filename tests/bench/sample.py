@@ -45,16 +45,16 @@ def measure(name, programs, data):
             subprocess.run([programs / 'ripariumctl', '--data-dir', data, *command.split()], check=True, capture_output=True)
 
         ctl('topic create orders:6 -c message.timestamp.type=LogAppendTime')
-        ctl('load-generator produce orders --name order-service --rate 50 --keys 200')
-        ctl('load-generator consume orders --group sample-billing')
+        ctl('workload produce orders --name order-service --rate 50 --keys 200')
+        ctl('workload consume orders --group sample-billing')
         time.sleep(WARM_UP_SECONDS)
         cpu_before, written = measure_phase(server.process)
 
-        ctl('az cut b')
+        ctl('fault az cut b')
         cpu_during, _ = measure_phase(server.process)
         end_ms = time.time() * 1000
 
-        ctl('load-generator kill order-service')
+        ctl('workload kill order-service')
         pause = max(longest_pause_seconds(server, partition, end_ms) for partition in range(6))
 
     print(f'{name:10}pause {pause:4.1f} s of {PHASE_SECONDS}, CPU {cpu_before:.1f} % and {cpu_during:.1f} % during the cut, '

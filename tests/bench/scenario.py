@@ -19,7 +19,7 @@ from harness.server import CTL, ROOT, Folder, Server
 RECORDS, RUNS, JOBS = 1_000_000, 5, 4
 # Load generators stand for the application, so that its own start and commit interval are not measured.
 WAITS = {'topics': [{'name': 'orders', 'partitions': 6}], 'load': [{'produce': 'orders', 'rate': 100}],
-         'steps': [{'run': 'link set a b --latency 5ms'}, {'wait': '1s'}, {'run': 'heal'}, {'wait': '1s'}]}
+         'steps': [{'run': 'fault link set a b --latency 5ms'}, {'wait': '1s'}, {'run': 'fault heal'}, {'wait': '1s'}]}
 DECLARED_SECONDS = 2
 AUDIT = {'application': {'input_topic': 'orders', 'output_topic': 'invoices'}, 'load': [{'produce': 'invoices', 'rate': 10}],
          'steps': [{'shell': f'kcat -P -b $KAFKA_BOOTSTRAP_SERVERS -t {topic} -K "|" -X enable.idempotence=true -X linger.ms=50 '

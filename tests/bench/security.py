@@ -103,7 +103,7 @@ def against_kafka(ready, records):
 
     nodes = [subprocess.Popen(['java', '-Xmx1g', '-cp', f'{apache_kafka.JARS}/*', 'kafka.Kafka', file], stdout=subprocess.DEVNULL,
                               stderr=subprocess.DEVNULL, preexec_fn=die_with_parent)
-             for file in ctl_output(ready['data_dir'], 'export-kafka').split('\n') if file.endswith('.properties')]
+             for file in ctl_output(ready['data_dir'], 'cluster', 'export-kafka').split('\n') if file.endswith('.properties')]
     until(lambda: kcat(ready, 'tls', '-Cc1').returncode == 0, 'Apache Kafka')
 
     pids = [node.pid for node in nodes]

@@ -171,17 +171,17 @@ def create_resources(ctl):
 
     ctl('schema', 'enable')
     ctl('apply', '-f', document)
-    ctl('user', 'add', 'finance-reporting')
+    ctl('user', 'create', 'finance-reporting')
     ctl('alarm', 'recommended')
 
     ctl('produce', CLICKS, stdin=''.join(click(number) + '\n' for number in range(30_000)))
-    return json.loads(ctl('schema', 'get', f'{ORDERS}-value', '-o', 'json'))['id']
+    return json.loads(ctl('schema', 'describe', f'{ORDERS}-value', '-o', 'json'))['id']
 
 
 def create_mapping(account):
     in_account = '--account', account
-    ripariumctl('function', 'add', 'notify-customer', '--command', 'cat > /dev/null', *in_account)
-    ripariumctl('mapping', 'create', 'notify-customer', PAYMENTS, '--cluster', NAME, '--window', '2s', *in_account)
+    ripariumctl('aws', 'function', 'create', 'notify-customer', '--command', 'cat > /dev/null', *in_account)
+    ripariumctl('aws', 'mapping', 'create', 'notify-customer', PAYMENTS, '--cluster', NAME, '--window', '2s', *in_account)
 
 
 def create_pipelines(ctl, account):
@@ -198,7 +198,7 @@ def create_pipelines(ctl, account):
 
     s3 = boto3.client('s3', 'us-east-1', endpoint_url=ENDPOINT, aws_access_key_id='any', aws_secret_access_key='any')
     s3.create_bucket(Bucket='commerce-data-lake')
-    ripariumctl('firehose', 'create', 'clickstream-to-data-lake', '--cluster', NAME, '--topic', CLICKS, '--bucket', 'commerce-data-lake',
+    ripariumctl('aws', 'firehose', 'create', 'clickstream-to-data-lake', '--cluster', NAME, '--topic', CLICKS, '--bucket', 'commerce-data-lake',
                 '--buffer-interval', '30s', '--account', account)
 
 

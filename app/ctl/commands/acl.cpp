@@ -125,7 +125,7 @@ int print_acls(const Invocation& call, const std::vector<Acl>& acls) {
     return print_json(all);
 }
 
-/// The filter of `acl list` and `acl remove`. Unset members match anything.
+/// The filter of `acl list` and `acl delete`. Unset members match anything.
 struct AclFilter {
     std::optional<api::ResourcePattern> resource;
     std::optional<api::Operation> operation;
@@ -314,8 +314,7 @@ Commands acl_commands() {
     const Option permission{"--permission", "TYPE", "Match only ACLs of this type: allow or deny"};
 
     return {
-        {section::kafka,
-         "acl allow|deny",
+        {"acl allow|deny",
          "",
          "Create an ACL that allows or denies an operation",
          Target::brokers,
@@ -326,8 +325,7 @@ Commands acl_commands() {
          "  ripariumctl acl allow --principal bob --operation write --topic orders\n"
          "  ripariumctl acl allow --principal bob --operation read --topic orders --group billing"},
 
-        {section::kafka,
-         "acl list",
+        {"acl list",
          "",
          "List ACLs, optionally filtered",
          Target::brokers,
@@ -336,8 +334,7 @@ Commands acl_commands() {
           output_option},
          "  ripariumctl acl ls --principal bob"},
 
-        {section::kafka,
-         "acl remove",
+        {"acl delete",
          "",
          "Delete the ACLs that match a filter",
          Target::brokers,
@@ -346,8 +343,7 @@ Commands acl_commands() {
           yes_option, output_option},
          "  ripariumctl acl rm --principal bob --topic orders"},
 
-        {section::kafka,
-         "acl test",
+        {"acl test",
          "",
          "Check whether an operation is allowed, and by which ACL",
          Target::brokers,

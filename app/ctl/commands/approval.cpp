@@ -133,8 +133,7 @@ Commands approval_commands() {
     const Option document_data_option{"--data-dir", "DIR",
                                       "Use this data folder instead of the one next to the cluster file"};
     return {
-        {section::clusters,
-         "approval list",
+        {"approval list",
          "PATH",
          "List the settings that are blocked until you approve them",
          Target::no_cluster,
@@ -147,8 +146,7 @@ Commands approval_commands() {
          "Settings that you make yourself are approved automatically.\n"
          "  ripariumctl approval list shop.riparium"},
 
-        {section::clusters,
-         "approval grant",
+        {"approval grant",
          "PATH [APPROVAL-ID...]",
          "Approve blocked settings by ID, or all of them",
          Target::no_cluster,
@@ -160,8 +158,7 @@ Commands approval_commands() {
          "Network access takes effect at the next start. In a script, name the IDs or pass --yes.\n"
          "  ripariumctl approval grant demo.riparium"},
 
-        {section::clusters,
-         "approval revoke",
+        {"approval revoke",
          "PATH [APPROVAL-ID...]",
          "Revoke approvals by ID, or all of them",
          Target::no_cluster,

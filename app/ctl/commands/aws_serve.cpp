@@ -191,8 +191,7 @@ int aws_placeholders(const Invocation& call) {
 
 Commands aws_serve_commands() {
     return {
-        {section::clusters,
-         "aws serve",
+        {"aws serve",
          "",
          "Serve a local Amazon MSK API backed by real clusters",
          Target::no_cluster,
@@ -233,8 +232,7 @@ Commands aws_serve_commands() {
 
 Commands aws_account_commands() {
     return {
-        {section::clusters,
-         "aws import",
+        {"aws import",
          "FILE",
          "Create a cluster from CloudFormation, Terraform or DescribeClusterV2",
          Target::no_cluster,
@@ -248,8 +246,7 @@ Commands aws_account_commands() {
          "To evaluate a template and create all its resources, use `aws cloudformation deploy`.\n"
          "  ripariumctl aws import main.tf --account account"},
 
-        {section::clusters,
-         "aws restart",
+        {"aws restart",
          "CLUSTER",
          "Start a FAILED cluster of a running AWS account again",
          Target::no_cluster,
@@ -260,8 +257,7 @@ Commands aws_account_commands() {
          "The command waits until the cluster is ACTIVE.\n"
          "  ripariumctl aws restart orders --account account"},
 
-        {section::clusters,
-         "aws call",
+        {"aws call",
          "SERVICE OPERATION [PARAMETER...]",
          "Call an operation of a running local AWS account as its root",
          Target::no_cluster,
@@ -276,8 +272,7 @@ Commands aws_account_commands() {
          "  ripariumctl aws call iam PutRolePolicy RoleName=app PolicyName=kafka "
          "PolicyDocument=file://policy.json"},
 
-        {section::clusters,
-         "aws warnings",
+        {"aws warnings",
          "",
          "List the AWS parameters that had no effect, and other warnings",
          Target::no_cluster,
@@ -286,8 +281,7 @@ Commands aws_account_commands() {
          "Prints the latest 100 warnings of a running AWS account, oldest first.\n"
          "  ripariumctl aws warnings --account account"},
 
-        {section::clusters,
-         "aws placeholders",
+        {"aws placeholders",
          "",
          "List the AWS resources that are stored, but do not run",
          Target::no_cluster,

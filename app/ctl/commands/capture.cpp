@@ -1,4 +1,4 @@
-// ripariumctl capture: prints or saves the requests that the brokers receive.
+// ripariumctl client capture: prints or saves the requests that the brokers receive.
 
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
@@ -107,8 +107,7 @@ int capture_requests(const Invocation& call) {
 
 Commands capture_commands() {
     return {
-        {section::monitoring,
-         "capture",
+        {"client capture",
          "",
          "Capture and decode requests and responses",
          Target::local_cluster,
@@ -126,7 +125,7 @@ Commands capture_commands() {
           {"--pcap", "FILE", "Write a pcap file for Wireshark on exit or Ctrl+C instead of printing"}},
          "Requests are captured after TLS decryption and authentication. "
          "Passwords are never stored, and long record batches are truncated.\n"
-         "  ripariumctl capture -f --api Produce --brief"},
+         "  ripariumctl client capture -f --api Produce --brief"},
     };
 }
 

@@ -282,8 +282,7 @@ Commands certificate_commands() {
     const Option out{"--out", "DIR", "Folder for the certificate files"};
 
     return {
-        {section::security,
-         "certificate issue",
+        {"certificate issue",
          "",
          "Issue a client certificate and private key",
          Target::local_cluster,
@@ -293,10 +292,9 @@ Commands certificate_commands() {
          "The PKCS #12 password is changeit, "
          "because the PEM file also holds the key and only you can read the files.\n"
          "  ripariumctl certificate issue --name CN=app --out app-files\n"
-         "  ripariumctl client-config --certificate app-files/app.pem --for java"},
+         "  ripariumctl client config --certificate app-files/app.pem --for java"},
 
-        {section::security,
-         "certificate list",
+        {"certificate list",
          "",
          "List certificates and their expiry dates",
          Target::local_cluster,
@@ -304,8 +302,7 @@ Commands certificate_commands() {
          {{"--name", "NAME", "List only certificates with this subject"}, output_option},
          "  ripariumctl certificate ls --name CN=app"},
 
-        {section::security,
-         "certificate renew",
+        {"certificate renew",
          "SERIAL",
          "Renew a certificate with the same key",
          Target::local_cluster,
@@ -315,8 +312,7 @@ Commands certificate_commands() {
           {"--password-stdin", "", "Read the PKCS #12 password from standard input (default: changeit)"}},
          "  ripariumctl certificate renew 4F1A9C --out app-files"},
 
-        {section::security,
-         "certificate revoke",
+        {"certificate revoke",
          "[SERIAL]",
          "Revoke a client certificate",
          Target::local_cluster,
@@ -324,8 +320,7 @@ Commands certificate_commands() {
          {{"--name", "NAME", "Revoke all certificates with this subject, e.g. CN=app"}, yes_option},
          "  ripariumctl certificate revoke --name CN=app"},
 
-        {section::security,
-         "certificate import",
+        {"certificate import",
          "CERTIFICATE KEY-FILE",
          "Import your own CA or a broker certificate",
          Target::local_cluster,
@@ -337,8 +332,7 @@ Commands certificate_commands() {
          "To undo, run 'certificate reset' or import security/former-ca-* from the data folder.\n"
          "  ripariumctl certificate import ca.pem ca.key"},
 
-        {section::security,
-         "certificate reset",
+        {"certificate reset",
          "",
          "Replace the CA with a newly generated one",
          Target::local_cluster,

@@ -1,4 +1,4 @@
-// ripariumctl client-config.
+// ripariumctl client config.
 
 #include "api/client_config.h"
 #include "analysis/published_ports.h"
@@ -166,8 +166,7 @@ int client_config(const Invocation& call) {
 
 Commands client_config_commands() {
     return {
-        {section::security,
-         "client-config",
+        {"client config",
          "",
          "Generate a client configuration",
          Target::local_cluster,
@@ -182,7 +181,7 @@ Commands client_config_commands() {
           {"--iam", "", "Authenticate with IAM, using the client's AWS credentials"},
           {"--certificate", "FILE", "Authenticate with this file from `certificate issue`"},
           {"--out", "DIR", "Write files to this folder (default: print the configuration)"}},
-         "  ripariumctl client-config --for kcat --user billing"},
+         "  ripariumctl client config --for kcat --user billing"},
     };
 }
 

@@ -1,4 +1,4 @@
-// ripariumctl clone: creates a local cluster that resembles another one.
+// ripariumctl cluster clone: creates a local cluster that resembles another one.
 
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/metadata_commands.h"
@@ -101,7 +101,7 @@ base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file,
 
 int clone_cluster(const Invocation& call) {
     const auto from = call.value("--from");
-    if (!from) return usage_error("clone requires --from CLUSTER.");
+    if (!from) return usage_error("cluster clone requires --from CLUSTER.");
     const auto records = integer(call.value("--records").value_or("0"));
     if (!records || *records < 0) return usage_error("--records must be a number of records per topic.");
     if (call.has("--mask") && *records == 0) return usage_error("--mask requires --records.");
@@ -165,8 +165,7 @@ int clone_cluster(const Invocation& call) {
 
 Commands clone_commands() {
     return {
-        {section::documents,
-         "clone",
+        {"cluster clone",
          "FILE",
          "Create a local cluster with another cluster's AZs, topics, configs and ACLs",
          Target::no_cluster,
@@ -182,7 +181,8 @@ Commands clone_commands() {
          "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. "
          "The source is only read. Schemas are copied with their IDs. "
          "Users are not cloned, because their passwords cannot be read.\n"
-         "  ripariumctl clone --from production rehearsal.yaml --records 1000 --keep status --keep total"},
+         "  ripariumctl cluster clone --from production rehearsal.yaml --records 1000 --keep status --keep "
+         "total"},
     };
 }
 

@@ -151,8 +151,7 @@ int cluster_stop(const Invocation& call) {
 
 Commands cluster_commands() {
     return {
-        {section::clusters,
-         "cluster list",
+        {"cluster list",
          "",
          "List your clusters on this machine",
          Target::no_cluster,
@@ -163,8 +162,7 @@ Commands cluster_commands() {
          "If exactly one is running, other commands use it without --data-dir.\n"
          "  ripariumctl cluster ls -o json"},
 
-        {section::clusters,
-         "cluster delete",
+        {"cluster delete",
          "CLUSTER",
          "Delete a stopped cluster and its data",
          Target::no_cluster,
@@ -175,8 +173,7 @@ Commands cluster_commands() {
          "The cluster file and your other files are kept.\n"
          "  ripariumctl cluster delete shop"},
 
-        {section::clusters,
-         "status",
+        {"status",
          "",
          "Show the cluster's nodes, health and active faults",
          Target::any_cluster,
@@ -193,8 +190,7 @@ Commands cluster_commands() {
          "  ripariumctl status --check\n"
          "  ripariumctl status --context prod -o json"},
 
-        {section::clusters,
-         "events",
+        {"cluster events",
          "",
          "Print cluster events, one JSON object per line",
          Target::any_cluster,
@@ -204,10 +200,9 @@ Commands cluster_commands() {
            "Include the saved events of earlier runs (default: "
            "only those of the cluster's current process)"}},
          "The events of an external cluster are found by polling, so they require --follow.\n"
-         "  ripariumctl events -f"},
+         "  ripariumctl cluster events -f"},
 
-        {section::clusters,
-         "stop",
+        {"cluster stop",
          "",
          "Shut down the cluster gracefully",
          Target::local_cluster,
@@ -215,7 +210,7 @@ Commands cluster_commands() {
          {yes_option},
          "If `serve` runs the cluster, that process exits too. "
          "A temporary cluster, which `serve --preset` creates without --data-dir, is deleted.\n"
-         "  ripariumctl stop -d shop.data"},
+         "  ripariumctl cluster stop -d shop.data"},
     };
 }
 

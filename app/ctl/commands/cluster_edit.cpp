@@ -154,7 +154,7 @@ int cluster_edit(const Invocation& call) {
     if (const auto socket = local::connect_control_socket(options->data_dir)) {
         platform::close_descriptor(*socket);
         return report_failure(
-            "The cluster is running. Stop it first, or use 'ripariumctl broker add' and 'broker remove'.");
+            "The cluster is running. Stop it first, or use 'ripariumctl broker create' and 'broker delete'.");
     }
 
     const auto layout = options->document.empty() ? local::load_stored_layout(options->data_dir)
@@ -182,8 +182,7 @@ int cluster_edit(const Invocation& call) {
 
 Commands cluster_edit_commands() {
     return {
-        {section::clusters,
-         "cluster edit",
+        {"cluster edit",
          "CLUSTER",
          "Change the AZs and brokers of a stopped cluster",
          Target::no_cluster,

@@ -231,8 +231,7 @@ Commands config_commands() {
         "--rolling", "",
         "Allow changes to static broker configs, applied with a rolling restart (local cluster only)"};
     return {
-        {section::kafka,
-         "config describe",
+        {"config describe",
          "RESOURCE...",
          "Show the configs of a topic, group, broker or the cluster",
          Target::brokers,
@@ -244,8 +243,7 @@ Commands config_commands() {
          "Otherwise, the configs that differ from their defaults are shown.\n"
          "  ripariumctl config describe topic orders retention.ms"},
 
-        {section::kafka,
-         "config set",
+        {"config set",
          "[RESOURCE...] KEY=VALUE...",
          "Set configs",
          Target::brokers,
@@ -258,8 +256,7 @@ Commands config_commands() {
          "  ripariumctl config set broker-logger 1 kafka.request.logger=DEBUG\n"
          "  ripariumctl config set --rolling auto.create.topics.enable=true"},
 
-        {section::kafka,
-         "config unset",
+        {"config unset",
          "[RESOURCE...] KEY...",
          "Reset configs to their defaults",
          Target::brokers,

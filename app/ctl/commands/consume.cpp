@@ -375,8 +375,7 @@ int consume(const Invocation& call) {
 
 Commands consume_commands() {
     return {
-        {section::kafka,
-         "consume",
+        {"consume",
          "TOPIC",
          "Print a topic's records and exit at the end of the log",
          Target::brokers,

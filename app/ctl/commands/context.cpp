@@ -84,7 +84,7 @@ int context_list(const Invocation& call) {
 
     if (call.wants_json()) return print_json(all);
     return print(all.empty()
-                     ? "There are no contexts. Add one with 'ripariumctl context add NAME -b HOST:PORT'.\n"
+                     ? "There are no contexts. Add one with 'ripariumctl context create NAME -b HOST:PORT'.\n"
                      : table.text());
 }
 
@@ -220,8 +220,7 @@ int context_discover(const Invocation& call) {
 
 Commands context_commands() {
     return {
-        {section::contexts,
-         "context list",
+        {"context list",
          "",
          "List the contexts",
          Target::no_cluster,
@@ -230,18 +229,16 @@ Commands context_commands() {
          "The window shows the same contexts.\n"
          "  ripariumctl context ls"},
 
-        {section::contexts,
-         "context show",
+        {"context describe",
          "[CONTEXT]",
          "Show a context's settings, without its secrets",
          Target::no_cluster,
          context_show,
          {output_option},
          "The default is the current context.\n"
-         "  ripariumctl context show prod"},
+         "  ripariumctl context describe prod"},
 
-        {section::contexts,
-         "context use",
+        {"context use",
          "CONTEXT",
          "Set the current context",
          Target::no_cluster,
@@ -253,8 +250,7 @@ Commands context_commands() {
          "  ripariumctl context use staging\n"
          "  ripariumctl context use local"},
 
-        {section::contexts,
-         "context test",
+        {"context test",
          "[CONTEXT]",
          "Test a connection step by step",
          Target::no_cluster,
@@ -270,14 +266,13 @@ Commands context_commands() {
          "  ripariumctl context test prod\n"
          "  ripariumctl context test -b kafka.example.com:9093 --command-config client.properties"},
 
-        {section::contexts,
-         "context discover",
+        {"context discover",
          "",
          "List the Amazon MSK clusters of an AWS profile",
          Target::no_cluster,
          context_discover,
          {aws_profile_option, aws_region_option, output_option},
-         "Add one of them with `context add NAME --msk-cluster CLUSTER`. "
+         "Add one of them with `context create NAME --msk-cluster CLUSTER`. "
          "This needs the permissions kafka:ListClustersV2 and kafka:GetBootstrapBrokers.\n"
          "  ripariumctl context discover --profile dev --region eu-west-1"},
     };

@@ -1,4 +1,4 @@
-// ripariumctl context add, set and remove.
+// ripariumctl context create, set and remove.
 
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/external/context_options.h"
@@ -287,8 +287,8 @@ Commands context_edit_commands() {
                             "Require the typed name for every change that can lose data or lock clients out"};
 
     return {
-        {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster",
-         Target::no_cluster, context_add,
+        {"context create", "NAME", "Save the connection settings of an external cluster", Target::no_cluster,
+         context_add,
          with_feature_options({servers, command_config_option, command_property_option, username, password,
                                secret, socks_proxy_option, prometheus, read_write, production},
                               &Feature::context_options,
@@ -300,14 +300,14 @@ Commands context_edit_commands() {
                                 "The MSK listener (default: the first that `context discover` shows)"}}),
          "The context is read-only unless you pass --read-write. "
          "Its secrets go into the desktop keyring, or else into a file that only you can read.\n"
-         "  ripariumctl context add prod -b kafka.example.com:9093 --command-config client.properties "
+         "  ripariumctl context create prod -b kafka.example.com:9093 --command-config client.properties "
          "--production\n"
-         "  ripariumctl context add staging -b kafka.example.com:9096 -X security.protocol=SASL_SSL -X "
+         "  ripariumctl context create staging -b kafka.example.com:9096 -X security.protocol=SASL_SSL -X "
          "sasl.mechanism=SCRAM-SHA-512 "
          "--username alice\n"
-         "  ripariumctl context add orders --msk-cluster orders --profile dev"},
+         "  ripariumctl context create orders --msk-cluster orders --profile dev"},
 
-        {section::contexts, "context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
+        {"context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
          with_feature_options({servers,
                                command_config_option,
                                command_property_option,
@@ -329,8 +329,7 @@ Commands context_edit_commands() {
          "--connect-url, --msk-connect, --ksql-url or --sql-servers removes that setting.\n"
          "  ripariumctl context set staging --read-write"},
 
-        {section::contexts,
-         "context remove",
+        {"context delete",
          "CONTEXT...",
          "Remove contexts and their stored secrets",
          Target::no_cluster,

@@ -194,8 +194,7 @@ int copy_topics(const Invocation& call) {
 
 Commands copy_commands() {
     return {
-        {section::clusters,
-         "copy",
+        {"copy",
          "",
          "Copy topics, records, schemas, group offsets and ACLs to another cluster",
          Target::no_cluster,

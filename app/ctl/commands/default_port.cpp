@@ -55,8 +55,7 @@ int use_default_port(const Invocation& call) {
 
 Commands default_port_commands() {
     return {
-        {section::clusters,
-         "cluster use-default-port",
+        {"cluster use-default-port",
          "",
          "Make this cluster answer on localhost:9092",
          Target::local_cluster,

@@ -341,9 +341,8 @@ Commands document_commands() {
     const Option allow_incomplete{"--allow-incomplete", "",
                                   "Continue without the parts that an outage makes unreadable"};
     return {
-        {section::documents, "apply", "",
-         "Make a cluster's topics, users, ACLs, quotas and schemas match a file", Target::brokers,
-         apply_document,
+        {"apply", "", "Make a cluster's topics, users, ACLs, quotas and schemas match a file",
+         Target::brokers, apply_document,
          with_feature_options(
              {{"--file", "FILE", "The cluster file, in JSON or YAML"},
               {"--dry-run", "", "Show the plan, and change nothing"},
@@ -357,8 +356,7 @@ Commands document_commands() {
          "  ripariumctl apply -f shop.yaml --dry-run\n"
          "  ripariumctl apply -f shop.yaml --context staging --prune"},
 
-        {section::documents, "dump", "",
-         "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file",
+        {"dump", "", "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file",
          Target::brokers, dump_document,
          with_feature_options({{"--output", "yaml|json", "Output format (default: yaml)"}, allow_incomplete},
                               &Feature::document_options, {}),
@@ -367,8 +365,7 @@ Commands document_commands() {
          "If an outage makes a part unreadable, the command fails and prints no file.\n"
          "  ripariumctl dump > shop.yaml"},
 
-        {section::documents,
-         "compare",
+        {"cluster compare",
          "CLUSTER CLUSTER",
          "Show the differences between two clusters or cluster files",
          Target::no_cluster,
@@ -379,27 +376,25 @@ Commands document_commands() {
          "Topics, users, ACLs, quotas, the latest schemas, the number of brokers in each AZ, "
          "and the broker settings that affect clients are compared. "
          "The exit code is 0 without differences, 1 with differences and 2 after an error.\n"
-         "  ripariumctl compare staging production\n"
-         "  ripariumctl compare local shop.yaml"},
+         "  ripariumctl cluster compare staging production\n"
+         "  ripariumctl cluster compare local shop.yaml"},
 
-        {section::documents,
-         "document validate",
+        {"cluster validate",
          "FILE",
          "Check a cluster file, its seeds and its schemas without a cluster",
          Target::no_cluster,
          validate_document,
          {},
          "If the file has a layout, its topics are also checked against that local cluster.\n"
-         "  ripariumctl document validate shop.yaml"},
+         "  ripariumctl cluster validate shop.yaml"},
 
-        {section::documents,
-         "document schema",
+        {"cluster file-schema",
          "",
          "Print the JSON Schema of cluster files",
          Target::no_cluster,
          print_document_schema,
          {},
-         "  ripariumctl document schema > cluster.schema.json"},
+         "  ripariumctl cluster file-schema > cluster.schema.json"},
     };
 }
 

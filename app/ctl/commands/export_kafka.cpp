@@ -1,4 +1,4 @@
-// ripariumctl export-kafka: exports a stopped cluster to Apache Kafka.
+// ripariumctl cluster export-kafka: exports a stopped cluster to Apache Kafka.
 
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/key.h"
@@ -45,8 +45,7 @@ int export_kafka(const Invocation& call) {
 
 Commands export_kafka_commands() {
     return {
-        {section::clusters,
-         "export-kafka",
+        {"cluster export-kafka",
          "",
          "Export a stopped cluster to Apache Kafka",
          Target::local_cluster,
@@ -56,7 +55,7 @@ Commands export_kafka_commands() {
          "Writes DIR/kafka/NODE.properties and a README.md. "
          "Apache Kafka 4 starts with these files on the same data folders. "
          "Remote segments are first copied back to every replica.\n"
-         "  ripariumctl export-kafka -d shop.data"},
+         "  ripariumctl cluster export-kafka -d shop.data"},
     };
 }
 

@@ -321,8 +321,7 @@ int group_delete_offsets(const Invocation& call) {
 
 Commands group_commands() {
     return {
-        {section::kafka,
-         "group list",
+        {"group list",
          "",
          "List consumer groups and their lag",
          Target::brokers,
@@ -330,8 +329,7 @@ Commands group_commands() {
          {output_option},
          "  ripariumctl group ls"},
 
-        {section::kafka,
-         "group describe",
+        {"group describe",
          "GROUP...",
          "Show a group's members, offsets and lag per partition",
          Target::brokers,
@@ -339,8 +337,7 @@ Commands group_commands() {
          {output_option},
          "  ripariumctl group describe billing"},
 
-        {section::kafka,
-         "group delete",
+        {"group delete",
          "GROUP...",
          "Delete consumer groups and their committed offsets",
          Target::brokers,
@@ -348,8 +345,7 @@ Commands group_commands() {
          {yes_option},
          "  ripariumctl group rm billing"},
 
-        {section::kafka,
-         "group delete-offsets",
+        {"group delete-offsets",
          "GROUP",
          "Delete a group's committed offsets in one topic",
          Target::brokers,

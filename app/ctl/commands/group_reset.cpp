@@ -102,8 +102,7 @@ int group_reset(const Invocation& call) {
 
 Commands group_reset_commands() {
     return {
-        {section::kafka,
-         "group reset",
+        {"group reset",
          "GROUP",
          "Reset a consumer group's offsets",
          Target::brokers,

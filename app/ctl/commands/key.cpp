@@ -1,4 +1,5 @@
-// ripariumctl key ... and decrypt. They work on the data folder; a running cluster picks up new keys itself.
+// ripariumctl cluster key ... and decrypt. They work on the data folder; a running cluster picks up new keys
+// itself.
 
 #include "app/ctl/commands/key.h"
 #include "app/ctl/cluster_selection.h"
@@ -120,13 +121,13 @@ int key_change(const Invocation& call) {
     const auto at_rest = at_rest_of(call);
     if (!at_rest) return at_rest.error();
 
-    const bool deletes = call.command_name == "key delete";
+    const bool deletes = call.command_name == "cluster key delete";
     if (deletes && !confirm(call, fmt::format("Delete key {} in {} days?", *number, *days)))
         return exit_failed;
 
-    const auto action = deletes                              ? api::KeyAction::schedule_deletion
-                        : call.command_name == "key disable" ? api::KeyAction::disable
-                                                             : api::KeyAction::enable;
+    const auto action = deletes                                      ? api::KeyAction::schedule_deletion
+                        : call.command_name == "cluster key disable" ? api::KeyAction::disable
+                                                                     : api::KeyAction::enable;
     const auto done =
         at_rest->change_key({action, *number, static_cast<std::int32_t>(std::min(*days, 1000U))});
     if (!done) return report_failure(done.error().detail);
@@ -151,65 +152,59 @@ int key_re_encrypt(const Invocation& call) {
 Commands key_commands() {
     const Option master{"--master-key", "FILE", "Master key file of the cluster"};
     return {
-        {section::security,
-         "key list",
+        {"cluster key list",
          "",
          "List the keys for encryption at rest",
          Target::local_cluster,
          key_list,
          {master, output_option},
          "Each remote segment counts as one file.\n"
-         "  ripariumctl key ls --master-key master.key"},
+         "  ripariumctl cluster key ls --master-key master.key"},
 
-        {section::security,
-         "key rotate",
+        {"cluster key rotate",
          "",
          "Create a new key and use it for new files",
          Target::local_cluster,
          key_rotate,
          {master},
-         "  ripariumctl key rotate --master-key master.key"},
+         "  ripariumctl cluster key rotate --master-key master.key"},
 
-        {section::security,
-         "key re-encrypt",
+        {"cluster key re-encrypt",
          "",
          "Re-encrypt a stopped cluster with the newest key",
          Target::local_cluster,
          key_re_encrypt,
          {master},
-         "  ripariumctl key re-encrypt -d shop.data --master-key master.key"},
+         "  ripariumctl cluster key re-encrypt -d shop.data --master-key master.key"},
 
-        {section::security,
-         "key disable|enable",
+        {"cluster key disable|enable",
          "NUMBER",
          "Disable or enable an encryption key",
          Target::local_cluster,
          key_change,
          {master},
          "Files that are encrypted with a disabled key cannot be opened. "
-         "`key list` shows the key numbers.\n"
-         "  ripariumctl key disable 1 --master-key master.key"},
+         "`cluster key list` shows the key numbers.\n"
+         "  ripariumctl cluster key disable 1 --master-key master.key"},
 
-        {section::security,
-         "key delete",
+        {"cluster key delete",
          "NUMBER",
          "Schedule an encryption key for deletion",
          Target::local_cluster,
          key_change,
          {master, {"--days", "N", "Waiting period, 7 to 30 days (default: 30)"}, yes_option},
-         "A key that still encrypts files cannot be deleted, so run `key re-encrypt` first. "
-         "To cancel the deletion, run `key enable`.\n"
-         "  ripariumctl key delete 1 --days 7 --master-key master.key"},
+         "A key that still encrypts files cannot be deleted, so run `cluster key re-encrypt` first. "
+         "To cancel the deletion, run `cluster key enable`.\n"
+         "  ripariumctl cluster key delete 1 --days 7 --master-key master.key"},
 
-        {section::security,
-         "decrypt",
+        {"cluster decrypt",
          "",
          "Remove encryption at rest from a stopped cluster",
          Target::local_cluster,
          decrypt,
          {master, yes_option},
-         "Afterwards, `export-kafka` can export it to Apache Kafka.\n"
-         "  ripariumctl decrypt -d shop.data --master-key master.key"},
+         "Afterwards, `cluster export-kafka` can export it to Apache Kafka.\n"
+         "  ripariumctl cluster decrypt -d shop.data --master-key master.key"},
     };
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The `decrypt` command, which `export-kafka` also runs.
+// The `cluster decrypt` command, which `cluster export-kafka` also runs.
 
 #include "app/ctl/command.h"
 

@@ -99,8 +99,7 @@ int logs_deliver(const Invocation& call) {
 Commands logs_commands() {
     static const std::string categories = fmt::format("{}", fmt::join(base::log::categories, "|"));
     return {
-        {section::monitoring,
-         "logs",
+        {"logs",
          "",
          "Print broker and controller logs",
          Target::local_cluster,
@@ -115,8 +114,7 @@ Commands logs_commands() {
           line_output_option},
          "  ripariumctl logs --broker 1 --level warn -f"},
 
-        {section::monitoring,
-         "logs level",
+        {"logs level",
          "[CATEGORY debug|info|warn|error|off]",
          "Show or set the log level of each category",
          Target::local_cluster,
@@ -124,8 +122,7 @@ Commands logs_commands() {
          {},
          "  ripariumctl logs level net debug"},
 
-        {section::monitoring,
-         "logs deliver",
+        {"logs deliver",
          "[DIR]",
          "Deliver broker logs as gzip files in MSK's S3 layout",
          Target::local_cluster,

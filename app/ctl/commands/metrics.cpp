@@ -454,7 +454,7 @@ int clients(const Invocation& call) {
 /// decides every alarm's state. Returns the explanation for the user.
 std::string evaluate_unwatched_alarms(const ClusterSelection& selection, api::MonitoringResponse& response) {
     const std::string note =
-        "The alarms of a context are evaluated while the window or 'ripariumctl top' has it open.\n";
+        "The alarms of a context are evaluated while the window or 'ripariumctl metrics top' has it open.\n";
     BlockingSession probe(selection, BlockingSession::Rows::without, std::chrono::seconds(10));
     const auto reached = probe.request(api::Ping{});
     if (reached) return note;
@@ -556,7 +556,7 @@ int alarm_add(const Invocation& call) {
     const auto given = [&](std::string_view option) { return call.has(option); };
     if (!call.has("--metric") || std::ranges::count_if(options, given) != 1) {
         return usage_error(
-            "alarm add requires --metric, and one of --above, --at-least, --below and --at-most.");
+            "alarm create requires --metric, and one of --above, --at-least, --below and --at-most.");
     }
     const std::string_view option = *std::ranges::find_if(options, given);
     const auto threshold = base::parse_bytes(*call.value(option));
@@ -614,8 +614,7 @@ constexpr Option metric_statistic_option{
 
 Commands metrics_commands() {
     return {
-        {section::monitoring,
-         "top",
+        {"metrics top",
          "",
          "Show a live view of brokers, topics, groups and clients",
          Target::any_cluster,
@@ -623,11 +622,10 @@ Commands metrics_commands() {
          {{"--once", "", "Print one snapshot and exit (default without a terminal)"}},
          "On an external cluster, rates appear after two polls. "
          "Clients are not listed, and some columns need the Prometheus ports of a context.\n"
-         "  ripariumctl top --once\n"
-         "  ripariumctl top --context staging"},
+         "  ripariumctl metrics top --once\n"
+         "  ripariumctl metrics top --context staging"},
 
-        {section::monitoring,
-         "metrics",
+        {"metrics",
          "[METRIC...]",
          "Show MSK metrics for the last second",
          Target::any_cluster,
@@ -641,8 +639,7 @@ Commands metrics_commands() {
          "On an external cluster, the command fails with the reason if a named metric cannot be known.\n"
          "  ripariumctl metrics BytesInPerSec UnderReplicatedPartitions -f"},
 
-        {section::monitoring,
-         "metrics list",
+        {"metrics list",
          "",
          "List all metrics with their descriptions",
          Target::local_cluster,
@@ -650,8 +647,7 @@ Commands metrics_commands() {
          {output_option},
          "  ripariumctl metrics ls"},
 
-        {section::monitoring,
-         "metrics history",
+        {"metrics history",
          "METRIC",
          "Show a metric's stored history",
          Target::any_cluster,
@@ -672,8 +668,7 @@ Commands metrics_commands() {
 
 Commands prometheus_commands() {
     return {
-        {section::monitoring,
-         "metrics open|close",
+        {"metrics open|close",
          "",
          "Open or close Prometheus ports 11001 and 11002",
          Target::local_cluster,
@@ -681,8 +676,7 @@ Commands prometheus_commands() {
          {},
          "  ripariumctl metrics open"},
 
-        {section::monitoring,
-         "metrics export",
+        {"metrics export",
          "prometheus|grafana",
          "Print a Prometheus scrape config or a Grafana dashboard",
          Target::local_cluster,
@@ -694,8 +688,7 @@ Commands prometheus_commands() {
 
 Commands client_health_commands() {
     return {
-        {section::monitoring,
-         "clients",
+        {"client list",
          "",
          "List clients with their health and configuration advice",
          Target::local_cluster,
@@ -703,7 +696,7 @@ Commands client_health_commands() {
          {{"--client-id", "NAME", "List only this client ID"}, output_option},
          "A client is healthy, degraded, failing or disconnected. "
          "The causes are denied, errors, no_response, lag_growing, retrying and throttled.\n"
-         "  ripariumctl clients -o json"},
+         "  ripariumctl client list -o json"},
     };
 }
 
@@ -718,8 +711,7 @@ Commands alarm_commands() {
          {line_output_option},
          {}},
 
-        {section::monitoring,
-         "alarm list",
+        {"alarm list",
          "",
          "List alarms and their states",
          Target::any_cluster,
@@ -727,8 +719,7 @@ Commands alarm_commands() {
          {line_output_option},
          "  ripariumctl alarm ls"},
 
-        {section::monitoring,
-         "alarm add",
+        {"alarm create",
          "NAME",
          "Create an alarm on a metric",
          Target::any_cluster,
@@ -756,10 +747,9 @@ Commands alarm_commands() {
           {"--no-notify", "", "Do not show desktop notifications"},
           {"--force", "", "Do not check that the topic or group exists"},
           {"--replace", "", "Replace an existing alarm with this name"}},
-         "  ripariumctl alarm add late --metric SumOffsetLag --group billing --above 1000"},
+         "  ripariumctl alarm create late --metric SumOffsetLag --group billing --above 1000"},
 
-        {section::monitoring,
-         "alarm remove",
+        {"alarm delete",
          "NAME",
          "Delete an alarm",
          Target::any_cluster,
@@ -767,8 +757,7 @@ Commands alarm_commands() {
          {yes_option},
          "  ripariumctl alarm rm late"},
 
-        {section::monitoring,
-         "alarm recommended",
+        {"alarm recommended",
          "",
          "Restore the alarms that MSK recommends",
          Target::any_cluster,

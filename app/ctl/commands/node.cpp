@@ -23,23 +23,24 @@ namespace {
 
 constexpr auto subscribe_to_rows = BlockingSession::Rows::with;
 
-/// Handles the commands that act on one node, such as `broker kill` and `controller thaw`.
+/// Handles the commands that act on one node, such as `fault broker kill` and `fault controller thaw`.
 int node_action(const Invocation& call) {
     const auto words = split_words(call.command_name);
+    const std::string_view kind = words[1], action = words[2];
     ValueReader values(call);
-    const api::NodeRef node{words[0] == "broker" ? api::NodeKind::broker : api::NodeKind::controller,
+    const api::NodeRef node{kind == "broker" ? api::NodeKind::broker : api::NodeKind::controller,
                             values.id(0, "node")};
     if (!values.ok()) return exit_usage;
 
     const auto execute = [&](api::Command command, std::string_view verb) {
         return BlockingSession(call).execute(std::move(command),
-                                             fmt::format("{} {} {}.", verb, words[0], node.id));
+                                             fmt::format("{} {} {}.", verb, kind, node.id));
     };
 
-    if (words[1] == "kill") return execute(api::KillNode{node}, "Killed");
-    if (words[1] == "stop") return execute(api::StopNode{node}, "Stopped");
-    if (words[1] == "start") return execute(api::StartNode{node}, "Started");
-    if (words[1] == "freeze") return execute(api::FreezeNode{node}, "Froze");
+    if (action == "kill") return execute(api::KillNode{node}, "Killed");
+    if (action == "stop") return execute(api::StopNode{node}, "Stopped");
+    if (action == "start") return execute(api::StartNode{node}, "Started");
+    if (action == "freeze") return execute(api::FreezeNode{node}, "Froze");
     return execute(api::ThawNode{node}, "Thawed");
 }
 
@@ -104,7 +105,8 @@ int broker_resize(const Invocation& call) {
 
 int broker_enforce_volume_size(const Invocation& call) {
     const std::string& state = call.arguments[0];
-    if (state != "on" && state != "off") return usage_error("broker enforce-volume-size requires on or off.");
+    if (state != "on" && state != "off")
+        return usage_error("cluster enforce-volume-size requires on or off.");
     return BlockingSession(call).execute(api::EnforceVolumeSize{state == "on"},
                                          state == "on"
                                              ? "Brokers now refuse writes while their volume is full."
@@ -128,7 +130,7 @@ int broker_lose_volume(const Invocation& call) {
 
 int broker_auto_recovery(const Invocation& call) {
     const std::string& state = call.arguments[0];
-    if (state != "on" && state != "off") return usage_error("broker auto-recovery requires on or off.");
+    if (state != "on" && state != "off") return usage_error("cluster auto-recovery requires on or off.");
 
     ValueReader values(call);
     api::SetAutomaticRecovery command{.enabled = state == "on"};
@@ -208,46 +210,41 @@ int elect_leaders(const Invocation& call) {
 
 Commands node_commands() {
     return {
-        {section::nodes,
-         "broker kill|stop|start|freeze|thaw",
+        {"fault broker kill|stop|start|freeze|thaw",
          "ID",
          "Kill, stop, start, freeze or thaw a broker",
          Target::local_cluster,
          node_action,
          {},
-         "  ripariumctl broker kill 2"},
+         "  ripariumctl fault broker kill 2"},
 
-        {section::nodes,
-         "controller kill|stop|start|freeze|thaw",
+        {"fault controller kill|stop|start|freeze|thaw",
          "ID",
          "Kill, stop, start, freeze or thaw a controller",
          Target::local_cluster,
          node_action,
          {},
-         "  ripariumctl controller freeze 101"},
+         "  ripariumctl fault controller freeze 101"},
 
-        {section::nodes,
-         "broker add",
+        {"broker create",
          "AZ",
          "Add a broker in an AZ",
          Target::local_cluster,
          broker_add,
          {{"--storage-gib", "N", "Disk size in GiB (default: same as the other brokers)"},
           {"--new-az", "", "Add the AZ to the cluster, which Amazon MSK cannot do"}},
-         "  ripariumctl broker add a --storage-gib 100"},
+         "  ripariumctl broker create a --storage-gib 100"},
 
-        {section::nodes,
-         "broker remove",
+        {"broker delete",
          "ID",
          "Reassign a broker's replicas, then remove it",
          Target::local_cluster,
          broker_remove,
          {plan_throttle_option, yes_option},
          "Runs a plan, which continues if this command ends. 'reassign cancel' stops it.\n"
-         "  ripariumctl broker remove 4 --throttle 10MB/s"},
+         "  ripariumctl broker delete 4 --throttle 10MB/s"},
 
-        {section::nodes,
-         "broker resize",
+        {"broker resize",
          "ID",
          "Increase a broker's disk size",
          Target::local_cluster,
@@ -255,8 +252,7 @@ Commands node_commands() {
          {{"--storage-gib", "N", "New disk size in GiB"}},
          "  ripariumctl broker resize 1 --storage-gib 2000"},
 
-        {section::nodes,
-         "broker enforce-volume-size",
+        {"cluster enforce-volume-size",
          "on|off",
          "Refuse writes while a broker's volume is full",
          Target::local_cluster,
@@ -264,20 +260,18 @@ Commands node_commands() {
          {},
          "Producers get KAFKA_STORAGE_ERROR until the storage grows or space is freed. "
          "The setting is saved with the cluster.\n"
-         "  ripariumctl broker enforce-volume-size on"},
+         "  ripariumctl cluster enforce-volume-size on"},
 
-        {section::nodes,
-         "broker lose-volume",
+        {"fault broker lose-volume",
          "ID",
          "Kill a broker and delete its data",
          Target::local_cluster,
          broker_lose_volume,
          {yes_option},
          "When the broker starts again, it copies its replicas from the other brokers.\n"
-         "  ripariumctl broker lose-volume 2"},
+         "  ripariumctl fault broker lose-volume 2"},
 
-        {section::nodes,
-         "broker auto-recovery",
+        {"cluster auto-recovery",
          "on|off",
          "Replace failed brokers automatically, as MSK does",
          Target::local_cluster,
@@ -285,33 +279,30 @@ Commands node_commands() {
          {{"--delay", "TIME", "Keep a failed broker down for this long (initially 10s)"}},
          "A broker has failed if it was killed, is frozen or has lost its volume. "
          "A stopped broker stays down. The setting is saved with the cluster.\n"
-         "  ripariumctl broker auto-recovery on --delay 30s"},
+         "  ripariumctl cluster auto-recovery on --delay 30s"},
     };
 }
 
 Commands cluster_operation_commands() {
     return {
-        {section::nodes,
-         "maintenance",
+        {"cluster maintenance",
          "",
          "Start a rolling restart of the brokers, as MSK does",
          Target::local_cluster,
          maintenance_start,
          {{"--hold", "TIME", "Keep each broker down for this long, e.g. 5min"}},
          "Waits for a healthy cluster before each restart.\n"
-         "  ripariumctl maintenance --hold 30s"},
+         "  ripariumctl cluster maintenance --hold 30s"},
 
-        {section::nodes,
-         "maintenance stop",
+        {"cluster maintenance stop",
          "",
          "Cancel the rolling restart after the current broker",
          Target::local_cluster,
          maintenance_stop,
          {},
-         "  ripariumctl maintenance stop"},
+         "  ripariumctl cluster maintenance stop"},
 
-        {section::nodes,
-         "listeners",
+        {"cluster listeners",
          "LISTENERS",
          "Set the enabled listeners with a rolling restart",
          Target::local_cluster,
@@ -320,10 +311,9 @@ Commands cluster_operation_commands() {
          "LISTENERS is a comma-separated list of plaintext, tls, mtls, scram, iam and sasl_plaintext. "
          "All others are disabled. tls,mtls accepts clients with or without a certificate. "
          "--inter-broker and --reach revert to their defaults unless given.\n"
-         "  ripariumctl listeners tls,scram"},
+         "  ripariumctl cluster listeners tls,scram"},
 
-        {section::nodes,
-         "firewall set",
+        {"cluster firewall set",
          "[CIDR...]",
          "Allow client connections only from these address ranges",
          Target::local_cluster,
@@ -331,19 +321,17 @@ Commands cluster_operation_commands() {
          {},
          "CIDR is an address range with optional ports, e.g. 127.0.0.0/8:9092-9096 or ::1. "
          "Without a CIDR, all clients are blocked. Existing connections stay open.\n"
-         "  ripariumctl firewall set 127.0.0.0/8:9096"},
+         "  ripariumctl cluster firewall set 127.0.0.0/8:9096"},
 
-        {section::nodes,
-         "firewall clear",
+        {"cluster firewall clear",
          "",
          "Remove the firewall rules and allow all clients",
          Target::local_cluster,
          firewall_clear,
          {},
-         "  ripariumctl firewall clear"},
+         "  ripariumctl cluster firewall clear"},
 
-        {section::nodes,
-         "elect-leaders",
+        {"topic elect-leaders",
          "",
          "Run a preferred leader election (any Kafka cluster)",
          Target::any_cluster,
@@ -351,7 +339,7 @@ Commands cluster_operation_commands() {
          {{"--unclean", "",
            "Elect an out-of-sync replica where no in-sync replica is left, which can lose records"},
           yes_option},
-         "  ripariumctl elect-leaders"},
+         "  ripariumctl topic elect-leaders"},
     };
 }
 

@@ -398,8 +398,7 @@ int produce(const Invocation& call) {
 
 Commands produce_commands() {
     return {
-        {section::kafka,
-         "produce",
+        {"produce",
          "[TOPIC]",
          "Produce records from lines of standard input, or from a template",
          Target::brokers,

@@ -109,8 +109,7 @@ Commands quota_commands() {
     const Option ip{"--ip", "ADDRESS", "Apply to this IP address; an empty one means the default IP quota"};
 
     return {
-        {section::kafka,
-         "quota list",
+        {"quota list",
          "",
          "List client quotas",
          Target::brokers,
@@ -118,8 +117,7 @@ Commands quota_commands() {
          {output_option},
          "  ripariumctl quota ls"},
 
-        {section::kafka,
-         "quota set",
+        {"quota set",
          "LIMIT=VALUE...",
          "Set per-broker client quotas",
          Target::brokers,
@@ -129,8 +127,7 @@ Commands quota_commands() {
          "controller_mutation_rate or, with --ip, connection_creation_rate.\n"
          "  ripariumctl quota set --client-id billing producer_byte_rate=10MB/s"},
 
-        {section::kafka,
-         "quota unset",
+        {"quota unset",
          "LIMIT...",
          "Remove client quotas",
          Target::brokers,

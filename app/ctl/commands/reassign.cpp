@@ -311,8 +311,7 @@ constexpr Option plan_no_wait_option{"--no-wait", "",
 
 Commands reassign_commands() {
     return {
-        {section::kafka,
-         "reassign execute",
+        {"reassign execute",
          "FILE",
          "Run a plan in batches and wait for completion",
          Target::any_cluster,
@@ -324,8 +323,7 @@ Commands reassign_commands() {
          "'reassign resume'.\n"
          "  ripariumctl reassign execute plan.json --throttle 20MB/s"},
 
-        {section::kafka,
-         "reassign list",
+        {"reassign list",
          "",
          "Show the plan's progress and all reassignments in progress",
          Target::any_cluster,
@@ -333,8 +331,7 @@ Commands reassign_commands() {
          {output_option},
          "  ripariumctl reassign list"},
 
-        {section::kafka,
-         "reassign pause",
+        {"reassign pause",
          "",
          "Start no further moves of the plan",
          Target::any_cluster,
@@ -342,8 +339,7 @@ Commands reassign_commands() {
          {},
          "  ripariumctl reassign pause"},
 
-        {section::kafka,
-         "reassign resume",
+        {"reassign resume",
          "",
          "Continue a paused or interrupted plan, or change its limits",
          Target::any_cluster,
@@ -354,8 +350,7 @@ Commands reassign_commands() {
          "Waits for the plan to end. Ctrl+C cancels the plan.\n"
          "  ripariumctl reassign resume --throttle 100MB/s"},
 
-        {section::kafka,
-         "reassign cancel",
+        {"reassign cancel",
          "[TOPIC] [PARTITION]",
          "Cancel the plan, or the reassignments of any tool",
          Target::any_cluster,
@@ -366,8 +361,7 @@ Commands reassign_commands() {
          "  ripariumctl reassign cancel\n"
          "  ripariumctl reassign cancel orders 0"},
 
-        {section::kafka,
-         "reassign revert",
+        {"reassign revert",
          "",
          "Undo what the last plan has completed",
          Target::any_cluster,
@@ -375,8 +369,7 @@ Commands reassign_commands() {
          {plan_throttle_option, moves_per_broker_option, plan_no_wait_option, yes_option},
          "  ripariumctl reassign revert"},
 
-        {section::kafka,
-         "reassign dismiss",
+        {"reassign dismiss",
          "",
          "Clear the warning about a failed plan",
          Target::any_cluster,
@@ -384,8 +377,7 @@ Commands reassign_commands() {
          {},
          "  ripariumctl reassign dismiss"},
 
-        {section::kafka,
-         "reassign",
+        {"reassign",
          "TOPIC PARTITION ID,ID,ID",
          "Reassign one partition's replicas and wait for completion",
          Target::any_cluster,

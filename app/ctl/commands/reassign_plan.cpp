@@ -222,7 +222,8 @@ std::optional<std::vector<api::Loss>> requested_losses(const Invocation& call) {
     }
 
     if (losses.size() <= 1) return losses;
-    usage_error("what-if predicts one failure at a time. Pass only one of --az, --broker and --controller.");
+    usage_error(
+        "cluster what-if predicts one failure at a time. Pass only one of --az, --broker and --controller.");
     return std::nullopt;
 }
 
@@ -359,8 +360,9 @@ int predict_failure(const Invocation& call) {
 
     const api::Loss& loss = losses->front();
     if (std::ranges::count(possible_losses(rows), loss) == 0) {
-        return report_failure(fmt::format(
-            "The cluster has no {}. 'ripariumctl what-if' lists its AZs and nodes.", lost_part_text(loss)));
+        return report_failure(
+            fmt::format("The cluster has no {}. 'ripariumctl cluster what-if' lists its AZs and nodes.",
+                        lost_part_text(loss)));
     }
 
     const api::WhatIf prediction = api::what_if(rows, loss);
@@ -371,8 +373,7 @@ int predict_failure(const Invocation& call) {
 
 Commands reassign_plan_commands() {
     return {
-        {section::kafka,
-         "what-if",
+        {"cluster what-if",
          "",
          "Predict the effect of losing an AZ, a broker or a controller",
          Target::any_cluster,
@@ -383,10 +384,9 @@ Commands reassign_plan_commands() {
           {"--plan", "FILE", "Assume that this reassignment plan has completed"},
           output_option},
          "Changes nothing. Without an AZ or a node, prints one line for each possible failure.\n"
-         "  ripariumctl what-if\n"
-         "  ripariumctl what-if --az b --plan plan.json"},
-        {section::kafka,
-         "reassign plan",
+         "  ripariumctl cluster what-if\n"
+         "  ripariumctl cluster what-if --az b --plan plan.json"},
+        {"reassign plan",
          "",
          "Plan a balance, a drain or another replication factor",
          Target::any_cluster,

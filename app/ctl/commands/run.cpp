@@ -388,8 +388,7 @@ int run(const Invocation& call) {
 
 Commands run_commands() {
     return {
-        {section::clusters, "run", "[-- COMMAND...]", "Run a command against a temporary cluster",
-         Target::no_cluster, run,
+        {"run", "[-- COMMAND...]", "Run a command against a temporary cluster", Target::no_cluster, run,
          with_feature_options(
              {{"--preset", "single|dev|ha|ha6",
                "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, "
@@ -436,7 +435,7 @@ Commands run_commands() {
          "standard input closes. "
          "Use this to give each test a cluster that cannot outlive it.\n"
          "  ripariumctl run --topic orders:6 -- pytest\n"
-         "  ripariumctl run -- sh -c 'ripariumctl az cut b && ./test-failover'"},
+         "  ripariumctl run -- sh -c 'ripariumctl fault az cut b && ./test-failover'"},
     };
 }
 

@@ -1,4 +1,4 @@
-// ripariumctl send-back
+// ripariumctl topic send-back
 
 #include "analysis/dead_letter.h"
 #include "analysis/send_back_plan.h"
@@ -163,8 +163,7 @@ int send_back(const Invocation& call) {
 
 Commands send_back_commands() {
     return {
-        {section::kafka,
-         "send-back",
+        {"topic send-back",
          "TOPIC",
          "Send the records of a dead-letter topic back to their original topics",
          Target::brokers,
@@ -180,8 +179,8 @@ Commands send_back_commands() {
          "Only they are removed. A script needs --original-topic or --yes. "
          "The records also stay in TOPIC, so a second run sends them again. "
          "The exit code is 1 if a selected record was not sent.\n"
-         "  ripariumctl send-back orders.DLT --all --dry-run\n"
-         "  ripariumctl send-back orders.DLT --original-topic orders --since 1h"},
+         "  ripariumctl topic send-back orders.DLT --all --dry-run\n"
+         "  ripariumctl topic send-back orders.DLT --original-topic orders --since 1h"},
     };
 }
 

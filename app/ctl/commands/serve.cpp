@@ -224,7 +224,7 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
             return report_failure(cluster.failure +
                                   (cluster.addresses_taken ? " To do so, pass --new-addresses." : ""));
         }
-        // A signal, the window or `ripariumctl stop` may have stopped it, even during the start.
+        // A signal, the window or `ripariumctl cluster stop` may have stopped it, even during the start.
         if (runner.has_stopped()) return 0;
     }
 }
@@ -266,7 +266,7 @@ Commands serve_commands() {
     const Option master_key_option{
         "--master-key", "FILE", "Encrypt data at rest with the master key in this file (created if missing)"};
     return {
-        {section::clusters, "serve", "[FILE]", "Run a cluster in the foreground", Target::no_cluster, serve,
+        {"serve", "[FILE]", "Run a cluster in the foreground", Target::no_cluster, serve,
          with_feature_options(
              {{"--preset", "single|dev|ha|ha6",
                "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs"},
@@ -276,7 +276,7 @@ Commands serve_commands() {
               {"--container", "",
                "Listen on all addresses, and read KAFKA_* variables like the image apache/kafka. "
                "With authentication, open plaintext only if it is named. "
-               "With RIPARIUM_TOKEN, accept `attach` on port 9099"},
+               "With RIPARIUM_TOKEN, accept `cluster attach` on port 9099"},
               {"--aws", "",
                "Start an AWS endpoint that enforces IAM, and open the IAM listener. "
                "A cluster file with an iam section implies it"},

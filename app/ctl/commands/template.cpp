@@ -96,24 +96,21 @@ int template_delete(const Invocation& call) {
 
 Commands template_commands() {
     return {
-        {section::kafka,
-         "template list",
+        {"template list",
          "",
          "List the record templates",
          Target::any_cluster,
          template_list,
          {output_option},
          "  ripariumctl template list"},
-        {section::kafka,
-         "template show",
+        {"template describe",
          "TEMPLATE",
          "Print a record template",
          Target::any_cluster,
          template_show,
          {output_option},
-         "  ripariumctl template show sample-orders"},
-        {section::kafka,
-         "template save",
+         "  ripariumctl template describe sample-orders"},
+        {"template save",
          "TEMPLATE",
          "Save a record template in the cluster file or the context",
          Target::any_cluster,
@@ -140,8 +137,7 @@ Commands template_commands() {
          "The texts may contain {{sequence}}, {{uuid}}, {{now}}, {{now -5m epoch_ms}}, {{random 1 100}} and "
          "{{choice a b}}. {{uuid as id}} names a value, and {{id}} repeats it. {{braces}} is a literal {{.\n"
          "  ripariumctl template save order --topic orders --key 'o-{{sequence}}' --value-file order.json"},
-        {section::kafka,
-         "template delete",
+        {"template delete",
          "TEMPLATE",
          "Delete a record template",
          Target::any_cluster,

@@ -566,8 +566,7 @@ int topic_clean(const Invocation& call) {
 
 Commands topic_commands() {
     return {
-        {section::kafka,
-         "topic list",
+        {"topic list",
          "",
          "List topics with their health and consumer groups",
          Target::brokers,
@@ -577,8 +576,7 @@ Commands topic_commands() {
           output_option},
          "  ripariumctl topic ls -b localhost:9092 -o json"},
 
-        {section::kafka,
-         "topic create",
+        {"topic create",
          "NAME...",
          "Create topics",
          Target::brokers,
@@ -592,8 +590,7 @@ Commands topic_commands() {
          "  ripariumctl topic create orders -p 6 -r 3\n"
          "  ripariumctl topic create orders:6 payments --config retention.ms=3600000"},
 
-        {section::kafka,
-         "topic describe",
+        {"topic describe",
          "TOPIC...",
          "Show a topic's partitions, offsets and configs",
          Target::brokers,
@@ -601,8 +598,7 @@ Commands topic_commands() {
          {output_option},
          "  ripariumctl topic describe orders"},
 
-        {section::kafka,
-         "topic alter",
+        {"topic alter",
          "TOPIC",
          "Add partitions or change a topic's configs",
          Target::brokers,
@@ -612,8 +608,7 @@ Commands topic_commands() {
           {"--delete-config", "KEY", "Reset a topic config to its default", true}},
          "  ripariumctl topic alter orders -p 12 -c cleanup.policy=compact"},
 
-        {section::kafka,
-         "topic delete",
+        {"topic delete",
          "TOPIC...",
          "Delete topics and all their records",
          Target::brokers,
@@ -621,8 +616,7 @@ Commands topic_commands() {
          {{"--if-exists", "", "Do not fail if the topic does not exist"}, yes_option},
          "  ripariumctl topic rm orders --if-exists -y"},
 
-        {section::kafka,
-         "topic delete-records",
+        {"topic delete-records",
          "TOPIC",
          "Delete a partition's records before an offset",
          Target::brokers,
@@ -633,8 +627,7 @@ Commands topic_commands() {
          "The remaining records keep their offsets. In a tiered topic, this applies to both tiers.\n"
          "  ripariumctl topic delete-records orders -p 0 --offset 2000"},
 
-        {section::kafka,
-         "topic clean",
+        {"topic clean",
          "[TOPIC...]",
          "Run retention and compaction now (local cluster)",
          Target::local_cluster,

@@ -1,4 +1,4 @@
-// ripariumctl trace
+// ripariumctl topic trace
 
 #include "analysis/excerpt.h"
 #include "analysis/trace_filter.h"
@@ -226,8 +226,7 @@ int trace_records(const Invocation& call) {
 
 Commands trace_commands() {
     return {
-        {section::kafka,
-         "trace",
+        {"topic trace",
          "[TOPIC...]",
          "Follow a key, a header or a field through the topics",
          Target::brokers,
@@ -244,8 +243,8 @@ Commands trace_commands() {
          "Prints the records that match any of the options in time order, with the delay, the changes and "
          "the groups that have committed past each. Without TOPIC, it searches all but the internal topics. "
          "The exit code is 1 if a topic was not searched completely.\n"
-         "  ripariumctl trace --field order_id=9120\n"
-         "  ripariumctl trace orders invoices --key customer-42 --since 1h"},
+         "  ripariumctl topic trace --field order_id=9120\n"
+         "  ripariumctl topic trace orders invoices --key customer-42 --since 1h"},
     };
 }
 

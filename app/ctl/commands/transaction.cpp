@@ -171,8 +171,7 @@ int transaction_abort(const Invocation& call) {
 
 Commands transaction_commands() {
     return {
-        {section::kafka,
-         "transaction list",
+        {"transaction list",
          "",
          "List transactional IDs and their state",
          Target::brokers,
@@ -180,8 +179,7 @@ Commands transaction_commands() {
          {{"--open", "", "List only open transactions"}, output_option},
          "  ripariumctl transaction ls --open"},
 
-        {section::kafka,
-         "transaction abort",
+        {"transaction abort",
          "TRANSACTIONAL-ID",
          "Abort the open transaction of a transactional ID",
          Target::brokers,
@@ -190,8 +188,7 @@ Commands transaction_commands() {
          "This fences the producer, which must then be restarted.\n"
          "  ripariumctl transaction abort checkout-1"},
 
-        {section::kafka,
-         "transaction find-hanging",
+        {"transaction find-hanging",
          "",
          "Find hanging transactions",
          Target::brokers,
@@ -201,8 +198,7 @@ Commands transaction_commands() {
          "It blocks read_committed consumers until you abort it.\n"
          "  ripariumctl transaction find-hanging"},
 
-        {section::kafka,
-         "transaction abort-hanging",
+        {"transaction abort-hanging",
          "TOPIC PARTITION",
          "Abort the hanging transactions in a partition",
          Target::brokers,

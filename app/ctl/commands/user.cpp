@@ -70,7 +70,7 @@ int user_list(const Invocation& call) {
     }
 
     if (call.wants_json()) return print_json(all);
-    return print(all.empty() ? "There are no users. Create one with 'ripariumctl user add NAME'.\n"
+    return print(all.empty() ? "There are no users. Create one with 'ripariumctl user create NAME'.\n"
                              : table.text());
 }
 
@@ -131,8 +131,7 @@ Commands user_commands() {
     const Option given{"--password-stdin", "",
                        "Read the password from standard input (default: generate one and print it once)"};
     return {
-        {section::kafka,
-         "user list",
+        {"user list",
          "",
          "List SCRAM users",
          Target::brokers,
@@ -140,8 +139,7 @@ Commands user_commands() {
          {output_option},
          "  ripariumctl user ls"},
 
-        {section::kafka,
-         "user add",
+        {"user create",
          "NAME",
          "Create a SCRAM user",
          Target::brokers,
@@ -149,10 +147,9 @@ Commands user_commands() {
          {given,
           {"--mechanism", "SCRAM-SHA-256|SCRAM-SHA-512",
            "Create credentials only for this mechanism (default: both)"}},
-         "  ripariumctl user add billing > billing.password"},
+         "  ripariumctl user create billing > billing.password"},
 
-        {section::kafka,
-         "user password",
+        {"user password",
          "NAME",
          "Change a SCRAM user's password",
          Target::brokers,
@@ -161,8 +158,7 @@ Commands user_commands() {
          "Existing connections stay open until they re-authenticate.\n"
          "  ripariumctl user password billing --password-stdin < billing.password"},
 
-        {section::kafka,
-         "user remove",
+        {"user delete",
          "NAME...",
          "Delete SCRAM users",
          Target::brokers,

@@ -1,4 +1,4 @@
-// ripariumctl workload: runs load generators against any Kafka cluster.
+// ripariumctl workload run: runs load generators against any Kafka cluster.
 
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_runner.h"
@@ -282,8 +282,7 @@ int workload(const Invocation& call) {
 
 Commands workload_commands() {
     return {
-        {section::kafka,
-         "workload",
+        {"workload run",
          "TOPIC",
          "Generate load with a producer and a consumer group",
          Target::brokers,
@@ -304,7 +303,7 @@ Commands workload_commands() {
          "A record that is not acknowledged within 5 seconds of the end counts as failed. "
          "Exits with 1 if a record failed or is missing, or if none was written. "
          "It does not support IAM, OAUTHBEARER or a SOCKS5 proxy.\n"
-         "  ripariumctl workload orders --rate 1000 --duration 1min"},
+         "  ripariumctl workload run orders --rate 1000 --duration 1min"},
     };
 }
 

@@ -1,5 +1,6 @@
 #pragma once
-// Connects a running copy to the terminal, for `copy` and `clone`: its progress, and Ctrl+C. One thread.
+// Connects a running copy to the terminal, for `copy` and `cluster clone`: its progress, and Ctrl+C. One
+// thread.
 
 #include "api/contexts/copy.h"
 #include "app/ctl/progress.h"

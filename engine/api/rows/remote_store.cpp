@@ -74,7 +74,7 @@ std::optional<LayoutProblem> tiered_storage_problem(const ClusterLayout& layout)
             tiered ? "remote.log.storage.system.enable cannot be false in a cluster with tiered storage. "
                      "Remove the setting, and turn tiering off for each topic instead."
                    : "remote.log.storage.system.enable requires a remote store. Enable tiered storage on the "
-                     "Storage page, or run 'ripariumctl tiered-storage enable'."};
+                     "Storage page, or run 'ripariumctl cluster tiered-storage enable'."};
     }
 
     return tiered ? remote_store_problem(*layout.tiered_storage) : std::nullopt;

@@ -1,5 +1,5 @@
-// The cost estimate for a cluster's measured traffic, as the Cost page and `ripariumctl cost` show it. Pure;
-// any thread.
+// The cost estimate for a cluster's measured traffic, as the Cost page and `ripariumctl aws cost` show it.
+// Pure; any thread.
 #pragma once
 
 #include "api/commands/metric_commands.h"

@@ -108,7 +108,7 @@ base::Result<> require_context(const fs::path& folder, const std::string& name) 
     return base::Error(base::ErrorCategory::not_found,
                        fmt::format("There is no context \"{}\". {}", name,
                                    known.empty()
-                                       ? "Add it with `ripariumctl context add`."
+                                       ? "Add it with `ripariumctl context create`."
                                        : fmt::format("The contexts are: {}.", fmt::join(known, ", "))));
 }
 

@@ -135,34 +135,34 @@ class Cluster:
 
     def kill_broker(self, broker: int) -> None:
         """Ends a broker as a crash would."""
-        self.ctl('broker', 'kill', broker)
+        self.ctl('fault', 'broker', 'kill', broker)
 
     def stop_broker(self, broker: int) -> None:
         """Stops a broker with a controlled shutdown."""
-        self.ctl('broker', 'stop', broker)
+        self.ctl('fault', 'broker', 'stop', broker)
 
     def start_broker(self, broker: int) -> None:
-        self.ctl('broker', 'start', broker)
+        self.ctl('fault', 'broker', 'start', broker)
 
     def freeze_broker(self, broker: int) -> None:
         """Pauses a broker until heal(). Its connections stay open."""
-        self.ctl('broker', 'freeze', broker)
+        self.ctl('fault', 'broker', 'freeze', broker)
 
     def cut_az(self, az: str) -> None:
         """Isolates an AZ, such as 'b', from the other AZs and from clients until heal()."""
-        self.ctl('az', 'cut', az)
+        self.ctl('fault', 'az', 'cut', az)
 
     def fail_requests(self, api: str, error: str, *, topic: str | None = None, every: int | None = None) -> None:
         """Responds to an API, such as 'Produce', with an error, such as 'NOT_ENOUGH_REPLICAS', until heal()."""
-        self.ctl('fault-rule', 'add', *_flags(api=api, error=error, topic=topic, every=every))
+        self.ctl('fault', 'rule', 'create', *_flags(api=api, error=error, topic=topic, every=every))
 
     def delay_requests(self, api: str, milliseconds: int, *, topic: str | None = None) -> None:
         """Delays the requests of an API until heal()."""
-        self.ctl('fault-rule', 'add', *_flags(api=api, delay=f'{milliseconds}ms', topic=topic))
+        self.ctl('fault', 'rule', 'create', *_flags(api=api, delay=f'{milliseconds}ms', topic=topic))
 
     def heal(self) -> None:
         """Clears all injected faults."""
-        self.ctl('heal')
+        self.ctl('fault', 'heal')
 
     def run_scenario(self, scenario: str | os.PathLike[str], command: Sequence[object] = (), *, args: Sequence[str] = (), **options: object) -> str:
         """Like riparium.run_scenario(), but on this cluster. Without `command`, the application must already be running."""

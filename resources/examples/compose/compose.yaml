@@ -1,5 +1,5 @@
 # A cluster in three AZs and an application that bills orders. Load the Riparium image, and run:  docker compose up
-# Then take an AZ away, and watch the invoices continue:  docker compose exec kafka ripariumctl az cut a
+# Then take an AZ away, and watch the invoices continue:  docker compose exec kafka ripariumctl fault az cut a
 services:
   kafka:
     image: localhost/riparium

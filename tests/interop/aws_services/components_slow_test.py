@@ -88,7 +88,7 @@ class EmulatorTest(unittest.TestCase):
         self.assertGreater(process['memoryBytes'], 10e6)
         until(lambda: 'Hello' in self.account.call_raw('GetComponentLog', name='aws-emulator')['lines'], "the function's output")
 
-        self.assertIn('it is running', subprocess.run([CTL, 'components', 'remove', 'aws-emulator'], capture_output=True, text=True).stderr)
+        self.assertIn('it is running', subprocess.run([CTL, 'components', 'delete', 'aws-emulator'], capture_output=True, text=True).stderr)
         with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
             self.account.call_raw('RemoveComponent', name='aws-emulator')
 

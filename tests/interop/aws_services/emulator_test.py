@@ -102,7 +102,7 @@ class Emulator(unittest.TestCase):
         function = {**name, 'Role': ROLE, 'Handler': 'app.handle', 'Code': archive()}
 
         def assert_refused(call, **parameters):
-            self.assertRegex(expect_error(call, **parameters)[2], 'ripariumctl function add java --command.*--url')
+            self.assertRegex(expect_error(call, **parameters)[2], 'ripariumctl aws function create java --command.*--url')
         for runtime in 'java21', 'dotnet8', 'ruby3.3':
             assert_refused(functions.create_function, **function, Runtime=runtime)
         assert_refused(functions.create_function, **name, Role=ROLE, Code={'ImageUri': 'image'})
@@ -113,9 +113,9 @@ class Emulator(unittest.TestCase):
         assert_refused(functions.update_function_configuration, **name, Runtime='java21')
 
         # This leaves the function with a runtime that nothing can run.
-        self.ctl('function', 'add', 'java', '--command', 'cat')
+        self.ctl('aws', 'function', 'create', 'java', '--command', 'cat')
         functions.update_function_configuration(**name, Runtime='java21')
-        self.ctl('function', 'remove', 'java')
+        self.ctl('aws', 'function', 'delete', 'java')
         assert_refused(functions.invoke, **name)
         assert_refused(functions.create_event_source_mapping, **name, EventSourceArn=arn_of('sqs', 'java'))
         assert_refused(functions.create_event_source_mapping, **name, Topics=['events'], StartingPosition='TRIM_HORIZON',
@@ -637,7 +637,7 @@ class SecurityGroups(unittest.TestCase):
             ec2.authorize_security_group_ingress(**rule(9094, IpRanges=[{'CidrIp': '0.0.0.0/0'}]))
             self.expect('dropped')
             missing = f'no inbound rule of sg-1 or {brokers} allows TCP port 9092 from 10.0.1.254 in {subnets[0]}'
-            until(lambda: missing in ctl_output(data, 'events'), 'the missing rule is reported')
+            until(lambda: missing in ctl_output(data, 'cluster', 'events'), 'the missing rule is reported')
             ctl_output(data, 'topic', 'create', 'orders')  # The owner is never locked out.
 
             ec2.authorize_security_group_ingress(**rule(9092, UserIdGroupPairs=[{'GroupId': app}]))
@@ -647,7 +647,7 @@ class SecurityGroups(unittest.TestCase):
             ec2.authorize_security_group_ingress(**first_subnet)
             self.assertIsNone(aws.round_trip(self.address, 'orders'))
             self.expect('unanswered', subnet=subnets[2])
-            until(lambda: f'from 10.0.3.254 in {subnets[2]}' in ctl_output(data, 'events'), 'the other subnet is named')
+            until(lambda: f'from 10.0.3.254 in {subnets[2]}' in ctl_output(data, 'cluster', 'events'), 'the other subnet is named')
 
             for code, call, parameters in (('DependencyViolation', ec2.delete_security_group, {'GroupId': brokers}),
                                            ('DependencyViolation', ec2.delete_subnet, {'SubnetId': subnets[0]}),

@@ -34,9 +34,9 @@ class Completion(unittest.TestCase):
                 print(f'{shell} is not installed: skipped')
                 continue
             for args, expected in ((['topic', ''], {'list', 'create', 'describe', 'alter', 'delete', 'delete-records', 'clean'}),
-                                   (['az', 'c'], {'cut'}), (['produce', 'orders', '--acks', ''], {'all', '1', '0'}),
+                                   (['fault', 'az', 'c'], {'cut'}), (['produce', 'orders', '--acks', ''], {'all', '1', '0'}),
                                    (['consume', 'orders', '--tail', '1', '--fo'], {'--follow', '--format'}),
-                                   (['maintenance', 's'], {'stop'}), (['run', '--preset', 'ha'], {'ha', 'ha6'})):
+                                   (['cluster', 'maintenance', 's'], {'stop'}), (['run', '--preset', 'ha'], {'ha', 'ha6'})):
                 with self.subTest(shell, args=args):
                     self.assertEqual(self.completed(shell, *args), expected)
 
@@ -47,8 +47,8 @@ class Completion(unittest.TestCase):
             return [line.split('\t')[0] for line in done.stdout.splitlines()]
         self.assertEqual(offered('topic', 'delete', 'or'), ['orders'])
         self.assertEqual(offered('topic', 'delete', 'orders', ''), ['orders', 'other'])
-        self.assertEqual(offered('az', 'cut', ''), ['a', 'b', 'c'])
-        self.assertEqual(offered('broker', 'kill', ''), ['1', '2', '3'])
+        self.assertEqual(offered('fault', 'az', 'cut', ''), ['a', 'b', 'c'])
+        self.assertEqual(offered('fault', 'broker', 'kill', ''), ['1', '2', '3'])
 
     def test_the_man_page_lists_every_command_and_has_no_groff_warnings(self):
         page = subprocess.run([CTL, 'man-page'], capture_output=True, check=True).stdout

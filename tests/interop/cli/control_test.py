@@ -66,7 +66,7 @@ class Control(unittest.TestCase):
 
     def test_garbage_gets_an_error_and_the_cluster_keeps_running(self):
         with Server('--preset', 'single', '--data-dir', self.folder):
-            for line in (b'garbage\n', b'[]\n', b'{"id":7}\n', b'{"command":"broker kill","args":{"id":1}}\n', b'\xff\xfe{}\n'):
+            for line in (b'garbage\n', b'[]\n', b'{"id":7}\n', b'{"command":"fault broker kill","args":{"id":1}}\n', b'\xff\xfe{}\n'):
                 self.assertIn("accepts only 'attach'", json.loads(self.exchange(line))['message'])
             self.assertEqual(self.exchange(b'x' * 20000), b'')
             self.assertEqual(status(self.folder)['brokers_online'], 1)
@@ -80,16 +80,16 @@ class Control(unittest.TestCase):
             reader = threading.Thread(target=lambda: events.extend(json.loads(line) for line in follower.stdout))
             reader.start()
 
-            self.assertEqual(ctl(self.folder, 'broker', 'stop', '2')[0], 0)
+            self.assertEqual(ctl(self.folder, 'fault', 'broker', 'stop', '2')[0], 0)
             rows = status(self.folder)
             self.assertEqual([row['state'] for row in rows['brokers']], ['online', 'offline', 'online'])
             self.assertEqual([fault['kind'] for fault in rows['faults']], ['node_stopped'])
 
-            code, _, error = ctl(self.folder, 'broker', 'stop', '2')
+            code, _, error = ctl(self.folder, 'fault', 'broker', 'stop', '2')
             self.assertEqual(code, 1)
             self.assertIn('Broker 2 is not running', error)
 
-            self.assertEqual(ctl(self.folder, 'broker', 'start', '2')[0], 0)
+            self.assertEqual(ctl(self.folder, 'fault', 'broker', 'start', '2')[0], 0)
             rows = status(self.folder)
             self.assertEqual([row['state'] for row in rows['brokers']], ['online'] * 3)
             self.assertEqual(rows['faults'], [])
@@ -122,34 +122,34 @@ class Control(unittest.TestCase):
             self.assertEqual(row.get('adding', []) + row.get('removing', []), [])
             self.assertEqual({broker: now[broker] - before[broker] for broker in unused[:2] + original[1:]},
                              {unused[0]: 1, unused[1]: 1, original[1]: -1, original[2]: -1})
-            self.assertEqual(ctl(self.folder, 'broker', 'remove', str(goal[0]))[:2], (0, ''))
+            self.assertEqual(ctl(self.folder, 'broker', 'delete', str(goal[0]))[:2], (0, ''))
             self.assertNotIn(goal[0], replica_counts())
             self.assertEqual(sum(replica_counts().values()), 18)
             self.assertEqual(status(self.folder)['partitions']['under_replicated'], 0)
 
     def test_a_new_broker_has_no_setting_of_a_removed_one(self):
         with Folder() as data, Server('--data-dir', data, '--preset', 'single'):
-            for args in ('broker add a', 'config set broker 2 message.max.bytes=777', 'broker remove 2', 'broker add a'):
+            for args in ('broker create a', 'config set broker 2 message.max.bytes=777', 'broker delete 2', 'broker create a'):
                 self.assertEqual(ctl(data, *args.split())[0], 0, args)
             self.assertIn('1048588', ctl(data, 'config', 'describe', 'broker', '2', 'message.max.bytes')[1])
 
     def test_usage_errors_exit_with_code_2(self):
-        for args in (['broker'], ['broker', 'kill'], ['dance'], ['link', 'set', 'a'], ['status', '--nonsense'],
-                     ['link', 'set', 'a', 'b', '--latency', 'long']):
+        for args in (['broker'], ['fault', 'broker', 'kill'], ['dance'], ['fault', 'link', 'set', 'a'], ['status', '--nonsense'],
+                     ['fault', 'link', 'set', 'a', 'b', '--latency', 'long']):
             code, _, error = ctl(self.folder, *args)
             self.assertEqual(code, 2, args)
             self.assertIn('ripariumctl: ', error)
 
     def test_out_of_range_values_are_reported_as_typed(self):
         for args, message in (
-                ('link set a c --loss 200%', '--loss must be between 0% and 100%, not 200%.'),
-                ('link set a c --latency 2min', '--latency must be between 0ms and 1min, not 2min.'),
-                ('broker add a --storage-gib 0', '--storage-gib must be between 1 GiB and 16384 GiB, not 0.'),
-                ('disk slow 1 --delay 0ms', '--delay must be between 1ms and 1min, not 0ms.'),
-                ('maintenance --hold 90min', '--hold must be between 0ms and 60min, not 90min.'),
+                ('fault link set a c --loss 200%', '--loss must be between 0% and 100%, not 200%.'),
+                ('fault link set a c --latency 2min', '--latency must be between 0ms and 1min, not 2min.'),
+                ('broker create a --storage-gib 0', '--storage-gib must be between 1 GiB and 16384 GiB, not 0.'),
+                ('fault disk slow 1 --delay 0ms', '--delay must be between 1ms and 1min, not 0ms.'),
+                ('cluster maintenance --hold 90min', '--hold must be between 0ms and 60min, not 90min.'),
                 ('reassign lst', 'reassign requires TOPIC PARTITION ID,ID,ID, or a subcommand: plan, execute, list, pause, resume, cancel, revert, dismiss.'),
-                ('broker kill 1.5', 'broker kill requires the number of a node.'),
-                ('link set a', 'link set requires two AZs, e.g. a b.')):
+                ('fault broker kill 1.5', 'fault broker kill requires the number of a node.'),
+                ('fault link set a', 'fault link set requires two AZs, e.g. a b.')):
             code, _, error = ctl(self.folder, *args.split())
             self.assertEqual((code, error.splitlines()[0]), (2, 'ripariumctl: ' + message), args)
 
@@ -159,7 +159,7 @@ class Control(unittest.TestCase):
             self.assertIn('1 topic, 1 partition: 0 offline', ctl(self.folder, 'status')[1])
 
             create_topic(server, 'payments', 6)
-            for args in ('disk full 3', 'link set a c --loss 5% --latency 20ms', 'power-loss b'):
+            for args in ('fault disk full 3', 'fault link set a c --loss 5% --latency 20ms', 'fault power-loss b'):
                 self.assertEqual(ctl(self.folder, *args.split())[0], 0, args)
 
             text = ctl(self.folder, 'status', '--partitions')[1]
@@ -177,9 +177,9 @@ class Control(unittest.TestCase):
             self.assertIn(False, offline)
 
     def test_help_names_the_commands(self):
-        code, out, _ = ctl(self.folder, 'az', '--help')
+        code, out, _ = ctl(self.folder, 'fault', 'az', '--help')
         self.assertEqual(code, 0)
-        self.assertIn('az cut|heal', out)
+        self.assertIn('fault az cut|heal', out)
 
 
 if __name__ == '__main__':

@@ -48,9 +48,9 @@ class Spellings(CtlTest):
 
     def test_usage_errors_name_the_right_spelling(self):
         for line, message in (('topic ls --outpt', 'Did you mean --output?'), ('topic ls -o yaml', 'one of text, json'),
-                              ('stop -b a:1', 'only on a local cluster'), ('topic create x -p', '-p requires a value'),
+                              ('cluster stop -b a:1', 'only on a local cluster'), ('topic create x -p', '-p requires a value'),
                               ('config set --rolling a=b -b a:1', 'cannot be used together'),
-                              ('config set --rolling topic t a=b', 'whole cluster'), ('export-kafka', 'requires --data-dir')):
+                              ('config set --rolling topic t a=b', 'whole cluster'), ('cluster export-kafka', 'requires --data-dir')):
             self.assertIn(message, self.ctl(line, code=2).stderr)
 
     def test_only_config_unset_accepts_a_key_without_a_value(self):
@@ -129,7 +129,7 @@ class Selection(CtlTest):
         with self.server('one') as one:
             self.ctl('topic create kept')
             for name, value, line in (('RIPARIUM_DATA_DIR', '', 'topic delete kept'), ('KAFKA_BOOTSTRAP_SERVERS', '', 'topic delete kept'),
-                                      ('KAFKA_BOOTSTRAP_SERVERS', 'elsewhere:9092', 'stop')):
+                                      ('KAFKA_BOOTSTRAP_SERVERS', 'elsewhere:9092', 'cluster stop')):
                 with mock.patch.dict(os.environ, {name: value}):
                     self.assertRegex(self.ctl(line, code=2).stderr, f'requires --data-dir.*{name}')
             with mock.patch.dict(os.environ, KAFKA_BOOTSTRAP_SERVERS=one.bootstrap):
@@ -145,7 +145,7 @@ class Selection(CtlTest):
                         break
                     for name in os.listdir(self.folder):
                         if os.path.exists(self.folder / name / 'control.sock'):
-                            subprocess.run([CTL, 'stop', '-d', self.folder / name], capture_output=True, timeout=TIMEOUT, check=False)
+                            subprocess.run([CTL, 'cluster', 'stop', '-d', self.folder / name], capture_output=True, timeout=TIMEOUT, check=False)
             finally:
                 process.kill()
 
@@ -209,9 +209,9 @@ class Selection(CtlTest):
 
     def test_stop_asks_before_it_deletes_a_temporary_cluster(self):
         with Server('--preset', 'single') as server:
-            code, shown = self.on_terminal(f'stop -d {server.ready["data_dir"]}', 'n')
+            code, shown = self.on_terminal(f'cluster stop -d {server.ready["data_dir"]}', 'n')
             self.assertEqual((code, 'temporary' in shown), (1, True), shown)
-            self.assertIn('deleted its temporary data', self.ctl('stop -d', server.ready['data_dir']).stderr)
+            self.assertIn('deleted its temporary data', self.ctl('cluster stop -d', server.ready['data_dir']).stderr)
 
 
 class OnOneCluster(CtlTest):
@@ -238,11 +238,11 @@ class OnOneCluster(CtlTest):
     def test_destructive_commands_ask_on_a_terminal(self):
         self.ctl('topic create asked')
         self.ctl('group reset asked -t asked --to-earliest')
-        self.ctl('user add asked')
+        self.ctl('user create asked')
         self.ctl('acl allow --principal asked --operation read -g other')
 
         for line in ('topic rm asked', 'group rm asked', 'group reset asked --to-latest', 'user rm asked', 'acl rm --principal asked',
-                     'broker remove 3', 'power-loss', 'elect-leaders --unclean', 'alarm rm any'):
+                     'broker delete 3', 'fault power-loss', 'topic elect-leaders --unclean', 'alarm rm any'):
             code, shown = self.on_terminal(line, 'n')
             self.assertEqual(code, 1, line)
             self.assertRegex(shown, r'(?s)Cluster: /.*\[y/N\] .*Cancelled')
@@ -294,7 +294,7 @@ class OnOneCluster(CtlTest):
 
     def test_a_rolling_restart_shows_progress_on_a_terminal(self):
         # Without --hold, all three restarts can end before the progress line is redrawn.
-        code, shown = self.on_terminal('maintenance --hold 1s', '')
+        code, shown = self.on_terminal('cluster maintenance --hold 1s', '')
         self.assertEqual(code, 0)
         self.assertRegex(shown, r'(?s)Keeping broker \d down \(\d of 3\).*\r\x1b\[KRestarted all brokers')
 

@@ -50,27 +50,27 @@ class JsonOutput(unittest.TestCase):
         shop.await_delivery()
 
         for line in ('quota set --client-id idle producer_byte_rate=1MB/s', 'acl allow --principal bob --operation read --topic other',
-                     'load-generator consume orders --group generated',
-                     'user add bob', 'fault-rule add --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
-                     f'certificate issue --name CN=app --out {shop.folder}/app', 'alarm add lag --metric SumOffsetLag --above 1000'):
+                     'workload consume orders --group generated',
+                     'user create bob', 'fault rule create --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
+                     f'certificate issue --name CN=app --out {shop.folder}/app', 'alarm create lag --metric SumOffsetLag --above 1000'):
             shop.ctl(*line.split())
 
         bootstrap = json.loads(shop.ctl('status', '-o', 'json'))['cluster']['bootstrap']
         confluent_kafka.Producer({'bootstrap.servers': bootstrap, 'transactional.id': 'idle'}).init_transactions(120)
         shop.ctl('consume', 'orders', '-g', os.fsdecode(b'not-utf-8-\xff'), '-n', '1')
-        ripariumctl('context', 'add', 'shop', '-b', bootstrap)
+        ripariumctl('context', 'create', 'shop', '-b', bootstrap)
 
         cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
         listed = 'topic group quota transaction acl user schema connector fault-rule load-generator certificate metrics alarm reassign template'
         return {**{f'{name} list': cluster for name in listed.split()},
-                **{f'{name} list': account for name in ('function', 'mapping', 'firehose')},
-                **{f'{name} list': [] for name in ('cluster', 'context', 'plugin', 'components', 'scenario', 'lab')},
-                'scenario show': ['patching'], 'lab show': ['keys'], 'template show': ['sample-orders', *cluster],
-                'key list': [*cluster, '--master-key', next((shop.folder / 'account/keys').iterdir())],
-                'approval list': [shop.data_dir], 'context show': ['shop'], 'status': ['--partitions', *cluster],
+                **{f'{name} list': account for name in ('aws function', 'aws mapping', 'aws firehose')},
+                **{f'{name} list': [] for name in ('cluster', 'context', 'connect plugin', 'components', 'scenario', 'lab')},
+                'scenario describe': ['patching'], 'lab describe': ['keys'], 'template describe': ['sample-orders', *cluster],
+                'cluster key list': [*cluster, '--master-key', next((shop.folder / 'account/keys').iterdir())],
+                'approval list': [shop.data_dir], 'context describe': ['shop'], 'status': ['--partitions', *cluster],
                 'topic describe': ['orders', *cluster], 'group describe': ['connect-sink', *cluster],
-                'config describe': ['topic', 'orders', *cluster], 'connector status': ['sink', *cluster], 'tiered-storage status': cluster,
-                'mapping describe': ['handler', *account], 'firehose describe': ['archive', *account]}
+                'config describe': ['topic', 'orders', *cluster], 'connector describe': ['sink', *cluster], 'cluster tiered-storage describe': cluster,
+                'aws mapping describe': ['handler', *account], 'aws firehose describe': ['archive', *account]}
 
     def test_every_list_and_describe_command_keeps_its_keys(self):
         commands = self.create_one_of_everything()

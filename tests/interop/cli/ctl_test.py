@@ -262,14 +262,14 @@ class Ctl(unittest.TestCase):
 
     def test_help_lists_every_command_and_option(self):
         everything = self.text('help', 'all', where=())
-        for command in ('run', 'topic create', 'consume', 'config set', 'az cut|heal'):
+        for command in ('run', 'topic create', 'consume', 'config set', 'fault az cut|heal'):
             self.assertIn(f'\n  {command} ', everything)
             output = self.text(*command.split('|')[0].split(), '--help', where=())
             self.assertIn(f'ripariumctl {command}', output)
             self.assertIn('--help', output)
         family = self.text('topic', '--help', where=())
         self.assertIn('topic delete', family)
-        self.assertNotIn('az cut', family)
+        self.assertNotIn('fault az cut', family)
 
 
 class ClientCommandsOnRiparium(ClientCommands, unittest.TestCase):

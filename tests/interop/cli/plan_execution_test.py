@@ -66,18 +66,18 @@ class AnyCluster:
         targets = [NEW, NEW, [1, 5, 3]]
         process = self.execute_in_background(plan_file('orders', targets), SLOW)
 
-        self.server.ctl('broker', 'stop', 4)
+        self.server.ctl('fault', 'broker', 'stop', 4)
         self.ctl('reassign resume --throttle 100MB/s --no-wait')
         until(lambda: self.plan()['moves_done'] == 1, 'the move to broker 5 is done')
         self.assertIn('orders-0 is stuck: broker 4 is offline', self.ctl('status').stdout)
 
-        self.server.ctl('broker', 'start', 4)
+        self.server.ctl('fault', 'broker', 'start', 4)
         self.assertEqual(self.outcome(process)[0], 0)
         self.assert_settled(targets)
 
     def test_a_stuck_move_of_another_tool_is_shown_and_can_be_cancelled(self):
         self.create_topic('orders', [[1, 2]])
-        self.server.ctl('broker', 'stop', 3)
+        self.server.ctl('fault', 'broker', 'stop', 3)
         self.assertRegex(self.ctl('reassign orders 0 1,3', code=1).stderr, 'orders-0.*Nothing was changed')
 
         other_tool.reassign(self.server.address(), 'orders', 0, [1, 3])
@@ -92,11 +92,11 @@ class AnyCluster:
     def test_a_move_is_not_rolled_back_while_only_a_new_replica_has_all_records(self):
         self.create_topic('orders', [[2]])
         self.ctl('config set topic orders unclean.leader.election.enable=true min.insync.replicas=1')
-        self.server.ctl('broker', 'stop', 6)
+        self.server.ctl('fault', 'broker', 'stop', 6)
         other_tool.reassign(self.server.address(), 'orders', 0, [5, 6])
         until_equal(lambda: sorted(self.partitions('orders')[0]['isr']), [2, 5])
 
-        self.server.ctl('broker', 'stop', 2)
+        self.server.ctl('fault', 'broker', 'stop', 2)
         until_equal(lambda: self.partitions('orders')[0]['isr'], [5])
         self.assertIn('records could be lost', self.ctl('reassign cancel orders 0', code=1).stderr)
         self.assertIn(5, self.assignments('orders')[0])
@@ -146,7 +146,7 @@ class LocalCluster(AnyCluster, plan_case.PlanTest):
 
     def test_a_removal_is_reverted(self):
         self.create_topic('orders', [OLD] * 3)
-        self.ctl('broker remove 1 --yes')
+        self.ctl('broker delete 1 --yes')
 
         self.ctl('reassign revert --yes')
         self.assert_settled([OLD] * 3)
@@ -189,8 +189,8 @@ class ExternalCluster(AnyCluster, plan_case.PlanTest):
         self.assertEqual({folder.stat().st_mode & 0o777 for folder in folders}, {0o700})
 
     def test_a_context_that_becomes_read_only_interrupts_its_plan(self):
-        run_cli('context', 'add', 'guarded', *self.cluster, '--read-write')
-        self.addCleanup(run_cli, 'context', 'remove', 'guarded')
+        run_cli('context', 'create', 'guarded', *self.cluster, '--read-write')
+        self.addCleanup(run_cli, 'context', 'delete', 'guarded')
         self.cluster = '--context', 'guarded'
         process = self.start_slow_plan()
 

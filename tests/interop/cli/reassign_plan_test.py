@@ -29,7 +29,7 @@ class Planning(CtlTest):
             until(lambda cluster=cluster: self.knows_all_partitions(cluster), 'the topics and their sizes are known')
 
     def knows_all_partitions(self, cluster):
-        counts = self.json(f'what-if --broker 1 {cluster}')['counts']
+        counts = self.json(f'cluster what-if --broker 1 {cluster}')['counts']
         return sum(counts.values()) >= 13 and not self.ctl(f'reassign plan --balance -o json {self.local}').stderr
 
     def test_a_balance_gives_every_broker_its_share(self):
@@ -67,24 +67,24 @@ class Planning(CtlTest):
         self.assertRegex(planning.result().stdout, r'Busiest broker +[1-9]')
 
     def test_usage_errors(self):
-        for line in ('reassign plan', 'reassign plan --drain x', 'reassign plan --replication-factor 0', 'what-if --broker x',
-                     'what-if --az a --broker 1'):
+        for line in ('reassign plan', 'reassign plan --drain x', 'reassign plan --replication-factor 0', 'cluster what-if --broker x',
+                     'cluster what-if --az a --broker 1'):
             self.ctl(f'{line} {self.local}', code=2)
 
     def test_what_if_predicts_a_loss_before_and_after_a_plan(self):
         for cluster in self.local, self.external:
-            self.assertRegex(self.ctl(f'what-if --az a {cluster}').stdout, r'single-0 +0 +1 +Offline')
-            self.assertRegex(self.ctl(f'what-if {cluster}').stdout, r'broker 1 +\w+ +1 partition')
-            self.assertIn('has no AZ z', self.ctl(f'what-if --az z {cluster}', code=1).stderr)
+            self.assertRegex(self.ctl(f'cluster what-if --az a {cluster}').stdout, r'single-0 +0 +1 +Offline')
+            self.assertRegex(self.ctl(f'cluster what-if {cluster}').stdout, r'broker 1 +\w+ +1 partition')
+            self.assertIn('has no AZ z', self.ctl(f'cluster what-if --az z {cluster}', code=1).stderr)
 
             plan = self.json(f'reassign plan --replication-factor 3 {cluster}')
-            after = self.ctl(f'what-if --az a --plan - -o json {cluster}', stdin=json.dumps(plan))
+            after = self.ctl(f'cluster what-if --az a --plan - -o json {cluster}', stdin=json.dumps(plan))
             self.assertEqual(json.loads(after.stdout)['counts']['offline'], 0)
 
             plan['partitions'][0]['current_replicas'] = [2]
-            self.assertIn('single-0 have changed', self.ctl(f'what-if --plan - {cluster}', stdin=json.dumps(plan), code=1).stderr)
+            self.assertIn('single-0 have changed', self.ctl(f'cluster what-if --plan - {cluster}', stdin=json.dumps(plan), code=1).stderr)
 
-        self.assertEqual(self.json(f'what-if --controller 101 {self.local}')['quorum'], 'survives')
+        self.assertEqual(self.json(f'cluster what-if --controller 101 {self.local}')['quorum'], 'survives')
 
 
 if __name__ == '__main__':

@@ -55,10 +55,10 @@ class InterruptedReassignments(unittest.TestCase):
         self.assertEqual(plan.returncode, 1)
 
     def test_a_removed_broker_is_no_failure(self):
-        self.server.ctl('broker', 'add', 'a')
+        self.server.ctl('broker', 'create', 'a')
         self.server.ctl('topic', 'create', 'empty:1:1')
         self.server.ctl('reassign', 'empty', '0', '4')
-        self.server.ctl('broker', 'remove', '4', '--throttle', '12345B/s', '--yes')
+        self.server.ctl('broker', 'delete', '4', '--throttle', '12345B/s', '--yes')
         until(lambda: 'throttled' not in self.server.ctl('config', 'describe', 'topic', 'empty'), 'the throttle is removed')
         self.assertFalse(self.is_throttled())
         self.assertNotIn('could not be removed', self.server.stderr())

@@ -71,7 +71,7 @@ class Run(unittest.TestCase):
         self.assert_nothing_is_left()
 
     def test_the_command_can_inject_faults(self):
-        script = '$CTL az cut b && $CTL status -o json'
+        script = '$CTL fault az cut b && $CTL status -o json'
         code, out, error = self.run_to_end('--', 'sh', '-c', script)
         self.assertEqual(code, 0, error)
         self.assertEqual([fault['kind'] for fault in json.loads(out)['faults']], ['az_cut'])

@@ -50,11 +50,11 @@ class SharedAddress(unittest.TestCase):
     def test_addresses_survive_new_brokers_listeners_clusters_and_a_restart(self):
         with Server('--preset', 'ha', '--data-dir', self.data) as server:
             self.assertNotIn('default_port', server.ready)
-            server.ctl('broker', 'add', 'a')
-            server.ctl('listeners', 'plaintext,scram')
+            server.ctl('broker', 'create', 'a')
+            server.ctl('cluster', 'listeners', 'plaintext,scram')
             before = self.listeners()
 
-            server.ctl('listeners', 'plaintext,tls,scram')
+            server.ctl('cluster', 'listeners', 'plaintext,tls,scram')
             after = self.listeners()
             self.assertEqual(after | before, after)
 
@@ -65,7 +65,7 @@ class SharedAddress(unittest.TestCase):
 
     def test_a_cluster_without_plaintext_can_open_it_later(self):
         with Server('--preset', 'single', '--listeners', 'tls', '--data-dir', self.data) as server:
-            server.ctl('listeners', 'plaintext,tls')
+            server.ctl('cluster', 'listeners', 'plaintext,tls')
             self.assertTrue(connects(self.listeners()['plaintext']))
 
     def test_each_broker_has_its_own_exporters(self):
@@ -78,14 +78,14 @@ class SharedAddress(unittest.TestCase):
 
     def test_faults_and_network_rules_apply_as_on_separate_addresses(self):
         with Server('--preset', 'ha', '--schema-registry') as server:
-            server.ctl('firewall', 'set', '127.0.0.0/8:8081-9092')
+            server.ctl('cluster', 'firewall', 'set', '127.0.0.0/8:8081-9092')
             self.assertEqual(json.loads(page(server.ready['schema_registry'] + '/subjects')), [])
             subprocess.run(['kcat', '-L', '-m', '30', '-b', server.bootstrap], capture_output=True, check=True)
 
             in_az_b = server.bootstrap.split(',')[1]
-            server.ctl('az', 'cut', 'b')
+            server.ctl('fault', 'az', 'cut', 'b')
             until(lambda: not connects(in_az_b, seconds=0.5), 'connection attempts are dropped')
-            server.ctl('heal')
+            server.ctl('fault', 'heal')
             self.assertTrue(connects(in_az_b))
 
     @needs_root

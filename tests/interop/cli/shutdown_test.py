@@ -20,7 +20,7 @@ class Shutdown(unittest.TestCase):
         slow = self.enterContext(Server('--preset', 'single'))
         slow.ctl('topic', 'create', 'orders:3')
         slow.ctl('produce', 'orders', stdin='a')
-        slow.ctl('disk', 'slow', '1', '--delay', '10s')
+        slow.ctl('fault', 'disk', 'slow', '1', '--delay', '10s')
         run = self.start('run', '--preset', 'single', '--', 'sh', '-c', "trap '' TERM; echo ready; kill -STOP $$")
         run.stdout.readline()
         # A standard error that is full and unread blocks every thread that logs.

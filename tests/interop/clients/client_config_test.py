@@ -1,4 +1,4 @@
-"""Checks that real clients connect with the unmodified output of `ripariumctl client-config` and `certificate issue`."""
+"""Checks that real clients connect with the unmodified output of `ripariumctl client config` and `certificate issue`."""
 import json
 import pathlib
 import re
@@ -43,7 +43,7 @@ class ClientConfig(unittest.TestCase):
         folder = server.Folder()
         cls.addClassCleanup(folder.__exit__)
         cls.files = pathlib.Path(folder.path)
-        cls.password = cls.ctl('user', 'add', 'alice').strip()
+        cls.password = cls.ctl('user', 'create', 'alice').strip()
         cls.issued = cls.ctl('certificate', 'issue', '--name', 'CN=app,O=Acme', '--out', cls.files / 'app').split()
         cls.auth_methods = {'user': ['--user', 'alice', '--password-stdin'], 'certificate': ['--certificate', cls.files / 'app/app.pem'], 'tls': []}
 
@@ -55,7 +55,7 @@ class ClientConfig(unittest.TestCase):
         """Yields a config file for each authentication method."""
         for method, args in self.auth_methods.items():
             folder = self.files / f'{language}-{method}'
-            written = self.ctl('client-config', '--for', language, *args, '--out', folder, stdin=self.password + '\n').split()
+            written = self.ctl('client', 'config', '--for', language, *args, '--out', folder, stdin=self.password + '\n').split()
             self.assertEqual([path.stat().st_mode & 0o077 for path in map(pathlib.Path, written)], [0] * len(written))
             with self.subTest(method):
                 yield pathlib.Path(written[-1])
@@ -82,7 +82,7 @@ class ClientConfig(unittest.TestCase):
 
     def test_spring_gets_every_setting_of_the_java_client(self):
         for args in self.auth_methods.values():
-            java, spring = (self.ctl('client-config', '--for', language, *args, stdin=self.password) for language in ('java', 'spring'))
+            java, spring = (self.ctl('client', 'config', '--for', language, *args, stdin=self.password) for language in ('java', 'spring'))
             passed_on = re.findall(r'^spring\.kafka\.(?:properties\.)?(.+)', spring.replace('-servers=', '.servers='), re.M)
             self.assertEqual(passed_on, re.findall(r'^\w.+', java, re.M))
 
@@ -120,7 +120,7 @@ class ClientConfig(unittest.TestCase):
     def test_a_delegation_token_from_kafkas_tool_authenticates_until_it_expires(self):
         self.skip_if_unavailable(apache_kafka.missing())
         own, by_token = self.files / 'own.properties', self.files / 'token.properties'
-        own.write_text(self.ctl('client-config', *self.auth_methods['user'], stdin=self.password))
+        own.write_text(self.ctl('client', 'config', *self.auth_methods['user'], stdin=self.password))
 
         def tool(*args):
             return apache_kafka.tool(self.server.ready['listeners']['scram'], 'DelegationTokenCommand', '--command-config', str(own), *args)
@@ -163,7 +163,7 @@ class ClientConfig(unittest.TestCase):
     def test_a_revoked_certificate_is_refused_while_the_cluster_runs(self):
         self.ctl('certificate', 'issue', '--name', 'CN=leaver', '--out', self.files / 'leaver')
         config = self.files / 'leaver/kcat.conf'
-        config.write_text(self.ctl('client-config', '--for', 'kcat', '--certificate', self.files / 'leaver/leaver.pem'))
+        config.write_text(self.ctl('client', 'config', '--for', 'kcat', '--certificate', self.files / 'leaver/leaver.pem'))
         command = ['kcat', '-F', config, '-L', '-m', '5']
         self.assertEqual(subprocess.run(command, capture_output=True, timeout=60).returncode, 0)
         self.ctl('certificate', 'revoke', '--name', 'CN=leaver', '--yes')

@@ -74,13 +74,13 @@ class DeadLetters(unittest.TestCase):
     def test_a_record_that_is_sent_back_equals_its_original(self):
         for topic in TOPICS:
             with self.subTest(topic):
-                self.server.ctl('send-back', f'{topic}-dlt', '--all', '--yes')
+                self.server.ctl('topic', 'send-back', f'{topic}-dlt', '--all', '--yes')
 
                 records = [[record[field] for field in ('partition', 'key', 'value', 'headers')] for record in self.records(topic)]
                 self.assertEqual(records[len(ORDERS):], records[:len(ORDERS)])
 
     def test_a_trace_shows_the_root_cause(self):
-        trace = self.server.ctl('trace', '--where', '$.order_id == 9120')
+        trace = self.server.ctl('topic', 'trace', '--where', '$.order_id == 9120')
         for topic in 'spring', 'spring_retries', 'streams':
             self.assertRegex(trace, rf'{topic}-dlt-\d @ 0.*(\n .*)+Unknown currency VDN')
 

@@ -1,6 +1,6 @@
 """The examples of the window's Connect dialog and the user guide's AWS exports run as they stand, with the current release of each client.
 
-The dialog's Go example and the secured configurations come from `ripariumctl client-config`: see client_config_test.py and msk_iam_test.py.
+The dialog's Go example and the secured configurations come from `ripariumctl client config`: see client_config_test.py and msk_iam_test.py.
 """
 import os
 import pathlib

@@ -63,11 +63,11 @@ class Streams(unittest.TestCase):
 
         coordinator = str(fault_harness.coordinator(self.server, 'pair'))
         app.write()
-        fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', coordinator)
+        fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'kill', coordinator)
         app.write()
         app.check()
         self.assertEqual(app.owners(), owners, 'the new coordinator has moved no task')
-        fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', coordinator)
+        fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', coordinator)
 
         app.write()
         first.kill()

@@ -100,7 +100,7 @@ class Tools(unittest.TestCase):
 
         topics = self.write('topics.json', {'version': 1, 'topics': [{'topic': self.topic('generated')}]})
         theirs = reassign('--generate', '--topics-to-move-json-file', topics, '--broker-list', '1,2,3').split()[-1]
-        self.server.ctl('what-if', '--plan', '-', stdin=theirs)
+        self.server.ctl('cluster', 'what-if', '--plan', '-', stdin=theirs)
 
     def test_records_are_deleted_and_offsets_listed(self):
         name = self.topic('shortened', 2)

@@ -52,7 +52,7 @@ class InvalidFiles(DocumentTest):
     def test_compare_shows_brokers_and_their_settings(self):
         self.write('a.yaml', 'name: a\npreset: single\nbroker_config: {num.partitions: 1, log.retention.hours: 1}')
         self.write('b.yaml', 'name: b\npreset: dev\nbroker_config: {num.partitions: 2}')
-        self.assertEqual(self.ctl('compare', 'a.yaml', 'b.yaml', code=1).stdout.splitlines()[2:],
+        self.assertEqual(self.ctl('cluster', 'compare', 'a.yaml', 'b.yaml', code=1).stdout.splitlines()[2:],
                          ['~ cluster', '    ~ brokers.a = 1 -> 3', '    ~ config.num.partitions = 1 -> 2'])
 
     def test_hostile_files_are_rejected(self):
@@ -100,7 +100,7 @@ class Schema(DocumentTest):
         if value is None:
             del parent[path[-1]]
 
-        done = self.ctl('document', 'validate', self.write('a.json', document), code=None)
+        done = self.ctl('cluster', 'validate', self.write('a.json', document), code=None)
         return done.stderr if done.returncode else ''
 
     def check(self, schema, path, present):
@@ -125,7 +125,7 @@ class Schema(DocumentTest):
             self.assertIn('is expected here', self.error_with(path, 7 if schema.get('type') not in ('number', 'integer') else 'text'), path)
 
     def test_the_schema_has_the_keys_words_and_limits_of_the_parser(self):
-        schema = json.loads(self.ctl('document', 'schema').stdout)
+        schema = json.loads(self.ctl('cluster', 'file-schema').stdout)
         self.assertEqual(schema, json.loads((ROOT / 'resources/cluster.schema.json').read_text()))
         self.check(schema, [], self.VALID)
 
@@ -135,7 +135,7 @@ class Starting(DocumentTest):
         script = '"$0" dump -o json > dump.json && "$0" consume customers --format "%k\\n"'
         self.assertCountEqual(self.ctl('run', '--file', EXAMPLE, '--', 'sh', '-c', script, CTL).stdout.split(), ['c-1', 'c-2'])
         self.assertNotIn('hunter2', (self.folder / 'dump.json').read_text())
-        differences = self.ctl('compare', 'dump.json', EXAMPLE, code=1).stdout.splitlines()[2:]
+        differences = self.ctl('cluster', 'compare', 'dump.json', EXAMPLE, code=1).stdout.splitlines()[2:]
         # `run` adds this user for its client configurations.
         self.assertEqual(differences[0], '- user app')
         self.assertEqual({line.partition(' = ')[2] for line in differences[1:]}, {'(password)'})
@@ -148,7 +148,7 @@ class Starting(DocumentTest):
         with Server(str(file)):
             self.assertEqual(self.values('a', '-d', file), ['1', '2'])
             self.ctl('topic', 'alter', 'a', '--partitions', '3', '-d', file)
-            self.ctl('broker', 'add', 'a', '-d', file)
+            self.ctl('broker', 'create', 'a', '-d', file)
 
         with Server(str(file)) as again:
             self.assertEqual(len(again.ready['brokers']), 2)
@@ -252,14 +252,14 @@ class Applying(DocumentTest):
         _, error = self.apply(rejected, '--prune', code=1)
         self.assertRegex(error, r'a.json:\d+: topics\[1\].replication_factor: ')
         self.assertRegex(error, r'a.json:\d+: topics\[2\].config.retention.ms: ')
-        self.ctl('compare', 'dump', 'c.data')
+        self.ctl('cluster', 'compare', 'dump', 'c.data')
 
         smaller = {'topics': [{'name': 'a', 'partitions': 4}], 'users': [], 'acls': [], 'quotas': []}
         self.assertEqual(self.apply(smaller)[0], ['update topic'])
-        self.assertEqual(self.ctl('compare', 'dump', 'c.data', code=1).stdout.splitlines()[2:], ['~ topic a', '    ~ partitions = 1 -> 4'])
+        self.assertEqual(self.ctl('cluster', 'compare', 'dump', 'c.data', code=1).stdout.splitlines()[2:], ['~ topic a', '    ~ partitions = 1 -> 4'])
         self.assertEqual(self.apply(smaller, '--prune')[0], ['update topic', 'delete topic', 'delete user', 'delete quota'] + ['delete acl'] * 2)
-        self.ctl('compare', 'a.json', 'c.data')
-        self.ctl('compare', 'a.json', 'nothing', code=2)
+        self.ctl('cluster', 'compare', 'a.json', 'c.data')
+        self.ctl('cluster', 'compare', 'a.json', 'nothing', code=2)
 
     def test_a_dump_does_not_turn_a_quota_into_the_default_quota(self):
         self.server.ctl('quota', 'set', '--client-id', '<default>', 'producer_byte_rate=44444')
@@ -276,7 +276,7 @@ class Applying(DocumentTest):
             self.assertEqual(len(self.values(name, *self.cluster)), 5000)
 
     def test_reading_commands_start_no_sql_server_and_create_no_topic(self):
-        self.ctl('context', 'add', 'reads', *self.cluster, '--read-write', '--sql-servers', 1, '-X', 'sql.service.id=s')
+        self.ctl('context', 'create', 'reads', *self.cluster, '--read-write', '--sql-servers', 1, '-X', 'sql.service.id=s')
         self.addCleanup(self.ctl, 'context', 'rm', 'reads')
 
         self.write('a.json', {'topics': [], 'sql': [{'text': 'CREATE STREAM s (n INT); INSERT INTO s VALUES (1);'}]})
@@ -285,7 +285,7 @@ class Applying(DocumentTest):
 
         self.assertIn('2 to create', self.ctl(*dry_run).stdout)
         self.assertIn('sql: []', self.ctl('dump', '--context', 'reads').stdout)
-        self.ctl('compare', 'reads', 'a.json', code=1)
+        self.ctl('cluster', 'compare', 'reads', 'a.json', code=1)
         self.assertEqual(self.ctl('topic', 'list', '--internal', '--names', *self.cluster).stdout, before)
 
         self.server.ctl('topic', 'create', '_confluent-ksql-s_command_topic')
@@ -309,12 +309,12 @@ class Applying(DocumentTest):
         self.assertEqual(self.values('half', *self.cluster), [f'v{i:02}' for i in range(30)])
         self.assertEqual(self.values('used', *self.cluster), ['new', 'old'])
 
-        self.ctl('clone', '--from', 'c.data', 'twin', '--records', '1')
-        self.assertIn('exists', self.ctl('clone', '--from', 'c.data', 'twin', code=1).stderr)
+        self.ctl('cluster', 'clone', '--from', 'c.data', 'twin', '--records', '1')
+        self.assertIn('exists', self.ctl('cluster', 'clone', '--from', 'c.data', 'twin', code=1).stderr)
         with Server(str(self.folder / 'twin/twin.riparium')) as twin:
             self.assertEqual([broker['az'] for broker in twin.ready['brokers']], ['a', 'b', 'c'])
             self.assertEqual(self.values('used', '-d', 'twin'), ['new'])
-            self.ctl('compare', 'c.data', 'twin')
+            self.ctl('cluster', 'compare', 'c.data', 'twin')
 
 
 if __name__ == '__main__':

@@ -46,10 +46,10 @@ class Layout(unittest.TestCase):
         self.addCleanup(server.kill)
         self.produce(server)
 
-        self.assertIn('--new-az', ripariumctl('broker', 'add', 'cc', '-d', self.data, code=1))
-        self.assertIn('not a space', ripariumctl('broker', 'add', 'c c', '--new-az', '-d', self.data, code=1))
-        server.ctl('broker', 'add', 'c', '--new-az')
-        server.ctl('broker', 'remove', 2, '--yes')
+        self.assertIn('--new-az', ripariumctl('broker', 'create', 'cc', '-d', self.data, code=1))
+        self.assertIn('not a space', ripariumctl('broker', 'create', 'c c', '--new-az', '-d', self.data, code=1))
+        server.ctl('broker', 'create', 'c', '--new-az')
+        server.ctl('broker', 'delete', 2, '--yes')
 
         before = self.addresses()
         self.assertRegex(before[3], r'^127\.\d+\.3\.1:')
@@ -65,24 +65,24 @@ class Layout(unittest.TestCase):
     def test_a_new_az_takes_faults_and_goes_with_its_last_broker(self):
         self.write_document(a=[1], b=[2], c=[3])
         with Server(self.document) as server:
-            server.ctl('broker', 'add', 'd', '--new-az')
-            server.ctl('az', 'cut', 'd')
+            server.ctl('broker', 'create', 'd', '--new-az')
+            server.ctl('fault', 'az', 'cut', 'd')
             for _ in attempts(lambda: rows):
                 rows = status(self.data)
                 if rows['brokers'][3]['state'] == 'fenced':
                     break
 
-            server.ctl('broker', 'remove', 4, '--yes')
+            server.ctl('broker', 'delete', 4, '--yes')
             rows = status(self.data)
             self.assertEqual(([az['name'] for az in rows['azs']], rows['faults']), (['a', 'b', 'c'], []))
 
-            server.ctl('broker', 'add', 'e', '--new-az')  # It gets the same subnet, but not the cut.
+            server.ctl('broker', 'create', 'e', '--new-az')  # It gets the same subnet, but not the cut.
             self.assertEqual(status(self.data)['brokers'][3]['state'], 'online')
 
     def test_a_second_az_does_not_lower_the_replication_factor(self):
         self.write_document(a=[1, 2, 3])
         with Server(self.document) as server:
-            server.ctl('broker', 'add', 'b', '--new-az')
+            server.ctl('broker', 'create', 'b', '--new-az')
 
         with Server(self.document) as server:
             self.produce(server)
@@ -92,8 +92,8 @@ class Layout(unittest.TestCase):
         with aws.Account(str(self.folder / 'account')) as account:
             account.create('shop', Provisioned=aws.provisioned())
             data = account.data_dir('shop')
-            self.assertIn('Amazon MSK cannot', ripariumctl('broker', 'add', 'd', '--new-az', '-d', data, code=1))
-            ripariumctl('broker', 'remove', 1, '--yes', '-d', data, code=1)
+            self.assertIn('Amazon MSK cannot', ripariumctl('broker', 'create', 'd', '--new-az', '-d', data, code=1))
+            ripariumctl('broker', 'delete', 1, '--yes', '-d', data, code=1)
 
         self.assertIn('UpdateBrokerCount', ripariumctl('cluster', 'edit', data, '--add-az', 'd', code=1))
 
@@ -104,13 +104,13 @@ class Layout(unittest.TestCase):
         with Server(self.document, *key.split()) as server:
             self.produce(server)
             for _ in range(2):
-                server.ctl('broker', 'add', 'a')
+                server.ctl('broker', 'create', 'a')
             self.assertIn('is running', self.edit('--add-broker a', code=1))
 
         files = (self.document, pathlib.Path(self.data, 'nodes.json'))
         before = [file.read_text() for file in files]
         self.assertIn('master key', self.edit('--remove-broker 4', code=1))
-        for options, cause in (('--remove-broker 1', 'broker remove 1'), ('--move-broker 1=b', 'Replace it'),
+        for options, cause in (('--remove-broker 1', 'broker delete 1'), ('--move-broker 1=b', 'Replace it'),
                                ('--storage-gib 5', 'can only grow'), ('--add-broker x', '--add-az x'),
                                ('--add-az a', 'Two AZs'), ('--remove-az c', 'still has broker 3')):
             self.assertIn(cause, self.edit(f'{key} --add-broker b {options}', code=1))

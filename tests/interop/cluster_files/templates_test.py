@@ -68,7 +68,7 @@ class Templates(DocumentTest):
             readings = self.ctl('consume', 'readings', '-o', 'json', *self.cluster).stdout.splitlines()
             self.assertEqual(sorted(json.loads(line)['value']['n'] for line in readings), [1, 2, 3])
 
-            self.ctl('load-generator', 'produce', 'load', '--template', 'copy', '--count', '2', '--size', '200', *self.cluster)
+            self.ctl('workload', 'produce', 'load', '--template', 'copy', '--count', '2', '--size', '200', *self.cluster)
             until(lambda: len(self.numbers('load')) > 50, 'the generators have written')
             numbers = self.numbers('load')
             self.assertEqual(len(numbers), len(set(numbers)))
@@ -78,8 +78,8 @@ class Templates(DocumentTest):
             self.assertEqual([one['name'] for one in dump['templates']], ['order', 'reading', 'copy'])
 
     def test_an_unreachable_context_keeps_its_templates_in_a_private_file(self):
-        self.ctl('context', 'add', 'far', '--bootstrap-server', '127.0.0.1:1')
-        self.addCleanup(self.ctl, 'context', 'remove', 'far', '--yes')
+        self.ctl('context', 'create', 'far', '--bootstrap-server', '127.0.0.1:1')
+        self.addCleanup(self.ctl, 'context', 'delete', 'far', '--yes')
         self.ctl('template', 'save', 'ping', '--value', 'x', '--context', 'far')
 
         path = self.ctl('template', 'list', '--context', 'far').stdout.splitlines()[1].split()[-1]
@@ -146,13 +146,13 @@ class Templates(DocumentTest):
     def test_a_clone_has_the_templates_of_a_cluster_file_but_not_of_a_context(self):
         self.write('shop.yaml', 'name: shop\npreset: single\ntemplates: [{name: ping, value: shared}]\n')
         with Server(str(self.file)) as server:
-            self.ctl('context', 'add', 'real', '--bootstrap-server', server.bootstrap)
-            self.addCleanup(self.ctl, 'context', 'remove', 'real', '--yes')
+            self.ctl('context', 'create', 'real', '--bootstrap-server', server.bootstrap)
+            self.addCleanup(self.ctl, 'context', 'delete', 'real', '--yes')
             self.ctl('template', 'save', 'ping', '--value', 'private', '--context', 'real')
 
-            self.ctl('clone', 'a.yaml', '--from', './shop.data')
+            self.ctl('cluster', 'clone', 'a.yaml', '--from', './shop.data')
             self.assertIn('value: shared', (self.folder / 'a.yaml').read_text())
-            self.assertIn('templates were left out', self.ctl('clone', 'b.yaml', '--from', 'real').stderr)
+            self.assertIn('templates were left out', self.ctl('cluster', 'clone', 'b.yaml', '--from', 'real').stderr)
             self.assertNotIn('templates', (self.folder / 'b.yaml').read_text())
 
     def test_the_shell_completes_the_names(self):
@@ -174,7 +174,7 @@ class Templates(DocumentTest):
         self.ctl('template', 'save', 'order', '--template', 'order', '--partitioner', 'consistent_random', '--replace', *self.cluster)
         with Server(str(self.file)):
             self.ctl('produce', '--template', 'order', '--count', '20', *self.cluster)
-            self.ctl('load-generator', 'produce', 'orders', '--template', 'order', *self.cluster)
+            self.ctl('workload', 'produce', 'orders', '--template', 'order', *self.cluster)
             until(lambda: len(placed()) >= 60, 'the generator has written')
             for key, partition in placed():
                 self.assertEqual(int(partition), zlib.crc32(key.encode()) % 2)

@@ -217,7 +217,7 @@ class SecuredCluster(PluginsWithOwnClients, ConnectCase):
             'connector.class': 'FileStreamSink', 'file': str(copy), 'topics': 'lines', 'value.converter': CONVERTERS['PROTOBUF'],
             'value.converter.schema.registry.url': self.server.ready['schema_registry'],
             'value.converter.basic.auth.credentials.source': 'USER_INFO',
-            'value.converter.basic.auth.user.info': 'ann:' + self.server.ctl('user', 'add', 'ann').strip(),
+            'value.converter.basic.auth.user.info': 'ann:' + self.server.ctl('user', 'create', 'ann').strip(),
             'value.converter.schema.registry.ssl.truststore.type': 'PEM',
             'value.converter.schema.registry.ssl.truststore.location': self.server.ready['ca']})
 

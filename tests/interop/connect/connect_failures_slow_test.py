@@ -104,12 +104,12 @@ class ConnectFailures(unittest.TestCase):
         self.create_sink('guarded', '1\n')
         self.await_status('guarded', health='running', lag=0)
 
-        self.ctl('context', 'add', 'prod', '-b', self.server.bootstrap, '--production', '--connect-url', 'http://127.0.0.1:1', target=[])
+        self.ctl('context', 'create', 'prod', '-b', self.server.bootstrap, '--production', '--connect-url', 'http://127.0.0.1:1', target=[])
         self.assertIn('Cannot reach Kafka Connect', self.ctl('context', 'test', 'prod', target=[], fails=True))
 
         self.ctl('context', 'set', 'prod', '--connect-url', 'http://127.0.0.1:1,' + self.server.ready['connect'], target=[])
         prod = ['--context', 'prod']
-        self.assertEqual(json.loads(self.ctl('connector', 'status', 'guarded', '-o', 'json', target=prod))['lag'], 0)
+        self.assertEqual(json.loads(self.ctl('connector', 'describe', 'guarded', '-o', 'json', target=prod))['lag'], 0)
         self.assertIn('"kafka_offset":1', self.ctl('connector', 'offsets', 'guarded', target=prod))
 
         self.assertIn('read-only', self.ctl('connector', 'pause', 'guarded', target=prod, fails=True))

@@ -127,7 +127,7 @@ class PipelineTest(unittest.TestCase):
         self.ctl('produce', 'lines', '--partition', 0, text='{"id":19}\n')
         self.ctl('topic', 'delete-records', 'lines', '--partition', 0, '--offset', 9, '--yes')
         self.ctl('connector', 'resume', 'out')
-        self.until(lambda: 'Offset 8 of lines-0 does not exist' in self.ctl('connector', 'status', 'out'))
+        self.until(lambda: 'Offset 8 of lines-0 does not exist' in self.ctl('connector', 'describe', 'out'))
 
     def stop_sink(self, server, expected_offsets):
         """Returns its committed offsets."""

@@ -55,7 +55,7 @@ class ConnectWorkers(unittest.TestCase):
         server = self.serve('--schema-registry')
         self.create_pipeline(server)
         for listener in 'tls', 'mtls', 'iam', 'scram':
-            server.ctl('listeners', listener)
+            server.ctl('cluster', 'listeners', listener)
             for resource in '--topic', '--group':
                 server.ctl('acl', 'deny', '--principal', 'User:*', '--operation', 'all', resource, '*')
             self.copy(listener)
@@ -94,12 +94,12 @@ class ConnectWorkers(unittest.TestCase):
         first, second = server.workers()
         self.assertEqual((first['pid'], first['az'], second['az']), (first_pid, 'a', 'b'))
 
-        server.ctl('az', 'cut', 'a')
+        server.ctl('fault', 'az', 'cut', 'a')
         eventually(lambda: server.workers()[0]['state'] == 'az-down', 'the loss of the worker')
         self.assertFalse(is_alive(first_pid))
         self.copy('cut')
         self.assertCountEqual(server.rest('GET', '/connectors'), ['in', 'out'])
-        server.ctl('az', 'heal', 'a')
+        server.ctl('fault', 'az', 'heal', 'a')
         eventually(lambda: server.workers()[0]['state'] == 'running', 'its return')
 
         os.kill(second['pid'], signal.SIGKILL)

@@ -166,7 +166,7 @@ class ChangeDataCapture(WithAccount):
         connectors = self.create_pipeline(mysql)
         eventually(lambda: stored() == written, 'the snapshot is stored')
         insert()
-        self.ctl('broker', 'kill', 1)
+        self.ctl('fault', 'broker', 'kill', 1)
         for arn in connectors:
             insert()
             eventually(lambda: stored()[-1][0] >= len(written) - 450, 'new rows arrive')
@@ -315,7 +315,7 @@ class FileSink(WithAccount):
     def test_operations_survive_kill_9_and_a_bad_update_is_rolled_back(self):
         arn = self.create('sink', self.plugin, self.config)
         self.assert_delivers()
-        self.assertIn('connect-mcu-hour', self.ctl('cost', '--details'))
+        self.assertIn('connect-mcu-hour', self.ctl('aws', 'cost', '--details'))
 
         broken = self.update(arn, connectorConfiguration={**self.config, 'file': '/no/such/folder'})
         self.assertIn('/no/such/folder', self.assert_ends_as('ROLLBACK_COMPLETE', broken)['errorInfo']['message'])
@@ -335,9 +335,9 @@ class FileSink(WithAccount):
         self.assert_delivers()
         self.assertEqual(len(self.worker_pids(arn)), 1)
 
-        self.ctl('az', 'cut', 'use1-az2')
+        self.ctl('fault', 'az', 'cut', 'use1-az2')
         eventually(lambda: 'use1-az2' in str(settled(self.client, arn).get('stateDescription')), 'the AZ takes its worker with it')
-        self.ctl('az', 'heal', 'use1-az2')
+        self.ctl('fault', 'az', 'heal', 'use1-az2')
         self.assert_delivers()
 
         self.account.active(self.cluster)

@@ -88,7 +88,7 @@ class MskConnect(unittest.TestCase):
 
     def test_a_bad_plugin_fails_with_its_cause(self):
         for bucket, key, cause in (('plugins', 'missing.zip', 'NoSuchKey'), ('plugins', 'escape.zip', 'path traversal'), ('plugins', 'text.zip', 'ZIP'),
-                                   ('riparium-plugins', 'mongodb', 'ripariumctl plugin install mongodb')):
+                                   ('riparium-plugins', 'mongodb', 'ripariumctl connect plugin install mongodb')):
             plugin = create_plugin(self.client, key, key, bucket)
             self.assertEqual(plugin['customPluginState'], 'CREATE_FAILED')
             self.assertIn(cause, plugin['stateDescription']['message'])

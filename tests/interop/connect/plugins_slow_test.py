@@ -1,4 +1,4 @@
-"""`ripariumctl plugin` with the real Java, Maven and Maven Central."""
+"""`ripariumctl connect plugin` with the real Java, Maven and Maven Central."""
 import pathlib
 import shutil
 import unittest

@@ -1,4 +1,4 @@
-"""`ripariumctl plugin` with bad input. Scripts stand in for Java and Maven; plugins_slow_test.py uses the real ones."""
+"""`ripariumctl connect plugin` with bad input. Scripts stand in for Java and Maven; plugins_slow_test.py uses the real ones."""
 import fcntl
 import gzip
 import os

@@ -94,7 +94,7 @@ class Compose(Case):
     def test_the_example_keeps_billing_without_an_az(self):
         kafka = self.up('compose', ROOT / 'resources/examples/compose')
         self.assertIn('total', until(lambda: read('localhost:10201', 'invoices'), lambda: logs('compose-shop-1'))[0])
-        ctl_in(kafka, 'az', 'cut', 'a')
+        ctl_in(kafka, 'fault', 'az', 'cut', 'a')
         cut = f'order-{int(time.time())}'
         until(lambda: json.loads(ctl_in(kafka, 'status', '-o', 'json'))['partitions']['under_replicated'], 'the brokers notice the cut')
         until(lambda: max(read('localhost:10202', 'invoices', '-f', r'%k\n')) > cut, lambda: logs('compose-shop-1'), 120)

@@ -29,7 +29,7 @@ def advertised(bootstrap, *options):
 
 
 class Attachment(Server):
-    command = 'attach'
+    command = 'cluster attach'
 
 
 class Container(ContainerCase):
@@ -48,7 +48,7 @@ class Container(ContainerCase):
             self.assertEqual(server.stderr().count('no effect'), 1)
             self.assertIn('KAFKA_HEAP_OPTS, KAFKA_NUM_IO_THREADS.', server.stderr())
 
-            self.assertIn('+{broker_id}', ripariumctl('broker', 'add', 'a', '-d', server.ready['data_dir'], code=1))
+            self.assertIn('+{broker_id}', ripariumctl('broker', 'create', 'a', '-d', server.ready['data_dir'], code=1))
             self.assertRaises(ConnectionRefusedError, socket.create_connection, (CONTAINER, 9099))
 
         with self.container(**variables) as server:
@@ -92,7 +92,7 @@ class Container(ContainerCase):
     def test_produce_reaches_the_new_leader_after_an_az_is_cut(self):
         with self.container('--preset', 'ha') as server:
             server.ctl('topic', 'create', 'orders:3')
-            server.ctl('az', 'cut', 'a')
+            server.ctl('fault', 'az', 'cut', 'a')
             run_cli('produce', 'orders', '-b', ','.join(f'{CONTAINER}:2020{broker}' for broker in (2, 1, 3)), stdin='1\n2\n3\n')
 
     def test_variables_do_not_drop_the_settings_of_a_cluster_file(self):
@@ -165,38 +165,38 @@ class Container(ContainerCase):
                 kafka.meta.events.register('before-sign', lambda request, host=host, **_: request.headers.add_header('Host', host))
                 self.assertIn(first, kafka.get_bootstrap_brokers(ClusterArn=server.ready['aws']['cluster_arn'])['BootstrapBrokerStringSaslIam'])
 
-            self.assertIn('rejected the token', ripariumctl('attach', CONTAINER, env={**os.environ, 'RIPARIUM_TOKEN': TOKEN + '!'}, code=1))
+            self.assertIn('rejected the token', ripariumctl('cluster', 'attach', CONTAINER, env={**os.environ, 'RIPARIUM_TOKEN': TOKEN + '!'}, code=1))
             environment = {**os.environ, 'RIPARIUM_TOKEN': TOKEN}
 
             for _ in range(200):  # Idle strangers keep nobody out.
                 self.enterContext(socket.create_connection((CONTAINER, 9099)))
-            run_cli('attach', CONTAINER, '--', 'sh', '-c', f'"{CTL}" topic create orders:1 && exit 7', env=environment, code=7)
+            run_cli('cluster', 'attach', CONTAINER, '--', 'sh', '-c', f'"{CTL}" topic create orders:1 && exit 7', env=environment, code=7)
 
             attached = self.enterContext(Attachment(CONTAINER, environment=environment))
             folder = pathlib.Path(attached.ready['data_dir']).resolve()
 
-            settings = ripariumctl('attach', CONTAINER, '--', CTL, 'client-config', env=environment)
+            settings = ripariumctl('cluster', 'attach', CONTAINER, '--', CTL, 'client', 'config', env=environment)
             self.assertRegex(settings, '(?s)servers=localhost:10201,.*//localhost:8081')
 
-            run_cli('user', 'add', 'ann', '--password-stdin', stdin='secret\n')
+            run_cli('user', 'create', 'ann', '--password-stdin', stdin='secret\n')
             login = {'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'ann', 'sasl.password': 'secret',
                      'ssl.ca.location': str(folder / 'security/trusted.pem'), 'ssl.endpoint.identification.algorithm': 'https'}
             self.assertIsNone(aws.round_trip(f'{CONTAINER}:20601', 'orders', **login))
 
             run_cli('produce', 'orders', stdin='x' * 500_000)
-            run_cli('broker', 'kill', '2')
+            run_cli('fault', 'broker', 'kill', '2')
             self.assertRaises(ConnectionRefusedError, socket.create_connection, (CONTAINER, 20202))
 
             self.assertFalse((folder / 'security/ca.key').exists())
             self.assertIn('docker exec', ripariumctl('certificate', 'list', code=1))
             self.assertEqual(json.loads(ripariumctl('status', '-o', 'json'))['cluster']['data_dir'], str(folder))
             internal = json.loads(ripariumctl('status', '-o', 'json'))['cluster']['bootstrap']
-            with as_helper('function'), socket.create_connection(first_address(internal), 30) as helper:
+            with as_helper('aws', 'function'), socket.create_connection(first_address(internal), 30) as helper:
                 self.assertEqual(helper.recv(1), b'')
 
         with self.container(*options, RIPARIUM_TOKEN=TOKEN):
             self.assertIn('x' * 500_000, ripariumctl('consume', 'orders'))
-            self.assertIn('its own ports', run_cli('broker', 'add', 'd', '--new-az').stderr)
+            self.assertIn('its own ports', run_cli('broker', 'create', 'd', '--new-az').stderr)
             self.assertIn('localhost:10204', ripariumctl('status'))
 
             self.assertEqual((attached.stop(), folder.exists()), (0, False))
@@ -209,7 +209,7 @@ class Container(ContainerCase):
         program.write_bytes(pathlib.Path(CTL).read_bytes().replace(f'{version}\0'.encode(), f'{other}\0'.encode()))
         program.chmod(0o700)
         with self.container(RIPARIUM_TOKEN=TOKEN):
-            done = subprocess.run([program, 'attach', CONTAINER, '--', 'true'], env={**os.environ, 'RIPARIUM_TOKEN': TOKEN},
+            done = subprocess.run([program, 'cluster', 'attach', CONTAINER, '--', 'true'], env={**os.environ, 'RIPARIUM_TOKEN': TOKEN},
                                   capture_output=True, text=True, timeout=60, check=False)
         self.assertRegex(done.stderr, f'runs Riparium {version} .* this is {other} .*Use the same version')
         self.assertEqual(done.returncode, 1)
@@ -225,7 +225,7 @@ class Container(ContainerCase):
                 received.extend(client.recv(100))
         impostor = threading.Thread(target=impersonate, daemon=True)
         impostor.start()
-        run_cli('attach', '127.0.0.1', env={**os.environ, 'RIPARIUM_TOKEN': TOKEN}, code=1)
+        run_cli('cluster', 'attach', '127.0.0.1', env={**os.environ, 'RIPARIUM_TOKEN': TOKEN}, code=1)
         impostor.join()
         self.assertEqual(received, [])
 
@@ -242,7 +242,7 @@ class CustomAdvertisedListeners(unittest.TestCase):
 
         run_cli('approval', 'grant', file, '--yes')
         with Server(str(file)) as server:
-            server.ctl('broker', 'add', 'a')
+            server.ctl('broker', 'create', 'a')
             until(lambda: advertised(server.bootstrap) == [f'127.0.0.9:900{broker}' for broker in (1, 2, 3, 4)], 'the new broker')
 
             trust = ssl.create_default_context(cafile=server.ready['ca'])

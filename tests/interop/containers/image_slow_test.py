@@ -128,7 +128,7 @@ class Container(Case):
         for folder in '', '/opt/kafka/bin/', '/opt/bitnami/kafka/bin/', '/kafka/bin/', '/usr/bin/':
             for name in 'kafka-cluster', 'kafka-cluster.sh':
                 self.assertIn('Cluster ID: ', podman('exec', kafka, folder + name, 'cluster-id', '-b', 'localhost:9092'))
-        self.assertIn("'ripariumctl workload'", podman('exec', kafka, 'kafka-producer-perf-test', code=1))
+        self.assertIn("'ripariumctl workload run'", podman('exec', kafka, 'kafka-producer-perf-test', code=1))
 
 
 class Testcontainers(Case):
@@ -166,7 +166,7 @@ class ThreeAzs(Case):
         ca.write_text(podman('exec', kafka, 'cat', ready_line(kafka)['ca']))
 
         ctl_in(kafka, 'topic', 'create', *listeners, '-p', 3, '-r', 3)
-        ctl_in(kafka, 'user', 'add', 'alice', '--password-stdin', input='alice-secret')
+        ctl_in(kafka, 'user', 'create', 'alice', '--password-stdin', input='alice-secret')
 
         environment = {**registries.python_environment(registries.toolchain('aws')), 'AWS_ACCESS_KEY_ID': 'riparium',
                        'AWS_SECRET_ACCESS_KEY': TOKEN, 'AWS_DEFAULT_REGION': 'us-east-1'}
@@ -194,7 +194,7 @@ class ThreeAzs(Case):
         kafka = start(f'--env=RIPARIUM_TOKEN={TOKEN}', '--publish=9099:9099', '--publish=10201-10203:10201-10203', IMAGE, RUN, '--preset', 'ha')
 
         def kill_broker(broker, token, code):
-            return ripariumctl('attach', 'localhost:9099', '--', CTL, 'broker', 'kill', broker, env={**os.environ, 'RIPARIUM_TOKEN': token}, code=code)
+            return ripariumctl('cluster', 'attach', 'localhost:9099', '--', CTL, 'fault', 'broker', 'kill', broker, env={**os.environ, 'RIPARIUM_TOKEN': token}, code=code)
 
         self.assertIn('RIPARIUM_TOKEN', kill_broker(3, 'not-the-token-of-this-test', 1))
         kill_broker(2, TOKEN, 0)

@@ -61,10 +61,10 @@ class Behaviour(KafkaToolsCase):
         self.assertIn('MESSAGE_TOO_LARGE', self.tool('console-producer --topic small', stdin='x' * 200, code=1))
 
     def test_a_tool_waits_for_the_broker(self):
-        self.server.ctl('broker', 'stop', '1')
+        self.server.ctl('fault', 'broker', 'stop', '1')
         ready = self.spawn(*self.words('ready 1 600'))
         self.assertIn('Waiting for the cluster', ready.stderr.readline())
-        self.server.ctl('broker', 'start', '1')
+        self.server.ctl('fault', 'broker', 'start', '1')
         self.assertEqual(ready.wait(), 0)
         self.assertIn('TimeoutException', self.tool('ready 2 0', code=1))
 
@@ -103,7 +103,7 @@ class Behaviour(KafkaToolsCase):
                 'configs --describe --entity-type users --client c --entity-name u': 'cannot be combined',
                 'configs --describe --broker 9': 'Broker 9 is not available',
                 'cluster unregister': 'unregister',
-                'producer-perf-test': "'ripariumctl workload'"}.items():
+                'producer-perf-test': "'ripariumctl workload run'"}.items():
             with self.subTest(line):
                 self.assertRegex(self.tool(line, code=1), expected)
 

@@ -39,14 +39,14 @@ class Msk(ctl_case.ContextTest):
                                               AWS_ENDPOINT_URL=cls.account.endpoint))
 
     def add(self, name, options=''):
-        self.ctl(f'context add {name} --msk-cluster orders -X ssl.ca.location={self.account.ca_file} {options}')
+        self.ctl(f'context create {name} --msk-cluster orders -X ssl.ca.location={self.account.ca_file} {options}')
 
     def test_discover_lists_the_cluster_or_names_the_missing_permission(self):
         [cluster] = self.json('context discover --profile alice')
         self.assertEqual((cluster['name'], cluster['state'], cluster['listeners']), ('orders', 'ACTIVE', {'iam': self.brokers}))
         self.assertEqual(self.json('context discover --profile alice --region eu-west-1'), [])
         self.assertIn('allows kafka:ListClustersV2', self.ctl('context discover --profile bob', code=1).stderr)
-        self.assertIn('one of: iam', self.ctl('context add x --msk-cluster orders --profile alice --listener tls', code=1).stderr)
+        self.assertIn('one of: iam', self.ctl('context create x --msk-cluster orders --profile alice --listener tls', code=1).stderr)
 
     def test_keys_a_credential_process_and_an_assumed_role_log_in(self):
         for profile in ('alice', 'process', 'role'):

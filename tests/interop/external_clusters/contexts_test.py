@@ -15,39 +15,39 @@ PASSWORD = 'pa"ss word'
 
 class WithoutCluster(ContextTest):
     def test_a_context_is_added_changed_completed_and_removed_and_its_secret_is_never_shown(self):
-        self.ctl('context add a -b h:1 -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN --username bob --password-stdin',
+        self.ctl('context create a -b h:1 -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN --username bob --password-stdin',
                  stdin=PASSWORD)
         self.ctl('context set a --read-write --production --socks-proxy localhost:1080 --prometheus-port 11001')
         self.ctl('context use a')
 
-        shown = self.json('context show')
+        shown = self.json('context describe')
         self.assertEqual([shown[key] for key in ('current', 'read_only', 'production', 'socks_proxy', 'prometheus_ports')],
                          [True, False, True, 'localhost:1080', [11001]])
         self.assertEqual(shown['properties']['sasl.password'], '(hidden)')
         self.assertEqual(self.json('context ls'), [shown])
-        self.assertNotIn('ss word', self.ctl('context show a').stdout + self.ctl('context ls').stdout)
+        self.assertNotIn('ss word', self.ctl('context describe a').stdout + self.ctl('context ls').stdout)
 
         for line in ('context use', 'topic ls --context', '--context'):
             self.assertEqual(self.ctl(f'__complete {line}', '').stdout.split()[:3], ['a', 'h:1', 'local'])
 
         self.ctl('context rm a')
         self.assertEqual(self.json('context ls'), [])
-        self.assertIn('no current one', self.ctl('context show', code=2).stderr)
+        self.assertIn('no current one', self.ctl('context describe', code=2).stderr)
 
     def test_mistakes_are_explained_and_save_nothing(self):
-        self.ctl('context add a -b h:1')
+        self.ctl('context create a -b h:1')
         no_servers = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'client.properties')
         no_servers.write_text('security.protocol=SSL\n')
 
         for line, code, message in (
-                ('context add a -b h:2', 1, 'already exists'), ('context add local -b h:1', 2, 'reserved'),
-                ('context add b', 2, 'requires --bootstrap-server'), ('context add b -b h:x', 2, 'HOST:PORT'),
-                ('context add b -b h:1 -X security.protocol=TLS', 1, 'security.protocol'), ('context add b -b h:1 -X x', 2, 'PROPERTY=VALUE'),
-                ('context add b -b h:1 --username bob', 2, '--password-stdin'), ('context use b', 2, 'The contexts are: a'),
-                ('context add b -b h:1 --secret sasl.password=x', 2, 'only the name'),
+                ('context create a -b h:2', 1, 'already exists'), ('context create local -b h:1', 2, 'reserved'),
+                ('context create b', 2, 'requires --bootstrap-server'), ('context create b -b h:x', 2, 'HOST:PORT'),
+                ('context create b -b h:1 -X security.protocol=TLS', 1, 'security.protocol'), ('context create b -b h:1 -X x', 2, 'PROPERTY=VALUE'),
+                ('context create b -b h:1 --username bob', 2, '--password-stdin'), ('context use b', 2, 'The contexts are: a'),
+                ('context create b -b h:1 --secret sasl.password=x', 2, 'only the name'),
                 ('topic ls --context a -b h:1', 2, 'cannot be used together'), ('topic ls --context a -d x', 2, 'cannot be used together'),
                 ('topic ls --context a -X bootstrap.servers=h:2', 2, 'cannot be used together'), ('topic ls -X a=b', 2, 'require --bootstrap'),
-                (f'topic ls --command-config {no_servers}', 2, 'servers are missing'), ('broker kill 1 --context a', 2, 'only on a local cluster')):
+                (f'topic ls --command-config {no_servers}', 2, 'servers are missing'), ('fault broker kill 1 --context a', 2, 'only on a local cluster')):
             self.assertIn(message, self.ctl(line, code=code).stderr, line)
         self.assertEqual([context['name'] for context in self.json('context ls')], ['a'])
 
@@ -55,13 +55,13 @@ class WithoutCluster(ContextTest):
         iam, warning = '-X security.protocol=SASL_SSL -X sasl.mechanism=AWS_MSK_IAM -X aws.region=us-east-1', 'not an Amazon MSK address'
         for index, (host, warns) in enumerate((('127.0.0.1.example.com', True), ('ec2-1-2-3-4.compute-1.amazonaws.com', True),
                                                ('b-1.a.c2.kafka.us-east-1.amazonaws.com', False), ('127.10.1.1', False))):
-            self.assertEqual(warning in self.ctl(f'context add c{index} -b {host}:9098 {iam}').stderr, warns, host)
+            self.assertEqual(warning in self.ctl(f'context create c{index} -b {host}:9098 {iam}').stderr, warns, host)
         self.assertIn(warning, self.ctl('context test c0 --socks-proxy 127.0.0.1:1', code=1).stdout)
 
     def test_an_error_does_not_pass_control_characters_of_a_file_to_the_terminal(self):
         hostile = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'client.properties')
         hostile.write_text('security.protocol=\\u001b]0;x\\u0007\n')
-        self.assertIn('security.protocol ?]0;X?', self.ctl(f'context add a -b h:1 --command-config {hostile}', code=1).stderr)
+        self.assertIn('security.protocol ?]0;X?', self.ctl(f'context create a -b h:1 --command-config {hostile}', code=1).stderr)
 
 
 class ReplacedCluster(ContextTest):
@@ -69,11 +69,11 @@ class ReplacedCluster(ContextTest):
         old, new = self.enterContext(Folder()), self.enterContext(Folder())
 
         with Server('--data-dir', old, '--preset', 'ha'):
-            self.ctl('context add moved -b localhost:9092')
+            self.ctl('context create moved -b localhost:9092')
             self.topics('--context moved')
             self.assertIn('nothing was changed', self.ctl('context set moved --accept-cluster-id', code=1).stderr)
 
-            events = self.enterContext(subprocess.Popen([CTL, 'events', '--follow', '--context', 'moved'], stdout=subprocess.PIPE, text=True))
+            events = self.enterContext(subprocess.Popen([CTL, 'cluster', 'events', '--follow', '--context', 'moved'], stdout=subprocess.PIPE, text=True))
             self.addCleanup(events.kill)
 
             watchdog = threading.Timer(60, events.kill)
@@ -81,7 +81,7 @@ class ReplacedCluster(ContextTest):
             self.addCleanup(watchdog.cancel)
             self.assertTrue(events.stdout.readline())
 
-        self.assertIn('must be running', self.ctl(f'compare {old} {old}', code=2).stderr)
+        self.assertIn('must be running', self.ctl(f'cluster compare {old} {old}', code=2).stderr)
 
         with Server('--data-dir', new, '--preset', 'ha'):
             self.ctl(f'cluster use-default-port -d {new}')
@@ -103,13 +103,13 @@ class WithCluster(ContextTest):
         cls.enterClassContext(mock.patch.dict(os.environ, XDG_STATE_HOME=temporary_state_dir()))
         serve(cls, '--preset', 'ha', '--listeners', 'plaintext,tls,scram')
         folder = pathlib.Path(cls.enterClassContext(Folder()))
-        for line in ('topic create seen:1:1', 'user add alice --password-stdin', f'client-config --user alice --password-stdin --out {folder}',
-                     f'client-config --user alice --password-stdin --for kcat --out {folder}'):
+        for line in ('topic create seen:1:1', 'user create alice --password-stdin', f'client-config --user alice --password-stdin --out {folder}',
+                     f'client config --user alice --password-stdin --for kcat --out {folder}'):
             subprocess.run([CTL, *line.split()], input=PASSWORD.encode(), capture_output=True, check=True, timeout=60)
         cls.java, cls.kcat, cls.ca = folder / 'client.properties', folder / 'kcat.conf', folder / 'ca.pem'
 
     def add(self, options=''):
-        self.ctl(f'context add remote --command-config {self.java} {options}')
+        self.ctl(f'context create remote --command-config {self.java} {options}')
 
     def test_java_and_kcat_files_and_single_properties_connect(self):
         tls = self.server.bootstrap.replace(':9092', ':9094')
@@ -128,7 +128,7 @@ class WithCluster(ContextTest):
 
     def test_a_context_is_read_only_until_that_is_changed(self):
         self.add()
-        for line in ('topic create refused', 'topic rm seen', 'produce seen', 'consume seen -g readers', 'workload seen', 'elect-leaders',
+        for line in ('topic create refused', 'topic rm seen', 'produce seen', 'consume seen -g readers', 'workload run seen', 'topic elect-leaders',
                      'config set topic seen retention.ms=1', 'quota set --user bob producer_byte_rate=1'):
             self.assertIn('context set remote --read-write', self.ctl(f'{line} --context remote', code=1, stdin='refused\n').stderr, line)
         self.assertNotIn('refused', self.ctl('consume seen --context remote').stdout + self.ctl('topic ls').stdout)
@@ -152,7 +152,7 @@ class WithCluster(ContextTest):
 
     def test_production_requires_the_name_for_every_deletion(self):
         self.add('--read-write --production')
-        for line in ('topic create one two', 'group reset billing -t one --to-latest', 'user add bob', 'quota set --user bob producer_byte_rate=1',
+        for line in ('topic create one two', 'group reset billing -t one --to-latest', 'user create bob', 'quota set --user bob producer_byte_rate=1',
                      'acl allow --principal bob --operation read -g other'):
             self.ctl(line)
 
@@ -204,7 +204,7 @@ class WithCluster(ContextTest):
                 ('user password alice', '1 user', 'alice'),
                 ('produce live --key a --tombstone', '1 record', 'live'),
                 ('workload live --consumers 0 --duration 1s', '1 load generator', 'live'),
-                ('elect-leaders --unclean', 'every offline partition', 'remote'),
+                ('topic elect-leaders --unclean', 'every offline partition', 'remote'),
                 (f'apply -f {file} -y', '2 changes', 'remote')):
             error = self.ctl(f'{line} --context remote', code=1).stderr
             self.assertIn(count, error)
@@ -233,7 +233,7 @@ class WithCluster(ContextTest):
 
         self.assertRegex(self.ctl('topic create announced').stderr, r'^Context: remote \(.*\)\nCreated')
         self.assertEqual(self.ctl('topic ls').stderr, '')
-        self.assertIn('context use local', self.ctl('broker kill 1', code=2).stderr)
+        self.assertIn('context use local', self.ctl('fault broker kill 1', code=2).stderr)
         for options in (f'-d {self.data_dir}', '--context local'):
             self.assertNotIn('external', self.json(f'status {options}'))
 
@@ -252,7 +252,7 @@ class WithCluster(ContextTest):
         status = self.json('status --context remote')
         self.assertEqual([broker['az'] for broker in status['brokers']], ['a', 'b', 'c'])
         self.assertIn('age_ms', status['external']['data'][0])
-        self.assertIn('--follow', self.ctl('events --context remote', code=2).stderr)
+        self.assertIn('--follow', self.ctl('cluster events --context remote', code=2).stderr)
 
     def test_reassign_waits_for_completion(self):
         self.add('--read-write')
@@ -262,7 +262,7 @@ class WithCluster(ContextTest):
 
     def test_workload_uses_the_settings_of_a_java_file(self):
         self.ctl('topic create loaded')
-        done = self.ctl(f'workload loaded --command-config {self.java} --consumers 0 --duration 1s -o json')
+        done = self.ctl(f'workload run loaded --command-config {self.java} --consumers 0 --duration 1s -o json')
         self.assertGreater(json.loads(done.stdout.splitlines()[-1])['written'], 0)
 
 

@@ -95,14 +95,14 @@ class CopyUnderFaults(unittest.TestCase):
 
         for folder, share in zip(folders, (0.1, 0.25)):
             await_share(share)
-            ctl_output(folder, 'broker', 'kill', 2)
+            ctl_output(folder, 'fault', 'broker', 'kill', 2)
         await_share(0.4)
         copy.kill()
         copy = start()
         await_share(0.55)
         copy.kill()
         for folder in folders:  # The brokers catch up and take over partitions during the last run.
-            ctl_output(folder, 'broker', 'start', 2)
+            ctl_output(folder, 'fault', 'broker', 'start', 2)
         copy = self.enterContext(Copy(*folders, *arguments))
         summary = copy.finish(timeout=TIMEOUT)
         self.assertEqual((summary['resumed'], summary['groups'], summary['topics'][0]['verification']), (True, len(positions), 'matches'))

@@ -204,7 +204,7 @@ class CopyTest(unittest.TestCase):
     def test_a_running_copy_fails_when_its_target_becomes_read_only(self):
         topic = clients.create_topic(self.source, 'locked')
         self.write(self.source, topic, [b'1'])
-        subprocess.run([CTL, 'context', 'add', 'prod', '-b', self.target.bootstrap, '--read-write'], check=True, capture_output=True)
+        subprocess.run([CTL, 'context', 'create', 'prod', '-b', self.target.bootstrap, '--read-write'], check=True, capture_output=True)
         copy = self.enterContext(Copy(self.folders[0], 'prod', '--topic', topic, '--follow'))
         self.await_records(topic, 1)
         subprocess.run([CTL, 'context', 'set', 'prod', '--read-only'], check=True, capture_output=True)
@@ -449,11 +449,11 @@ class CopyTest(unittest.TestCase):
         self.write(source, clients.create_topic(source, 'slow'), [os.urandom(500_000) for _ in range(20)])
         ctl_output(data, 'quota', 'set', '--client-id', '', 'consumer_byte_rate=10000')
 
-        command = [CTL, 'clone', '--from', data, f'{folder}/twin', '--records', '20']
+        command = [CTL, 'cluster', 'clone', '--from', data, f'{folder}/twin', '--records', '20']
         clone = self.enterContext(subprocess.Popen(command, stderr=subprocess.PIPE, text=True))
         self.addCleanup(clone.kill)
         self.assertTrue(any(line.startswith('Copying') for line in clone.stderr))
-        ctl_output(data, 'broker', 'kill', '1')
+        ctl_output(data, 'fault', 'broker', 'kill', '1')
         self.assertTrue(any(line.startswith('Retrying') for line in clone.stderr))
 
         clone.send_signal(signal.SIGINT)
@@ -480,7 +480,7 @@ class CopyTest(unittest.TestCase):
         with Server('--preset', 'single', '--schema-registry', '--data-dir', f'{folder}/source') as source:
             for line in ('topic create users:1', f'schema register users-value {schema}', 'produce users --value-subject users-value'):
                 run_cli(*line.split(), '-d', source.ready['data_dir'], stdin='{"name": "Ann", "city": "Hue"}')
-            run_cli('clone', '--from', source.ready['data_dir'], clone, '--records', 10, '--mask', 'name')
+            run_cli('cluster', 'clone', '--from', source.ready['data_dir'], clone, '--records', 10, '--mask', 'name')
 
         with Server(clone) as cloned:
             self.assertRegex(run_cli('consume', 'users', '-d', cloned.ready['data_dir']).stdout, r'^{"name":"[0-9a-f]{32}","city":"Hue"}$')
@@ -505,7 +505,7 @@ class CopyTest(unittest.TestCase):
         for principal, *resource in ('ANONYMOUS', '*'), ('team', 'narrow-', '--prefixed'):
             acl = ('--principal', principal, '--operation', 'all', '--topic', *resource)
             ctl_output(self.folders[0], 'acl', 'allow', *acl)
-            self.addCleanup(ctl_output, self.folders[0], 'acl', 'remove', '--yes', *acl)
+            self.addCleanup(ctl_output, self.folders[0], 'acl', 'delete', '--yes', *acl)
         before = ctl_output(self.folders[1], 'acl', 'list', '-o', 'json')
         self.assertRegex(' '.join(sorted(self.copy(topic, '--acls')['warnings'])), "prefixed ACLs on topic 'narrow-'.*wildcard ACLs on topic")
         added = [acl for acl in json.loads(ctl_output(self.folders[1], 'acl', 'list', '-o', 'json')) if acl not in json.loads(before)]

@@ -32,7 +32,7 @@ class AgreesWithKafka:
     def setUpClass(cls):
         cls.enterClassContext(mock.patch.dict(os.environ, XDG_CONFIG_HOME=temporary_state_dir(), XDG_STATE_HOME=temporary_state_dir()))
         cls.cluster = cls.enterClassContext(apache_cluster.ApacheCluster(cls.version, settings={'auto.leader.rebalance.enable': 'false'}))
-        subprocess.run([CTL, 'context', 'add', 'kafka', '--command-config', cls.cluster.client_file('scram'), '--read-write'], check=True)
+        subprocess.run([CTL, 'context', 'create', 'kafka', '--command-config', cls.cluster.client_file('scram'), '--read-write'], check=True)
         cls.tool('TopicCommand', '--create --topic orders --partitions 4 --config retention.ms=86400000 --config min.insync.replicas=2')
         producer = clients.confluent_kafka.Producer({'bootstrap.servers': cls.cluster.bootstrap(), 'enable.idempotence': True})
         for number in range(1000):
@@ -122,7 +122,7 @@ class AgreesWithKafka:
 
         file.write_text(self.remote('dump'))
         self.assertNotIn('bob-secret', file.read_text())
-        self.ctl(f'compare kafka {file}')
+        self.ctl(f'cluster compare kafka {file}')
 
     def test_many_groups_are_listed_and_deleted(self):
         groups = [f'many-{number}' for number in range(8)]
@@ -185,7 +185,7 @@ class AgreesWithKafka:
 
     def test_z_a_killed_broker_is_reported_within_five_seconds_and_blocks_nothing(self):
         """Runs last, because it leaves the cluster without that broker."""
-        follower = self.enterContext(subprocess.Popen([CTL, 'events', '--follow', '--context', 'kafka'], stdout=subprocess.PIPE,
+        follower = self.enterContext(subprocess.Popen([CTL, 'cluster', 'events', '--follow', '--context', 'kafka'], stdout=subprocess.PIPE,
                                                       preexec_fn=die_with_parent))
         self.addCleanup(follower.kill)
 

@@ -40,18 +40,18 @@ class ExternalMonitoring(unittest.TestCase):
         return [json.loads(line) for line in self.ctl(*args, '-o', 'json').splitlines()]
 
     def test_top_estimates_rates_and_leaves_out_what_is_unknown(self):
-        page = self.ctl('top', '-b', self.server.bootstrap)
+        page = self.ctl('metrics', 'top', '-b', self.server.bootstrap)
         bytes_in, records_in, bytes_out = next(line.split()[1:4] for line in page.splitlines() if line.startswith('orders '))
         self.assertGreater(float(bytes_in), 0, page)
         self.assertTrue(RATE / 4 < float(records_in) < RATE * 4, page)
         self.assertEqual(bytes_out, '-')
         self.assertIn('riparium-readers', page)
         self.assertIn("need the brokers' Prometheus ports", page)
-        self.assertIn('context add', self.ctl('alarm', 'list', '-b', self.server.bootstrap, code=1))
+        self.assertIn('context create', self.ctl('alarm', 'list', '-b', self.server.bootstrap, code=1))
 
     def test_prometheus_ports_add_metrics_although_another_port_never_responds(self):
         silent = self.enterContext(socket.create_server(('', 0))).getsockname()[1]
-        self.ctl('context', 'add', 'scraped', '-b', self.server.bootstrap,
+        self.ctl('context', 'create', 'scraped', '-b', self.server.bootstrap,
                  *(word for port in (silent, 11001, 11002) for word in ('--prometheus-port', str(port))))
         points = self.json_lines('metrics', '--context', 'scraped', 'BytesOutPerSec', 'CpuIdle', 'ConnectionCount')
         for metric in 'BytesOutPerSec', 'CpuIdle', 'ConnectionCount':
@@ -61,12 +61,12 @@ class ExternalMonitoring(unittest.TestCase):
 
     def test_one_of_two_processes_runs_an_alarms_command_and_the_other_takes_over(self):
         context = '--context', 'shared'
-        self.ctl('context', 'add', 'shared', '-b', self.server.bootstrap)
+        self.ctl('context', 'create', 'shared', '-b', self.server.bootstrap)
         calls = self.home / 'calls'
         calls.touch()
 
         def add_alarm(name):
-            self.ctl('alarm', 'add', name, *context, '--metric', 'GlobalTopicCount', '--above', '0', '--period', '1s',
+            self.ctl('alarm', 'create', name, *context, '--metric', 'GlobalTopicCount', '--above', '0', '--period', '1s',
                      '--command', f'echo {name} $PPID >> {calls}')
             until(lambda: name in calls.read_text(), f'the command of {name} runs')
 
@@ -80,12 +80,12 @@ class ExternalMonitoring(unittest.TestCase):
 
     def test_an_outage_fires_an_alarm_and_ends_none_on_a_local_and_an_external_cluster(self):
         server = self.enterContext(Server('--preset', 'single'))
-        self.ctl('context', 'add', 'outage', '-b', server.bootstrap)
+        self.ctl('context', 'create', 'outage', '-b', server.bootstrap)
         targets = ('--context', 'outage'), ('-d', server.ready['data_dir'])
         conditions = {'firing': ('--at-least', '0'), 'quiet': ('--below', '0'), 'strict': ('--below', '0', '--treat-missing-data', 'breaching')}
         for target in targets:
             for name, condition in conditions.items():
-                self.ctl('alarm', 'add', name, *target, '--metric', 'LeaderCount', '--period', '1s', *condition)
+                self.ctl('alarm', 'create', name, *target, '--metric', 'LeaderCount', '--period', '1s', *condition)
         self.start(self.addCleanup, 'metrics', *targets[0], 'ActiveBrokerCount', '--follow')
 
         def states(target):
@@ -96,14 +96,14 @@ class ExternalMonitoring(unittest.TestCase):
             until_equal(lambda: [states(target) for target in targets], [list(expected)] * 2)
 
         await_states('OK', 'ALARM', 'OK', 'OK')
-        server.ctl('broker', 'kill', '1')
+        server.ctl('fault', 'broker', 'kill', '1')
         await_states('ALARM', 'ALARM', 'INSUFFICIENT_DATA', 'ALARM')
-        server.ctl('broker', 'start', '1')
+        server.ctl('fault', 'broker', 'start', '1')
         await_states('OK', 'ALARM', 'OK', 'OK')
 
     def test_the_list_shows_an_unreachable_cluster_that_no_program_watches(self):
         for name, address, state in ('alive', self.server.bootstrap, 'INSUFFICIENT_DATA'), ('dead', '127.0.0.1:1', 'ALARM'):
-            self.ctl('context', 'add', name, '-b', address)
+            self.ctl('context', 'create', name, '-b', address)
             self.assertRegex(self.ctl('alarm', 'list', '--context', name), f'cluster-unreachable +{state} ')
 
 

@@ -32,18 +32,18 @@ NO_REGISTRY, NO_CONNECT, NO_SQL = (1, 'no running schema registry'), (1, 'no Kaf
 EXPECTED = {
     'status': (0, r'(?s)1 topic.*Cannot read log sizes: .*Describe on the cluster'),
     'events': (2, 'Pass --follow'),
-    'top --once': (0, 'shared'),
+    'metrics top --once': (0, 'shared'),
     'metrics': (0, r'GlobalTopicCount +1'),
     'metrics history GlobalTopicCount': (0, 'TIME'),
-    'alarm add few --metric GlobalTopicCount --below 1': (0, 'few'),
+    'alarm create few --metric GlobalTopicCount --below 1': (0, 'few'),
     'alarm list': (0, 'few'),
-    'alarm remove few': (0, 'few'),
+    'alarm delete few': (0, 'few'),
     'alarm recommended': (0, 'Restored'),
     'context test reader': (0, 'DescribeConfigs on the topics'),
     'dump': (0, r"(?s)name: shared.*SCRAM users cannot be read"),
     'apply -f topics.yaml': (1, 'configs of topic shared cannot be read.*TOPIC_AUTHORIZATION_FAILED'),
     'compare reader topics.yaml': (1, 'configs of 1 of the topics cannot be read'),
-    'clone --from reader clone.yaml --records 5': (0, 'Cloned 1 topic and 1 record'),
+    'cluster clone --from reader clone.yaml --records 5': (0, 'Cloned 1 topic and 1 record'),
     'copy --from reader --to local --topic .* --groups': (0, 'matches: 1 record'),
     'copy --from reader --to local --topic shared --acls': (1, 'CLUSTER_AUTHORIZATION_FAILED'),
     'copy --from local --to reader --topic own': (1, 'TOPIC_AUTHORIZATION_FAILED'),
@@ -78,18 +78,18 @@ EXPECTED = {
     'transaction abort-hanging shared 0': (1, 'no hanging transaction'),
     'acl allow --principal bob --operation read --topic shared': needs('Alter on the cluster'),
     'acl list': needs('Describe on the cluster'),
-    'acl remove --principal reader': needs('Describe on the cluster'),
+    'acl delete --principal reader': needs('Describe on the cluster'),
     'acl test --principal reader --operation read --topic shared': needs('Describe and DescribeConfigs on the cluster'),
     'user list': needs('Describe on the cluster'),  # Kafka 4.3 does not answer a denied request for all users.
-    'user add carol': needs('Describe on the cluster'),
+    'user create carol': needs('Describe on the cluster'),
     'user password bob': needs('Describe on the cluster'),
-    'user remove bob': needs('Alter on the cluster'),
+    'user delete bob': needs('Alter on the cluster'),
     'elect-leaders': needs('Alter on the cluster'),
     'reassign shared 0 1': needs('Alter on the cluster'),
     **{f'reassign {verb}': (1, 'Describe') for verb in ('list', 'cancel')},
     **{f'reassign {verb}': (1, '(?i)no (failed )?plan') for verb in ('pause', 'resume', 'revert', 'dismiss')},
     'reassign plan --balance': (0, 'Cannot read log sizes: .*Describe on the cluster'),
-    'what-if --broker 1': (0, 'Offline: 1 partition'),
+    'cluster what-if --broker 1': (0, 'Offline: 1 partition'),
     'reassign execute -': (1, 'JSON'),
     **{f'schema {line}': NO_REGISTRY for line in ('list', 'get s', 'register s s.avsc', 'delete s', 'config')},
     'schema check s s.avsc': (2, NO_REGISTRY[1]),
@@ -119,7 +119,7 @@ class ReaderOfOneTopic(unittest.TestCase):
         (folder / 's.avsc').write_text('"int"')
         (folder / 'client.properties').write_text(f'bootstrap.servers={HOST}:9096\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n'
                                        'sasl.username=reader\nsasl.password=secret\n')
-        run_cli('context', 'add', 'reader', '--command-config', folder / 'client.properties', '--read-write')
+        run_cli('context', 'create', 'reader', '--command-config', folder / 'client.properties', '--read-write')
         until(lambda: 'shared' in run_cli('topic', 'list', '--context', 'reader').stdout, 'the ACL is in force')
 
         for line, (code, pattern) in EXPECTED.items():

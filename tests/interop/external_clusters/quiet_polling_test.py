@@ -15,7 +15,7 @@ class QuietCluster(ctl_case.ContextTest):
         server = self.enterContext(Server('--preset', 'ha', '--data-dir', folder))
         topics, _ = large_cluster.populate(server.bootstrap, topics=100, groups=1, partitions=10)
         proxy = self.enterContext(large_cluster.CountingProxy())
-        self.ctl(f'context add far -b {server.bootstrap} --socks-proxy {proxy.address}')
+        self.ctl(f'context create far -b {server.bootstrap} --socks-proxy {proxy.address}')
 
         output = pathlib.Path(self.enterContext(Folder()), 'metrics')
         command = [CTL, 'metrics', 'SumOffsetLag', 'InactiveBrokerCount', '--follow', '--context', 'far']
@@ -37,7 +37,7 @@ class QuietCluster(ctl_case.ContextTest):
         self.ctl(f'produce {topics[0]} --partition 0 -d {folder}', stdin='x\n' * 76)
         await_value('SumOffsetLag', 77)
 
-        self.ctl(f'broker freeze 2 -d {folder}')
+        self.ctl(f'fault broker freeze 2 -d {folder}')
         await_value('InactiveBrokerCount', 1)
 
 

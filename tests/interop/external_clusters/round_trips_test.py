@@ -23,7 +23,7 @@ class LargeCluster(ctl_case.CtlTest):
         cls.topics, cls.groups = large_cluster.populate(server.bootstrap, COUNT, COUNT, replicas=cls.replicas)
 
         cls.proxy = cls.enterClassContext(large_cluster.CountingProxy())
-        run_cli('context', 'add', 'far', '-b', server.bootstrap, '--socks-proxy', cls.proxy.address, '--read-write')
+        run_cli('context', 'create', 'far', '-b', server.bootstrap, '--socks-proxy', cls.proxy.address, '--read-write')
 
     def counted(self, line, *arguments, code=0):
         self.proxy.requests.clear()
@@ -63,7 +63,7 @@ class Healthy(LargeCluster):
         self.assertEqual(self.remote('topic delete --yes missing', *names, code=1).stderr.count('Deleted topic'), COUNT)
 
         self.remote('acl allow --principal bob --operation read', *(f'--topic={name}' for name in names))
-        self.remote('acl remove --principal bob --yes')
+        self.remote('acl delete --principal bob --yes')
 
     def test_a_plan_throttles_its_topics_together(self):
         describe_configs, incremental_alter_configs = 32, 44
@@ -89,7 +89,7 @@ class WithADeadBroker(LargeCluster):
     def test_commands_stay_short_and_report_the_offline_partition(self):
         self.remote('topic create solo:3:1')
         self.remote('group reset partial --topic solo --to-earliest --yes')
-        self.ctl(f'broker kill 2 -d {self.folder}')
+        self.ctl(f'fault broker kill 2 -d {self.folder}')
         until(lambda: '1 offline' in self.ctl('topic list --context far').stdout, 'the broker is fenced')
 
         self.assertEqual(self.remote('topic list').stdout.count('1 under-replicated  '), COUNT)

@@ -32,7 +32,7 @@ class AzPartition(unittest.TestCase):
         self.cut_off = self.server.address(1)
 
     def cut(self, verb='cut'):
-        fault_harness.run_ctl(self, self.folder, 'az', verb, 'b')
+        fault_harness.run_ctl(self, self.folder, 'fault', 'az', verb, 'b')
 
     def test_a_new_connection_times_out_without_a_protocol_error(self):
         self.cut()

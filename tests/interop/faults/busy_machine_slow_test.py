@@ -79,7 +79,7 @@ class BusyMachine(unittest.TestCase):
     def test_a_forwarded_request_times_out_with_an_error_code_when_no_controller_returns(self):
         with cluster() as (server, folder), RawConnection(server.bootstrap) as connection:
             for node in '101', '102', '103':  # A survivor could lead for a moment, and refuse the request from its own state.
-                self.assertEqual(ctl(folder, 'controller', 'kill', node)[0], 0)
+                self.assertEqual(ctl(folder, 'fault', 'controller', 'kill', node)[0], 0)
             connection.socket.settimeout(120)
             self.assertEqual(connection.response_fields('DeleteTopics', 3, 'error_code', topic_names=['a', 'b']), [REQUEST_TIMED_OUT] * 2)
             self.assertTrue(connection.responds())

@@ -37,13 +37,13 @@ class BusyMachine(unittest.TestCase):
                 until(lambda: is_overloaded(folder), 'the overload report')
                 self.assertIn('The machine is overloaded', ctl(folder, 'status')[1])
                 self.assertEqual(disruptions(folder), before)
-                self.assertEqual(ctl(folder, 'broker', 'freeze', '2')[0], 0)
+                self.assertEqual(ctl(folder, 'fault', 'broker', 'freeze', '2')[0], 0)
                 until(lambda: status(folder)['brokers'][1]['state'] == 'fenced', 'the fenced broker')
 
     def test_a_forwarded_request_is_retried_at_the_next_controller_which_fences_no_broker(self):
         for fault in 'freeze', 'kill':
             with self.subTest(fault=fault), cluster() as (server, folder), RawConnection(server.bootstrap) as connection:
-                self.assertEqual(ctl(folder, 'controller', fault, str(active_controller(folder)))[0], 0)
+                self.assertEqual(ctl(folder, 'fault', 'controller', fault, str(active_controller(folder)))[0], 0)
                 self.assertEqual(create_topic(connection, 'orders'), 0)
                 self.assertNotIn('fenced', [event.get('state') for event in disruptions(folder)])
 
@@ -51,13 +51,13 @@ class BusyMachine(unittest.TestCase):
         with cluster() as (server, folder), RawConnection(server.bootstrap) as connection, concurrent.futures.ThreadPoolExecutor() as pool:
             followers = [str(node) for node in (101, 102, 103) if node != active_controller(folder)]
             for node in followers:
-                self.assertEqual(ctl(folder, 'controller', 'freeze', node)[0], 0)
+                self.assertEqual(ctl(folder, 'fault', 'controller', 'freeze', node)[0], 0)
 
             response = pool.submit(create_topic, connection, 'orders')
             until(lambda: active_controller(folder) is None, 'the resignation')
 
             for node in followers:
-                self.assertEqual(ctl(folder, 'controller', 'thaw', node)[0], 0)
+                self.assertEqual(ctl(folder, 'fault', 'controller', 'thaw', node)[0], 0)
             # As on Kafka, the retry may find that the first attempt was committed after all. The request is not resent to a
             # controller that is still active when the broker reconnects.
             self.assertIn(response.result(), (0, TOPIC_ALREADY_EXISTS, REQUEST_TIMED_OUT))
@@ -70,18 +70,18 @@ class BusyMachine(unittest.TestCase):
         with cluster(*TLS) as (server, folder), concurrent.futures.ThreadPoolExecutor() as pool:
             self.assertEqual(ctl(folder, 'topic', 'create', 'orders:1:3')[0], 0)
             for az in 'a', 'b':
-                self.assertEqual(ctl(folder, 'link', 'set', az, 'c', '--loss', '100%')[0], 0)
+                self.assertEqual(ctl(folder, 'fault', 'link', 'set', az, 'c', '--loss', '100%')[0], 0)
             until(lambda: status(folder)['brokers_online'] == 2, 'broker 3 is fenced')
 
             roll = pool.submit(ctl, folder, *deny)
             until(lambda: 'waiting until the cluster is healthy' in ctl(folder, 'status')[1], 'the restart waits')
 
-            self.assertEqual(ctl(folder, 'maintenance', 'stop')[0], 0)
+            self.assertEqual(ctl(folder, 'cluster', 'maintenance', 'stop')[0], 0)
             self.assertNotEqual(roll.result()[0], 0)
 
-            self.assertEqual(ctl(folder, 'heal')[0], 0)
+            self.assertEqual(ctl(folder, 'fault', 'heal')[0], 0)
             for step in 'stop', 'start':  # Only broker 1 gets the new setting.
-                self.assertEqual(ctl(folder, 'broker', step, '1')[0], 0)
+                self.assertEqual(ctl(folder, 'fault', 'broker', step, '1')[0], 0)
             self.assertIn('all principals are allowed', ctl(folder, *query)[1])
 
             self.assertEqual(ctl(folder, *deny)[0], 0)
@@ -99,14 +99,14 @@ class AwsOperations(unittest.TestCase):
         online_since = status(folder)['brokers'][0]['state_since_ms']
 
         follower = '102' if active_controller(folder) == 101 else '101'
-        self.assertEqual(ctl(folder, 'controller', 'kill', follower)[0], 0)
+        self.assertEqual(ctl(folder, 'fault', 'controller', 'kill', follower)[0], 0)
 
         self.kafka.reboot_broker(ClusterArn=arn, BrokerIds=['1'])
         self.account.create('other', Provisioned=aws.provisioned())  # This gives the gateway time to reconcile.
         self.assertEqual(self.account.info(arn)['State'], 'REBOOTING_BROKER')
         self.assertEqual(status(folder)['brokers'][0]['state_since_ms'], online_since)
 
-        self.assertEqual(ctl(folder, 'controller', 'start', follower)[0], 0)
+        self.assertEqual(ctl(folder, 'fault', 'controller', 'start', follower)[0], 0)
         self.account.active(arn)
         self.assertGreater(status(folder)['brokers'][0]['state_since_ms'], online_since)
 

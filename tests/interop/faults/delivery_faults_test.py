@@ -25,10 +25,10 @@ class DeliveryFaults(unittest.TestCase):
         return json.loads(self.ctl(line + ' -o json'))
 
     def add_rule(self, options):
-        self.addCleanup(self.ctl, 'fault-rule remove ' + self.ctl('fault-rule add ' + options))
+        self.addCleanup(self.ctl, 'fault rule delete ' + self.ctl('fault rule create ' + options))
 
     def triggered(self):
-        return self.query('fault-rule list')[-1]['triggered']
+        return self.query('fault rule list')[-1]['triggered']
 
     def producer(self, settings=()):
         return confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'log_level': 0, **dict(settings)})
@@ -69,10 +69,10 @@ class DeliveryFaults(unittest.TestCase):
         self.add_rule('--api Fetch --topic plain --drop-response --nth 2')  # The second fetch waits in the broker.
         self.assertEqual((len(self.values('plain')), self.triggered()), (3, 1))
 
-        self.assertIn('only one of', self.ctl('fault-rule add --api Produce --drop-response --close', code=2))
+        self.assertIn('only one of', self.ctl('fault rule create --api Produce --drop-response --close', code=2))
 
     def test_a_handshake_rule_delays_logins_and_reauthentications(self):
-        token = b'\0alice\0' + self.ctl('user add alice').strip().encode()
+        token = b'\0alice\0' + self.ctl('user create alice').strip().encode()
         self.add_rule('--api SaslHandshake --delay 100ms')
 
         address = self.server.ready['listeners']['sasl_plaintext'].split(',')[0].rsplit(':', 1)
@@ -88,9 +88,9 @@ class DeliveryFaults(unittest.TestCase):
 
     def test_bad_records_follow_the_newest_committed_record(self):
         self.ctl('topic create bad:4 -c cleanup.policy=compact')
-        self.assertIn('no committed record', self.ctl('bad-record duplicate bad', code=1))
-        self.assertEqual(self.query('bad-record corrupt bad -p 2'), {'topic': 'bad', 'partition': 2, 'offset': 0})
-        self.ctl('bad-record unknown-schema bad -p 0')
+        self.assertIn('no committed record', self.ctl('fault bad-record duplicate bad', code=1))
+        self.assertEqual(self.query('fault bad-record corrupt bad -p 2'), {'topic': 'bad', 'partition': 2, 'offset': 0})
+        self.ctl('fault bad-record unknown-schema bad -p 0')
 
         producer = self.producer({'transactional.id': 'bad'})
         producer.init_transactions(60)
@@ -100,12 +100,12 @@ class DeliveryFaults(unittest.TestCase):
             end(60)
 
         for kind in ('duplicate', 'corrupt', 'unknown-schema'):
-            self.ctl(f'bad-record {kind} bad')
+            self.ctl(f'fault bad-record {kind} bad')
         self.assertEqual([(each.key(), each.value(), each.headers()) for each in self.read('bad', 1)][2:],
                          [(b'k', b'good', [('h', b'1')]), (b'k', b'\xff' * 3, None), (b'k', b'\0\x7f\xff\xff\xff\0\0', None)])
 
-        self.assertIn('absent', self.ctl('bad-record corrupt absent', code=1))
-        self.ctl('bad-record corrupt bad -p 4', code=1)
+        self.assertIn('absent', self.ctl('fault bad-record corrupt absent', code=1))
+        self.ctl('fault bad-record corrupt bad -p 4', code=1)
 
     def test_clean_compacts_every_replica_and_keeps_tombstones_for_their_retention(self):
         for topic, retention, left in (('brief', 0, []), ('lasting', 3600000, [None])):
@@ -147,41 +147,41 @@ class DeliveryFaults(unittest.TestCase):
     def test_clean_works_under_load_and_skips_a_frozen_broker(self):
         with server.Server('--preset', 'ha') as cluster:
             cluster.ctl('topic', 'create', 'busy:3', '-c', 'cleanup.policy=compact')
-            cluster.ctl('load-generator', 'produce', 'busy', '--rate', 5000, '--keys', 10)
+            cluster.ctl('workload', 'produce', 'busy', '--rate', 5000, '--keys', 10)
             until(lambda: json.loads(cluster.ctl('topic', 'clean', '-o', 'json'))[0]['compacted_records'], 'a compaction')
 
             cluster.ctl('topic', 'create', 'single:3:1')
-            cluster.ctl('broker', 'freeze', 2)
+            cluster.ctl('fault', 'broker', 'freeze', 2)
 
             clean = ['topic', 'clean', '-d', cluster.ready['data_dir']]
             self.assertIn('was not cleaned', server.ripariumctl(*clean, 'single', code=1))
             until(lambda: server.run_cli(*clean, 'busy', code=None).returncode == 0, 'the other brokers lead')
-            cluster.ctl('heal')
+            cluster.ctl('fault', 'heal')
 
     def test_load_generators_are_started_listed_and_controlled(self):
         def generator(name):
-            return next(each for each in self.query('load-generator list') if each['name'] == name)
+            return next(each for each in self.query('workload list') if each['name'] == name)
 
         self.ctl('topic create load:4')
-        self.ctl('load-generator produce load --name shop --acks 1 --size 64 --keys 3 --rate 50 --timeout 30s -z lz4')
-        self.ctl('load-generator consume load --count 2 --group billing')
+        self.ctl('workload produce load --name shop --acks 1 --size 64 --keys 3 --rate 50 --timeout 30s -z lz4')
+        self.ctl('workload consume load --count 2 --group billing')
 
         self.assertEqual(generator('shop')['plan'], {'topic': 'load', 'rate': 50, 'size': 64, 'keys': 3, 'acks': 1, 'compression': 'lz4',
                                                      'delivery': 'plain', 'timeout_ms': 30000, 'template': '', 'value_subject': ''})
         until(lambda: generator('shop')['acknowledged'], 'an acknowledged record')
         until_equal(lambda: generator('consumer-2')['partitions'], 2)
 
-        self.assertIn('Stop it first', self.ctl('load-generator remove shop', code=1))
+        self.assertIn('Stop it first', self.ctl('workload delete shop', code=1))
         for action, state in (('pause', 'paused'), ('resume', 'running'), ('kill', 'killed'), ('start', 'running')):
-            self.ctl(f'load-generator {action} shop')
+            self.ctl(f'workload {action} shop')
             until_equal(lambda: generator('shop')['state'], state)
 
         for name in ('shop', 'consumer-1', 'consumer-2'):
-            self.ctl('load-generator stop ' + name)
-            self.ctl('load-generator remove ' + name)
+            self.ctl('workload stop ' + name)
+            self.ctl('workload delete ' + name)
 
-        self.assertIn('no load generator shop', self.ctl('load-generator stop shop', code=1))
-        self.assertIn('--acks all', self.ctl('load-generator produce load --acks 1 --delivery idempotent', code=2))
+        self.assertIn('no load generator shop', self.ctl('workload stop shop', code=1))
+        self.assertIn('--acks all', self.ctl('workload produce load --acks 1 --delivery idempotent', code=2))
 
 
 if __name__ == '__main__':

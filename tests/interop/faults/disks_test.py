@@ -118,13 +118,13 @@ class Disks(unittest.TestCase):
                 self.assertIsNotNone(load.await_each())
 
                 for fault in FAULTS:
-                    fault_harness.run_ctl(self, folder.path, 'disk', *fault)
+                    fault_harness.run_ctl(self, folder.path, 'fault', 'disk', *fault)
                     took = load.await_each(SECONDS)
                     self.assertIsNotNone(took, (fault, load.failed[:3], fault_harness.diagnostics(folder.path)))
                     print(f'disk {" ".join(fault)}: {took:.2f} s', flush=True)
                     self.assertTrue(load.await_more(1000))
 
-                    fault_harness.run_ctl(self, folder.path, 'disk', 'ok', fault[1])
+                    fault_harness.run_ctl(self, folder.path, 'fault', 'disk', 'ok', fault[1])
                     fault_harness.await_healthy(self, folder.path)
                     self.assertIsNotNone(load.await_each())
             finally:

@@ -20,26 +20,26 @@ AZS = {1: 'a', 2: 'b', 3: 'c'}
 
 def broker_faults(broker):
     """Returns (inject command, heal command) for each broker fault."""
-    return [(('broker', 'kill', str(broker)), ('broker', 'start', str(broker))),
-            (('broker', 'freeze', str(broker)), ('broker', 'thaw', str(broker))),
-            (('az', 'cut', AZS[broker]), ('az', 'heal', AZS[broker]))]
+    return [(('fault', 'broker', 'kill', str(broker)), ('fault', 'broker', 'start', str(broker))),
+            (('fault', 'broker', 'freeze', str(broker)), ('fault', 'broker', 'thaw', str(broker))),
+            (('fault', 'az', 'cut', AZS[broker]), ('fault', 'az', 'heal', AZS[broker]))]
 
 
 def any_fault(rng):
     """Returns a random fault that leaves two brokers and two controllers running."""
     node = rng.randrange(1, 4)
     az, other = AZS[node], AZS[node % 3 + 1]
-    controller, end = str(100 + node), ('link', 'heal')
+    controller, end = str(100 + node), ('fault', 'link', 'heal')
 
     return rng.choice(broker_faults(node) + [
-        (('broker', 'stop', str(node)), ('broker', 'start', str(node))),
-        (('controller', 'kill', controller), ('controller', 'start', controller)),
-        (('controller', 'freeze', controller), ('controller', 'thaw', controller)),
-        (('power-loss', az), ('heal',)),
-        (('disk', 'slow', str(node), '--delay', '30ms'), ('disk', 'ok', str(node))),
-        (('link', 'set', az, other, '--latency', '20ms', '--loss', '5%'), end),
-        (('link', 'set', az, other, '--cut'), end),
-        (('link', 'set', az, other, '--cut', '--one-way'), end)])
+        (('fault', 'broker', 'stop', str(node)), ('fault', 'broker', 'start', str(node))),
+        (('fault', 'controller', 'kill', controller), ('fault', 'controller', 'start', controller)),
+        (('fault', 'controller', 'freeze', controller), ('fault', 'controller', 'thaw', controller)),
+        (('fault', 'power-loss', az), ('fault', 'heal',)),
+        (('fault', 'disk', 'slow', str(node), '--delay', '30ms'), ('fault', 'disk', 'ok', str(node))),
+        (('fault', 'link', 'set', az, other, '--latency', '20ms', '--loss', '5%'), end),
+        (('fault', 'link', 'set', az, other, '--cut'), end),
+        (('fault', 'link', 'set', az, other, '--cut', '--one-way'), end)])
 
 
 class Faults(unittest.TestCase):

@@ -35,8 +35,8 @@ class TruncationCase(unittest.TestCase):
         until_equal(lambda: [it['records'] for it in topics() if it['name'] == 'orders'], [count])
 
     def lose_volume(self):
-        self.ctl('broker', 'lose-volume', 2, '--yes')
-        self.ctl('broker', 'start', 2)
+        self.ctl('fault', 'broker', 'lose-volume', 2, '--yes')
+        self.ctl('fault', 'broker', 'start', 2)
 
 
 class Readers(TruncationCase):
@@ -81,17 +81,17 @@ class Readers(TruncationCase):
         for cluster in ('-d', self.data_dir), ('-b', self.server.bootstrap):
             groups = lambda: json.loads(ripariumctl('group', 'list', '-o', 'json', *cluster))
             until_equal(lambda: {it['group']: it['lag'] for it in groups()}, {'intact': 3, 'truncated': None})
-            until(lambda: 'intact' in (page := ripariumctl('top', '--once', *cluster)) and 'truncated' not in page, 'only the known lag is a metric')
+            until(lambda: 'intact' in (page := ripariumctl('metrics', 'top', '--once', *cluster)) and 'truncated' not in page, 'only the known lag is a metric')
 
     def test_a_lost_volume_is_reported_after_a_restart(self):
         for with_signal in signal.SIGTERM, signal.SIGKILL:
             self.await_reported_records(3)
-            self.ctl('broker', 'lose-volume', 2, '--yes')
+            self.ctl('fault', 'broker', 'lose-volume', 2, '--yes')
             self.server.stop(with_signal)
             self.server.start()
             until(lambda: '3 records lost' in run_cli('status', '-d', self.data_dir).stdout, 'the loss is reported')
 
-            self.ctl('losses', 'dismiss')
+            self.ctl('cluster', 'dismiss-losses')
             self.produce(OLD)
 
     def test_follow_goes_back_after_a_truncation_but_not_after_a_clean_election(self):
@@ -125,7 +125,7 @@ class Pipelines(TruncationCase):
         """Returns its UUID, and the list that receives the delivered values."""
         values = []
         handler = Handler(lambda event: values.extend(values_of(event)) or (200, ''))
-        ripariumctl('function', 'add', name, '--url', handler.url, '--account', self.account.folder)
+        ripariumctl('aws', 'function', 'create', name, '--url', handler.url, '--account', self.account.folder)
         mapping = self.account.client('lambda').create_event_source_mapping(
             FunctionName=name, EventSourceArn=self.arn, Topics=['orders'], StartingPosition='LATEST', MaximumBatchingWindowInSeconds=0, **settings)
         return mapping['UUID'], values
@@ -135,7 +135,7 @@ class Pipelines(TruncationCase):
         until_equal(lambda: self.status(uuid)['state'], 'Enabled' if enabled else 'Disabled')
 
     def add_stream(self):
-        ripariumctl('firehose', 'create', 'archive', '--cluster', 'shop', '--topic', 'orders', '--bucket', 'lake', '--newline',
+        ripariumctl('aws', 'firehose', 'create', 'archive', '--cluster', 'shop', '--topic', 'orders', '--bucket', 'lake', '--newline',
                     '--buffer-interval', '0s', '--from-beginning', '--account', self.account.folder)
 
     def archived(self):

@@ -14,7 +14,7 @@ class ServedCluster(GroupTasks, unittest.TestCase):
     def test_an_alarm_on_a_misspelt_name_is_refused(self):
         self.task('topic create invoices')
         self.task('group reset billing --topic invoices --to-earliest --yes')
-        add = 'alarm add --metric SumOffsetLag --above 1'
+        add = 'alarm create --metric SumOffsetLag --above 1'
 
         self.assertIn('Did you mean billing?', self.task(f'{add} typo --group biling', code=1))
         self.assertIn('Did you mean invoices?', self.task(f'{add} typo --topic invoics', code=1))

@@ -125,13 +125,13 @@ class Groups(unittest.TestCase):
                     before = group.committed()
                     broker = str(group.coordinator())
 
-                    fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', broker)
+                    fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'kill', broker)
                     group.produce(20)
                     group.await_consumed(*members)
                     self.assertNotEqual(str(group.coordinator()), broker)
                     self.assertGreaterEqual(group.committed(), before)
 
-                    fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', broker)
+                    fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', broker)
                     fault_harness.await_healthy(self, self.data_dir)
 
                 for member in members:

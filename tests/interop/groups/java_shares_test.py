@@ -80,10 +80,10 @@ class JavaShares(unittest.TestCase):
         all_acknowledged(group, *members)
 
         for broker in ('1', '2', '3'):
-            fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', broker)
+            fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'kill', broker)
             group.produce(20)
             all_acknowledged(group, *members)
-            fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', broker)
+            fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', broker)
             fault_harness.await_healthy(self, self.data_dir)
 
         for member in members:

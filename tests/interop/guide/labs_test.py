@@ -250,8 +250,8 @@ class OwnFile(LabTest):
         student.read('task')
         student.shell(f'RIPARIUM_CLIENT_ID=lab-probe-guess {read("tried")} || true')
 
-        until(lambda: 'tried' in student.shell('ripariumctl events'), "the student's denial is reported")
-        self.assertNotIn('probed', student.shell('ripariumctl events'))
+        until(lambda: 'tried' in student.shell('ripariumctl cluster events'), "the student's denial is reported")
+        self.assertNotIn('probed', student.shell('ripariumctl cluster events'))
 
     def test_a_failed_login_of_the_lab_is_not_reported(self):
         settings = 'security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-512\nsasl.username=nobody\nsasl.password=wrong\n'
@@ -262,8 +262,8 @@ class OwnFile(LabTest):
         student.read('task')
         student.shell(f'sed -i s/nobody/student/ login.properties; {login}')
 
-        until(lambda: 'student' in student.shell('ripariumctl events'), "the student's login is reported")
-        self.assertNotIn('nobody', student.shell('ripariumctl events'))
+        until(lambda: 'student' in student.shell('ripariumctl cluster events'), "the student's login is reported")
+        self.assertNotIn('nobody', student.shell('ripariumctl cluster events'))
 
     def test_a_file_runs_nothing_until_its_present_commands_are_approved(self):
         file = self.write_lab()
@@ -285,7 +285,7 @@ class OwnFile(LabTest):
         self.assertEqual(self.listed(file)[0]['missing_components'], ['sql'])
         done = run_cli('lab', 'run', file, '--yes', code=1, env=self.environment)
         self.assertIn('ripariumctl components install sql', done.stderr)
-        self.assertIn("ripariumctl plugin install 'debezium-postgres'", done.stderr)
+        self.assertIn("ripariumctl connect plugin install 'debezium-postgres'", done.stderr)
         self.assertEqual((done.stdout, self.marker.exists(), self.leftovers()), ('', False, []))
 
     def test_verify_rejects_a_check_that_always_or_never_passes(self):

@@ -53,7 +53,7 @@ def starved(server, running=0.015, stopped=0.15):
 
 def disruptions(folder):
     """The elections, fenced brokers and shrunk ISRs that the cluster has reported since it started."""
-    code, out, error = ctl(folder, 'events')
+    code, out, error = ctl(folder, 'cluster', 'events')
     assert code == 0, error
     return [event for event in map(json.loads, out.splitlines())
             if event['event'] == 'controller_elected'

@@ -141,7 +141,7 @@ class ClientCommands:
 
     def test_a_workload_reports_its_record_counts(self):
         self.ctl('topic', 'create', 'load:3')
-        response = self.ctl('workload', 'load', '--rate', '200', '--consumers', '2', '--duration', '8s', '-o', 'json')
+        response = self.ctl('workload', 'run', 'load', '--rate', '200', '--consumers', '2', '--duration', '8s', '-o', 'json')
         last = json.loads(response.splitlines()[-1])
         self.assertGreater(last['written'], 1000)
         self.assertGreater(last['read'], 0)

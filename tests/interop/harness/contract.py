@@ -267,8 +267,8 @@ def survives_failover(case, topic):
         leader = clients.admin(case.server).list_topics(topic, timeout=30).topics[topic].partitions[0].leader
         broker = str(leader if first == 0 else fault_harness.coordinator(case.server, topic))
 
-        fault_harness.run_ctl(case, case.data_dir, 'broker', 'kill', broker)
-        fault_harness.run_ctl(case, case.data_dir, 'broker', 'start', broker)
+        fault_harness.run_ctl(case, case.data_dir, 'fault', 'broker', 'kill', broker)
+        fault_harness.run_ctl(case, case.data_dir, 'fault', 'broker', 'start', broker)
         fault_harness.await_healthy(case, case.data_dir)
 
     case.peer.call('leave')

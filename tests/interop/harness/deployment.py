@@ -85,9 +85,9 @@ class Deployment:
                  '--config', f'file={self.sink}', '--config', 'value.converter=org.apache.kafka.connect.storage.StringConverter')
         self.ctl('sql', '--from-beginning', '-e', STATEMENTS)
         account = '--account', self.account_folder
-        ripariumctl('function', 'add', 'handler', '--url', self.function.url, *account)
-        ripariumctl('mapping', 'create', 'handler', 'orders', '--cluster', 'shop', '--from-beginning', *account)
-        ripariumctl('firehose', 'create', 'archive', '--cluster', 'shop', '--topic', 'orders', '--bucket', 'lake', '--newline',
+        ripariumctl('aws', 'function', 'create', 'handler', '--url', self.function.url, *account)
+        ripariumctl('aws', 'mapping', 'create', 'handler', 'orders', '--cluster', 'shop', '--from-beginning', *account)
+        ripariumctl('aws', 'firehose', 'create', 'archive', '--cluster', 'shop', '--topic', 'orders', '--bucket', 'lake', '--newline',
                     '--buffer-interval', '0s', '--from-beginning', *account)
 
     def start(self):

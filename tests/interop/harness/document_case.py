@@ -23,7 +23,7 @@ class DocumentTest(unittest.TestCase):
         return name
 
     def error(self, content, name='bad.yaml'):
-        return self.ctl('document', 'validate', self.write(name, content), code=1).stderr
+        return self.ctl('cluster', 'validate', self.write(name, content), code=1).stderr
 
     def values(self, topic, *cluster):
         return sorted(self.ctl('consume', topic, '--format', r'%s\n', *cluster).stdout.splitlines())

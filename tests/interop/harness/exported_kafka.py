@@ -1,4 +1,4 @@
-"""Runs Apache Kafka on the folders that `ripariumctl export-kafka` has prepared."""
+"""Runs Apache Kafka on the folders that `ripariumctl cluster export-kafka` has prepared."""
 import pathlib
 import subprocess
 

@@ -49,7 +49,7 @@ def await_healthy(case, folder):
 
 def diagnostics(folder, last=60):
     """Returns recent events and the cluster status, for a failure message."""
-    _, events, _ = ctl(folder, 'events')
+    _, events, _ = ctl(folder, 'cluster', 'events')
     _, rows, _ = ctl(folder, 'status', '-o', 'json', '--partitions')
     return '\n'.join(events.splitlines()[-last:] + [rows])
 

@@ -17,7 +17,7 @@ def install(*names):
     Only the first call for a name needs Maven Central. After a change of the Java sources, it compiles them again.
     """
     for name in 'connect', *names:
-        result = subprocess.run([CTL, 'plugin', 'install', name], env={**os.environ, 'XDG_CACHE_HOME': str(CACHE_HOME)},
+        result = subprocess.run([CTL, 'connect', 'plugin', 'install', name], env={**os.environ, 'XDG_CACHE_HOME': str(CACHE_HOME)},
                                 capture_output=True, text=True, timeout=1500, check=False)
         if 'Cannot download' in result.stderr or 'or later is needed' in result.stderr:
             registries.skip_or_fail(result.stderr)

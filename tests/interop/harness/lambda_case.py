@@ -78,7 +78,7 @@ class MappingTest(unittest.TestCase):
         handler = Handler(respond)
         self.addCleanup(handler.server_close)
         self.addCleanup(handler.shutdown)
-        self.ctl('function', 'add', self.name, '--url', handler.url, *options)
+        self.ctl('aws', 'function', 'create', self.name, '--url', handler.url, *options)
         return handler
 
     def create(self, **more):

@@ -54,7 +54,7 @@ class PrivateCache(unittest.TestCase):
 
     def plugin(self, *words, code=0):
         """Returns the JSON output, or the error message."""
-        result = subprocess.run([CTL, 'plugin', *words, '-o', 'json'], env=self.environment, cwd=self.home, capture_output=True,
+        result = subprocess.run([CTL, 'connect', 'plugin', *words, '-o', 'json'], env=self.environment, cwd=self.home, capture_output=True,
                                 text=True, timeout=1500)
         self.assertEqual(result.returncode, code, result.stderr)
         return result.stderr if code else json.loads(result.stdout)

@@ -100,7 +100,7 @@ class ClusterTestResult(unittest.TextTestResult):
             self.stream.writeln(f'\n{test.id()} failed. The log of {each.arguments[1:]} ends with:\n{each.stderr()[-8000:]}')
             if each.command == 'serve' and each.ready and each.process.poll() is None:
                 with contextlib.suppress(AssertionError, subprocess.TimeoutExpired):
-                    each.ctl('heal')
+                    each.ctl('fault', 'heal')
 
 
 unittest.TextTestRunner.resultclass = ClusterTestResult

@@ -57,7 +57,7 @@ def await_offloaded(server, topic, offset=250, partition=0):
     try:
         until(lambda: min(local_starts(server, topic, partition), default=0) >= offset, f'{topic} is offloaded up to {offset}')
     except AssertionError:
-        print(*sorted(files_matching(server, f'broker-*/{topic}-{partition}/*.log')), server.ctl('tiered-storage', 'status'), sep='\n')
+        print(*sorted(files_matching(server, f'broker-*/{topic}-{partition}/*.log')), server.ctl('cluster', 'tiered-storage', 'describe'), sep='\n')
         raise
 
 

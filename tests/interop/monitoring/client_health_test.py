@@ -58,14 +58,14 @@ class HealthCase(unittest.TestCase):
         return writer
 
     def health(self, name):
-        return next((it['health'] for it in json.loads(self.server.ctl('clients', '-o', 'json')) if it['client_id'] == name), {})
+        return next((it['health'] for it in json.loads(self.server.ctl('client', 'list', '-o', 'json')) if it['client_id'] == name), {})
 
     def await_health(self, name, state, cause=None):
         until_equal(lambda: tuple(map(self.health(name).get, ('state', 'cause'))), (state, cause))
         return self.health(name)
 
     def events(self, kind):
-        return [event for event in map(json.loads, self.server.ctl('events').splitlines()) if event['event'] == kind]
+        return [event for event in map(json.loads, self.server.ctl('cluster', 'events').splitlines()) if event['event'] == kind]
 
 
 class ClientHealth(HealthCase):
@@ -79,10 +79,10 @@ class ClientHealth(HealthCase):
         denial = self.await_health('shop', 'failing', 'denied')['denial']
         self.assertEqual(denial['cause'], 'acl_denies')
         self.assertIn('TOPIC_AUTHORIZATION_FAILED', shop.errors)
-        self.assertRegex(self.server.ctl('clients'), r"(?s)shop +failing \(denied\).*shop is denied Produce requests for 'orders'")
+        self.assertRegex(self.server.ctl('client', 'list'), r"(?s)shop +failing \(denied\).*shop is denied Produce requests for 'orders'")
         self.await_health('tracker', 'healthy')
 
-        self.server.ctl('acl', 'remove', '--principal', 'User:ANONYMOUS', '--yes')
+        self.server.ctl('acl', 'delete', '--principal', 'User:ANONYMOUS', '--yes')
         self.await_health('shop', 'healthy')
 
         tracker.close()
@@ -102,14 +102,14 @@ class ClientHealth(HealthCase):
         batch.close()
         self.await_health('batch', 'disconnected')
 
-        self.server.ctl('az', 'cut', az)
+        self.server.ctl('fault', 'az', 'cut', az)
         health = self.await_health('shop', 'failing', 'no_response')
         self.assertEqual((health['topic'], health['az'], health['broker']), ('lone', az, leader))
         until(lambda: '_MSG_TIMED_OUT' in shop.errors, 'a timeout in the client')
         until(lambda: status(self.folder)['brokers'][leader - 1]['state'] == 'fenced', 'the end of its session')
         self.assertEqual((self.health('shop')['state'], self.health('batch')['state']), ('failing', 'disconnected'))
 
-        self.server.ctl('az', 'heal', az)
+        self.server.ctl('fault', 'az', 'heal', az)
         self.await_health('shop', 'healthy')
 
     def keeps_failing_after_the_election(self, fault, heal, target, **settings):
@@ -134,11 +134,11 @@ class ClientHealth(HealthCase):
         self.await_health('shop', 'healthy')
 
     def test_a_producer_that_waits_for_the_former_leader_in_a_cut_az_fails(self):
-        self.keeps_failing_after_the_election(('az', 'cut'), ('az', 'heal'), lambda broker: 'abc'[broker - 1])
+        self.keeps_failing_after_the_election(('fault', 'az', 'cut'), ('fault', 'az', 'heal'), lambda broker: 'abc'[broker - 1])
 
     @long_run_only
     def test_a_producer_that_waits_for_a_frozen_former_leader_fails(self):
-        self.keeps_failing_after_the_election(('broker', 'freeze'), ('broker', 'thaw'), lambda broker: broker)
+        self.keeps_failing_after_the_election(('fault', 'broker', 'freeze'), ('fault', 'broker', 'thaw'), lambda broker: broker)
 
     @long_run_only
     def test_a_producer_that_finds_the_new_leader_recovers_while_the_az_is_cut(self):
@@ -149,7 +149,7 @@ class ClientHealth(HealthCase):
         batch = self.write('batch', 'orders')
         until(lambda: shop.acknowledged > 20 and batch.acknowledged > 20, 'records')
 
-        self.server.ctl('az', 'cut', 'b')
+        self.server.ctl('fault', 'az', 'cut', 'b')
         until(lambda: self.health('shop').get('cause') == self.health('batch').get('cause') == 'no_response', 'the stall')
 
         batch.close()
@@ -179,11 +179,11 @@ class ClientHealth(HealthCase):
         self.server.ctl('acl', 'deny', '--principal', 'User:ANONYMOUS', '--operation', 'write', '--topic', 'orders')
         self.write('shop', 'orders')
         self.await_health('shop', 'failing', 'denied')
-        self.assertIn('an ACL also denies Write', self.server.ctl('clients'))
+        self.assertIn('an ACL also denies Write', self.server.ctl('client', 'list'))
 
     def test_a_wrong_password_and_a_missing_topic_are_named(self):
         self.serve('--listeners', 'plaintext,sasl_plaintext')
-        self.server.ctl('user', 'add', 'alice')
+        self.server.ctl('user', 'create', 'alice')
         self.write('typo', 'ordres', **{'allow.auto.create.topics': False})
         self.write('intruder', 'orders', self.server.ready['listeners']['sasl_plaintext'], **{
             'security.protocol': 'SASL_PLAINTEXT', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'alice', 'sasl.password': 'wrong'})
@@ -212,12 +212,12 @@ class PlannedWork(HealthCase):
         self.serve()
         self.server.ctl('topic', 'create', 'orders:6')
         for pair in 'ab', 'bc', 'ac':
-            self.server.ctl('link', 'set', *pair, '--latency', '30ms')
+            self.server.ctl('fault', 'link', 'set', *pair, '--latency', '30ms')
 
         shop = self.write('shop', 'orders', pause=0.002, acks=acks)
         until(lambda: shop.acknowledged > 100, 'records')
 
-        warnings = self.warnings_during('maintenance')
+        warnings = self.warnings_during('cluster', 'maintenance')
         self.assertTrue(self.events('replica_truncated'))
         return warnings
 
@@ -246,11 +246,11 @@ class PlannedWork(HealthCase):
             return json.loads(self.server.ctl('topic', 'describe', 'orders', '-o', 'json'))[0]
         first, second = described()['partition_details'][0]['replicas']
         target = 6 - first - second
-        self.server.ctl('broker', 'stop', target)
+        self.server.ctl('fault', 'broker', 'stop', target)
         other_tool.reassign(self.server.address(first - 1), 'orders', 0, [first, target])
         until(lambda: len(described()['partition_details'][0]['replicas']) == 3, 'the move')
         self.assertEqual((described()['under_replicated'], status(self.folder)['partitions']['under_replicated']), (0, 0))
-        self.server.ctl('broker', 'stop', second)
+        self.server.ctl('fault', 'broker', 'stop', second)
         until_equal(lambda: (described()['under_replicated'], status(self.folder)['partitions']['under_replicated']), (1, 1))
 
     def test_a_restart_after_kill_9_shows_no_unclean_election(self):
@@ -262,7 +262,7 @@ class PlannedWork(HealthCase):
         self.serve()
         fault_harness.await_healthy(self, self.folder)
         until(lambda: len({(it['topic'], it['partition']) for it in self.events('leader_changed') if it['to'] >= 0}) == 9, 'elections')
-        self.assertNotIn('unclean_election', self.server.ctl('events'))
+        self.assertNotIn('unclean_election', self.server.ctl('cluster', 'events'))
 
     def test_a_replica_that_was_behind_at_kill_9_is_an_unclean_leader(self):
         killed = Server('--preset', 'ha', '--data-dir', self.folder).start()
@@ -271,13 +271,13 @@ class PlannedWork(HealthCase):
         killed.ctl('topic', 'create', 'pair:1:2', '--config', 'min.insync.replicas=1')
         first, second = json.loads(killed.ctl('topic', 'describe', 'pair', '-o', 'json'))[0]['partition_details'][0]['replicas']
 
-        killed.ctl('broker', 'stop', second)
+        killed.ctl('fault', 'broker', 'stop', second)
         killed.ctl('produce', 'pair', stdin='lost')
         killed.kill()
         shutil.rmtree(f'{self.folder}/broker-{first}')
 
         self.serve()
-        until(lambda: 'unclean_election' in self.server.ctl('events'), 'the election')
+        until(lambda: 'unclean_election' in self.server.ctl('cluster', 'events'), 'the election')
 
 
 if __name__ == '__main__':

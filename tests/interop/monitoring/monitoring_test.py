@@ -53,13 +53,13 @@ class Monitoring(unittest.TestCase):
 
     def setUp(self):
         self.connection = self.enterContext(RawConnection(self.bootstrap))
-        self.addCleanup(self.ctl, 'heal')
+        self.addCleanup(self.ctl, 'fault', 'heal')
 
     def ctl(self, *args, **more):
         return ctl_output(self.data_dir, *args, **more)
 
     def start_capture(self, *args):
-        process = self.enterContext(subprocess.Popen([CTL, '--data-dir', self.data_dir, 'capture', '--follow', '-o', 'json', *args],
+        process = self.enterContext(subprocess.Popen([CTL, '--data-dir', self.data_dir, 'client', 'capture', '--follow', '-o', 'json', *args],
                                                      stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
         self.addCleanup(process.kill)
         self.assertIn('Capture started', process.stderr.readline())
@@ -83,7 +83,7 @@ class Monitoring(unittest.TestCase):
             until(lambda: total(self.data_dir, metric, '--topic', 'counted') >= expected, metric)
             self.assertEqual(total(self.data_dir, metric, '--topic', 'counted'), expected)
 
-        self.assertRegex(self.ctl('top'), r'late +11000')
+        self.assertRegex(self.ctl('metrics', 'top'), r'late +11000')
         self.assertNotIn('ReplicationBytesInPerSec', self.ctl('metrics'))
         self.assertIn('ReplicationBytesInPerSec', self.ctl('metrics', '--level', 'PER_BROKER'))
 
@@ -105,7 +105,7 @@ class Monitoring(unittest.TestCase):
 
     def test_latency_is_what_the_client_has_waited(self):
         self.ctl('topic', 'create', 'timed:1')
-        self.ctl('fault-rule', 'add', '--api', 'Produce', '--delay', '2s', '--once')
+        self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--delay', '2s', '--once')
         started = time.monotonic()
         produce(self.connection, batch_of(1, 1), b'timed')
         waited = 1000 * (time.monotonic() - started)
@@ -115,27 +115,27 @@ class Monitoring(unittest.TestCase):
 
     def test_the_removal_of_a_rule_releases_delayed_requests(self):
         self.ctl('topic', 'create', 'held:1')
-        self.ctl('fault-rule', 'add', '--api', 'Produce', '--delay', '10min')
+        self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--delay', '10min')
         responses = queue.Queue()
         threading.Thread(target=lambda: responses.put(produce(self.connection, batch_of(1, 1), b'held')), daemon=True).start()
-        until(lambda: json_lines(self.data_dir, 'fault-rule', 'list')[0][0]['triggered'], 'it is held')
-        self.ctl('heal')
+        until(lambda: json_lines(self.data_dir, 'fault', 'rule', 'list')[0][0]['triggered'], 'it is held')
+        self.ctl('fault', 'heal')
         self.assertEqual(responses.get(timeout=TIMEOUT), [0])
 
     def test_a_rule_triggers_on_its_topic_at_the_configured_rate_and_nothing_is_written(self):
         self.ctl('topic', 'create', 'struck:1', 'spared:1')
-        rule = self.ctl('fault-rule', 'add', '--api', 'Produce', '--topic', 'struck', '--error', 'NOT_ENOUGH_REPLICAS', '--every', 3)
-        self.ctl('fault-rule', 'add', '--api', 'Produce', '--client-id', 'somebody-else', '--close')
+        rule = self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--topic', 'struck', '--error', 'NOT_ENOUGH_REPLICAS', '--every', 3)
+        self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--client-id', 'somebody-else', '--close')
 
         batch = batch_of(1, 1)
         self.assertEqual(produce(self.connection, batch, b'spared'), [0])
         self.assertEqual([produce(self.connection, batch, b'struck', b'spared') for _ in range(6)], [[0, 0], [0, 0], [19, 0]] * 2)
         self.assertEqual(len(self.ctl('consume', 'struck').splitlines()), 4)
-        self.assertEqual([(entry['matched'], entry['triggered']) for entry in json_lines(self.data_dir, 'fault-rule', 'list')[0]], [(6, 2), (0, 0)])
+        self.assertEqual([(entry['matched'], entry['triggered']) for entry in json_lines(self.data_dir, 'fault', 'rule', 'list')[0]], [(6, 2), (0, 0)])
         self.assertIn('NOT_ENOUGH_REPLICAS, every 3', self.ctl('status'))
-        self.ctl('fault-rule', 'remove', rule)
+        self.ctl('fault', 'rule', 'delete', rule)
         self.assertEqual([produce(self.connection, batch, b'struck') for _ in range(3)], [[0]] * 3)
-        self.ctl('fault-rule', 'add', '--api', 'Produce', '--close', '--nth', 2)
+        self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--close', '--nth', 2)
         self.assertEqual([produce(self.connection, batch, b'struck') for _ in range(2)], [[0], None])
 
     def test_a_real_consumer_handles_every_injected_error(self):
@@ -143,7 +143,7 @@ class Monitoring(unittest.TestCase):
         produce(self.connection, batch_of(1, 1), b'rough')
         for api, error in (('FindCoordinator', 'COORDINATOR_NOT_AVAILABLE'), ('OffsetFetch', 'COORDINATOR_LOAD_IN_PROGRESS'),
                            ('ListOffsets', 'NOT_LEADER_OR_FOLLOWER'), ('Fetch', 'NOT_LEADER_OR_FOLLOWER'), ('OffsetCommit', 'OFFSET_METADATA_TOO_LARGE')):
-            self.ctl('fault-rule', 'add', '--api', api, '--error', error, '--once', '--client-id', 'rough')
+            self.ctl('fault', 'rule', 'create', '--api', api, '--error', error, '--once', '--client-id', 'rough')
 
         consumer = kafka.KafkaConsumer('rough', bootstrap_servers=self.bootstrap, group_id='rough', client_id='rough', auto_offset_reset='earliest',
                                        enable_auto_commit=False, consumer_timeout_ms=1000 * TIMEOUT)
@@ -151,7 +151,7 @@ class Monitoring(unittest.TestCase):
 
         self.assertEqual(next(consumer).value, b'x')
         self.assertRaises(kafka.errors.OffsetMetadataTooLargeError, consumer.commit)
-        self.assertEqual([entry['triggered'] for entry in json_lines(self.data_dir, 'fault-rule', 'list')[0]], [1] * 5)
+        self.assertEqual([entry['triggered'] for entry in json_lines(self.data_dir, 'fault', 'rule', 'list')[0]], [1] * 5)
 
     def test_opening_the_metrics_reports_a_port_in_use(self):
         self.addCleanup(self.ctl, 'metrics', 'close')
@@ -168,7 +168,7 @@ class Monitoring(unittest.TestCase):
     def test_the_capture_decodes_tls_and_sasl_traffic_and_stores_no_password(self):
         seen = self.start_capture()
         self.ctl('topic', 'create', 'tapped:1')
-        self.ctl('user', 'add', 'anna', '--password-stdin', stdin='very-secret\n')
+        self.ctl('user', 'create', 'anna', '--password-stdin', stdin='very-secret\n')
 
         ready = self.server.ready
         producer = confluent_kafka.Producer({'bootstrap.servers': ready['listeners']['scram'], 'security.protocol': 'sasl_ssl', 'ssl.ca.location': ready['ca'],
@@ -189,11 +189,11 @@ class Monitoring(unittest.TestCase):
         self.assertEqual(by_api['AlterUserScramCredentials']['request']['body'], {})
 
         capture = pathlib.Path(self.data_dir, 'seen.pcap')
-        self.ctl('capture', '--pcap', capture)
+        self.ctl('client', 'capture', '--pcap', capture)
         self.assertIn(b'yyyy', capture.read_bytes())
         self.assertNotIn(b'very-secret', capture.read_bytes())
 
-        shop = until(lambda: [c for c in json_lines(self.data_dir, 'clients')[0] if c['client_id'] == 'shop' and c['findings']], 'a finding')
+        shop = until(lambda: [c for c in json_lines(self.data_dir, 'client', 'list')[0] if c['client_id'] == 'shop' and c['findings']], 'a finding')
         self.assertEqual([(c['software'], c['principal'], list(c['findings'])) for c in shop], [('confluent-kafka-python', 'User:anna', ['no_acks_all'])])
 
     def test_an_alarm_runs_its_command_and_a_failing_webhook_is_logged_once_and_retried(self):
@@ -209,7 +209,7 @@ class Monitoring(unittest.TestCase):
         threading.Thread(target=hook.serve_forever, daemon=True).start()
         self.addCleanup(hook.shutdown)
         result = pathlib.Path(self.data_dir, 'notifications')
-        self.ctl('alarm', 'add', 'led', '--metric', 'ActiveControllerCount', '--at-least', 1, '--period', '1s',
+        self.ctl('alarm', 'create', 'led', '--metric', 'ActiveControllerCount', '--at-least', 1, '--period', '1s',
                  '--command', f'echo "$RIPARIUM_ALARM" >> {result}; false', '--webhook', f'http://u:p%77@127.0.0.1:{hook.server_port}/hook?token=t')
         received = [calls.get(timeout=TIMEOUT) for _ in range(3)]
         self.assertEqual(received, [('/hook?token=t', 'Basic dTpwdw==', json.loads(result.read_text()))] * 3)
@@ -235,9 +235,9 @@ class Monitoring(unittest.TestCase):
             self.assertIn(f"DEBUG {entries[0]['text']}", ''.join(gzip.decompress(file.read_bytes()).decode() for file in files))
 
     def test_nonsense_arguments_are_rejected_with_a_message(self):
-        for args, message in (('metrics BurstBalance', 'not available locally'), ('fault-rule add --api Produce', 'needs an action'),
-                              ('fault-rule add --api Heartbeat --topic t --close', 'have no topic'), ('fault-rule add --api Vote --close', 'not one of them'),
-                              ('alarm add a --metric CpuUser --topic t --above 1', 'has no topic dimension'), ('logs level nobody info', 'categories are')):
+        for args, message in (('metrics BurstBalance', 'not available locally'), ('fault rule create --api Produce', 'needs an action'),
+                              ('fault rule create --api Heartbeat --topic t --close', 'have no topic'), ('fault rule create --api Vote --close', 'not one of them'),
+                              ('alarm create a --metric CpuUser --topic t --above 1', 'has no topic dimension'), ('logs level nobody info', 'categories are')):
             self.assertIn(message, ctl(self.data_dir, *args.split())[2])
 
         with socket.socket(socket.AF_UNIX) as session:
@@ -261,9 +261,9 @@ class Restart(unittest.TestCase):
                 result.touch()
                 ctl_output(folder, 'topic', 'create', 'kept')
                 for name, metric in ('ends', 'KafkaDataLogsDiskUsed'), ('lasts', 'GlobalTopicCount'):
-                    ctl_output(folder, 'alarm', 'add', name, '--metric', metric, '--at-least', 1, '--period', '2s', '--statistic', 'Maximum',
+                    ctl_output(folder, 'alarm', 'create', name, '--metric', metric, '--at-least', 1, '--period', '2s', '--statistic', 'Maximum',
                                '--command', f'echo "$RIPARIUM_ALARM" >> {result}')
-                ctl_output(folder, 'disk', 'full', 1)
+                ctl_output(folder, 'fault', 'disk', 'full', 1)
                 until(lambda: len(received()) == 2, 'both')
             with Server('--data-dir', folder):
                 until(lambda: len(received()) > 2, 'the end')
@@ -274,7 +274,7 @@ class Restart(unittest.TestCase):
             with Server('--preset', 'single', '--data-dir', folder):
                 ctl_output(folder, 'topic', 'create', 'kept')
                 ctl_output(folder, 'produce', 'kept', stdin='a\nb\nc\n')
-                ctl_output(folder, 'alarm', 'remove', 'cpu-busy')
+                ctl_output(folder, 'alarm', 'delete', 'cpu-busy')
                 until(lambda: total(folder, 'MessagesInPerSec') == 3, 'three records')
 
             with Server('--data-dir', folder):

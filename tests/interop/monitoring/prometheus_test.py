@@ -61,7 +61,7 @@ class Prometheus(unittest.TestCase):
         self.assertGreater(values('sum(kafka_log_LogFlushStats_Count{name="LogFlushRateAndTimeMs"})')[0], 0)
         self.assertEqual(len(values('kafka_network_RequestChannel_Value{name="RequestQueueSize"}')), 3)
         self.assertEqual(len(values('kafka_server_ReplicaManager_Count{name="FailedIsrUpdatesPerSec"}')), 3)
-        ctl_output(self.data_dir, 'broker', 'kill', 1)
+        ctl_output(self.data_dir, 'fault', 'broker', 'kill', 1)
         until(lambda: values('sum by (name) (kafka_controller_KafkaController_Value{name="FencedBrokerCount"})') == [1], 'it is fenced')
         until(lambda: values('sum(up)') == [4], 'its exporters are down')
         until(lambda: values('sum(kafka_cluster_Partition_Value{name="UnderReplicated",topic="orders"})') == [6], 'the others miss it')

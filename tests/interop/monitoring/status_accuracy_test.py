@@ -124,17 +124,17 @@ class StatusAccuracy(unittest.TestCase):
             # `pair` has the cluster's default min.insync.replicas=2, so it rejects writes when either replica is down.
             for faults, written in (
                     ((), 9),
-                    ((('broker', 'kill', '2'),), 6),
-                    ((('broker', 'freeze', '3'),), 6),
-                    ((('az', 'cut', 'a'),), 6),
-                    ((('disk', 'full', '1'),), 6),
-                    ((('az', 'cut', 'a'), ('az', 'cut', 'b')), 1),
-                    ((('power-loss',),), 0)):
+                    ((('fault', 'broker', 'kill', '2'),), 6),
+                    ((('fault', 'broker', 'freeze', '3'),), 6),
+                    ((('fault', 'az', 'cut', 'a'),), 6),
+                    ((('fault', 'disk', 'full', '1'),), 6),
+                    ((('fault', 'az', 'cut', 'a'), ('fault', 'az', 'cut', 'b')), 1),
+                    ((('fault', 'power-loss',),), 0)):
                 with self.subTest(faults=faults):
                     for args in faults:
                         fault_harness.run_ctl(self, self.folder, *args)
                     self.await_agreement(running, faults, written)
-                    fault_harness.run_ctl(self, self.folder, 'heal')
+                    fault_harness.run_ctl(self, self.folder, 'fault', 'heal')
                     fault_harness.await_healthy(self, self.folder)
 
     def await_status(self, condition):
@@ -146,18 +146,18 @@ class StatusAccuracy(unittest.TestCase):
 
             # All controllers keep running, but none can win an election.
             for link in ('ab', 'bc', 'ac'):
-                fault_harness.run_ctl(self, self.folder, 'link', 'set', *link, '--cut')
+                fault_harness.run_ctl(self, self.folder, 'fault', 'link', 'set', *link, '--cut')
             self.await_status(lambda rows: not any(row['active'] for row in rows['controllers']))
 
-            fault_harness.run_ctl(self, self.folder, 'broker', 'kill', '2')
+            fault_harness.run_ctl(self, self.folder, 'fault', 'broker', 'kill', '2')
             with concurrent.futures.ThreadPoolExecutor() as pool:
-                pool.submit(ctl, self.folder, 'broker', 'start', '2')
+                pool.submit(ctl, self.folder, 'fault', 'broker', 'start', '2')
                 try:
                     self.await_status(lambda rows: all(fault['kind'] == 'link' for fault in rows['faults']))
                     led = sum(row['leader'] == 2 for row in self.rows()['partition_details'])
                     _, text, _ = ctl(self.folder, 'status')
                 finally:
-                    fault_harness.run_ctl(self, self.folder, 'link', 'heal')
+                    fault_harness.run_ctl(self, self.folder, 'fault', 'link', 'heal')
 
             self.assertGreater(led, 0)
             self.assertIn(f': {led} offline', text)
@@ -180,11 +180,11 @@ class StatusAccuracy(unittest.TestCase):
             load.start()
             self.assertTrue(load.await_more(20000), load.failed[:3])
 
-            fault_harness.run_ctl(self, self.folder, 'power-loss')
+            fault_harness.run_ctl(self, self.folder, 'fault', 'power-loss')
             load.stopped.set()
             load.producer.purge()
 
-            fault_harness.run_ctl(self, self.folder, 'heal')
+            fault_harness.run_ctl(self, self.folder, 'fault', 'heal')
             load.finish()
             fault_harness.await_healthy(self, self.folder)
 
@@ -202,7 +202,7 @@ class StatusAccuracy(unittest.TestCase):
             self.assertEqual(self.rows()['health'], 'records_lost')
             self.assertIn('lost that were acknowledged', ctl(self.folder, 'status')[1])
 
-            fault_harness.run_ctl(self, self.folder, 'losses', 'dismiss')
+            fault_harness.run_ctl(self, self.folder, 'cluster', 'dismiss-losses')
             self.assertEqual(self.rows()['health'], 'healthy')
 
         return True

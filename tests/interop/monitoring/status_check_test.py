@@ -119,7 +119,7 @@ class StatusCheck(unittest.TestCase):
         self.start_producer('orders', 'ssl')
 
         def states():
-            return {it['pid']: it['health']['state'] for it in json.loads(self.server.ctl('clients', '-o', 'json')) if 'pid' in it}
+            return {it['pid']: it['health']['state'] for it in json.loads(self.server.ctl('client', 'list', '-o', 'json')) if 'pid' in it}
         until_equal(states, expected)
         until(lambda: 'at 127.0.0.1 cannot connect (tls_on_plaintext' in self.server.ctl('status'), 'the TLS client')
         self.assertEqual(self.check(self.local)['check_failures'], ['client_unhealthy'])
@@ -138,7 +138,7 @@ class StatusCheck(unittest.TestCase):
                     self.assertEqual(correlation_id, number)
 
     def test_a_cluster_that_cannot_be_read_fails_the_check(self):
-        self.server.ctl('stop')
+        self.server.ctl('cluster', 'stop')
         for where in self.local, self.external:
             run_cli('status', '--check', *where, code=1)
 

@@ -23,7 +23,7 @@ class Outage(unittest.TestCase):
         cls.folder = pathlib.Path(cls.enterClassContext(Folder()))
         cls.server = cls.enterClassContext(Server('--preset', 'ha', '--data-dir', cls.folder / 'data', *cls.settings))
         cls.context = cls.__name__.lower()
-        run_cli('context', 'add', cls.context, '-b', cls.server.bootstrap)
+        run_cli('context', 'create', cls.context, '-b', cls.server.bootstrap)
         cls.addClassCleanup(run_cli, 'context', 'delete', cls.context)
 
         cls.admin = AdminClient({'bootstrap.servers': cls.server.bootstrap, 'log_level': 0})
@@ -33,7 +33,7 @@ class Outage(unittest.TestCase):
         cls.server.ctl('produce', 'orders', stdin='a\nb\nc\n')
         cls.prepare()
 
-        cls.server.ctl('broker', 'stop', 3)
+        cls.server.ctl('fault', 'broker', 'stop', 3)
         until(lambda: '1 offline' in cls.ctl('topic', 'list').stdout, 'the brokers know of the outage')
 
     @classmethod
@@ -93,7 +93,7 @@ class DeadBroker(Outage):
         self.assertIn('at least 2 records behind', self.ctl('group', 'describe', 'partial').stdout)
 
     def test_a_commit_beyond_the_end_has_no_lag_metric(self):
-        for read in (lambda: self.ctl('top', '--once').stdout, lambda: self.server.ctl('top', '--once')):
+        for read in (lambda: self.ctl('metrics', 'top', '--once').stdout, lambda: self.server.ctl('metrics', 'top', '--once')):
             until(lambda: 'partial' in (page := read()) and 'beyond' not in page, 'only the known lag is shown')
 
     def test_a_dump_and_a_clone_keep_the_broker_and_the_replication_factors(self):
@@ -101,7 +101,7 @@ class DeadBroker(Outage):
         until(lambda: self.json('topic', 'describe', 'moving')[0]['partition_details'][0]['adding'], 'the reassignment waits for the dead broker')
 
         clone = self.folder / 'clone.json'
-        run_cli('clone', '--from', self.context, clone)
+        run_cli('cluster', 'clone', '--from', self.context, clone)
 
         for document in self.json('dump'), json.loads(clone.read_text()):
             self.assertEqual([az['name'] for az in document['azs']], ['a', 'b', 'c'])
@@ -109,18 +109,18 @@ class DeadBroker(Outage):
             self.assertEqual(factors, {'orders': 3, 'denied': 2, 'offline': 1, 'moving': 1})
 
     def test_a_clone_with_the_records_of_an_offline_partition_is_refused(self):
-        refused = run_cli('clone', '--from', self.context, self.folder / 'records', '--records', 5, code=1)
+        refused = run_cli('cluster', 'clone', '--from', self.context, self.folder / 'records', '--records', 5, code=1)
         self.assertIn('offline-0 cannot be read', refused.stderr)
         self.assertFalse((self.folder / 'records').exists())
 
     def test_a_dump_and_a_clone_without_the_schemas_are_refused(self):
-        run_cli('context', 'add', 'registry', '-b', self.server.bootstrap, '--schema-registry-url', 'http://127.0.0.1:1')
+        run_cli('context', 'create', 'registry', '-b', self.server.bootstrap, '--schema-registry-url', 'http://127.0.0.1:1')
         self.addCleanup(run_cli, 'context', 'delete', 'registry')
 
         self.assertEqual(run_cli('dump', '--context', 'registry', code=1).stdout, '')
         self.assertIn('schemas cannot be read', run_cli('dump', '--context', 'registry', '--allow-incomplete').stderr)
-        self.assertIn('schemas cannot be read', run_cli('compare', 'registry', self.context, code=2).stderr)
-        self.assertIn('No clone was created', run_cli('clone', '--from', 'registry', self.folder / 'refused', code=1).stderr)
+        self.assertIn('schemas cannot be read', run_cli('cluster', 'compare', 'registry', self.context, code=2).stderr)
+        self.assertIn('No clone was created', run_cli('cluster', 'clone', '--from', 'registry', self.folder / 'refused', code=1).stderr)
         self.assertFalse((self.folder / 'refused').exists())
 
 

@@ -177,7 +177,7 @@ class ClusterAccount(unittest.TestCase):
                                 ('Effect: Allow', 'Effect: Maybe', ':15: .*Effect')):
             with self.subTest(new):
                 self.file.write_text(original.replace(old, new))
-                self.assertRegex(ripariumctl('document', 'validate', self.file, code=1), 'shop.yaml' + error)
+                self.assertRegex(ripariumctl('cluster', 'validate', self.file, code=1), 'shop.yaml' + error)
 
     def test_an_undeclared_identity_is_refused(self):
         self.assertIn('no user or role is named nobody', ripariumctl('run', '--file', self.file, '--aws-identity', 'nobody', '--', 'true', code=2))

@@ -76,7 +76,7 @@ class FeaturePairs(unittest.TestCase):
     def assert_strangers_are_dropped(self):
         host, port = self.shop.account.brokers(self.shop.arn).split(',')[0].split(':')
         with socket.create_connection((host, port)):
-            until(lambda: 'no inbound rule' in self.shop.ctl('events'), 'the security group is enforced')
+            until(lambda: 'no inbound rule' in self.shop.ctl('cluster', 'events'), 'the security group is enforced')
 
     def create(self):
         self.shop.create_topic()
@@ -125,7 +125,7 @@ class FeaturePairs(unittest.TestCase):
     def clone(self):
         self.shop.await_offloading()
         document = self.shop.folder / 'clone.yaml'
-        ripariumctl('clone', '--from', self.shop.data_dir, document, '--records', 1000, env=as_application())
+        ripariumctl('cluster', 'clone', '--from', self.shop.data_dir, document, '--records', 1000, env=as_application())
         clone = Server(str(document))
         clone.ready_seconds = TIMEOUT
         with clone:
@@ -156,11 +156,11 @@ class FeaturePairs(unittest.TestCase):
 
     def reencrypt(self):
         key = '--master-key', *glob.glob(f'{self.shop.account.folder}/keys/*.key')
-        self.shop.ctl('key', 'rotate', *key)
+        self.shop.ctl('cluster', 'key', 'rotate', *key)
         self.shop.produce()
         self.assertEqual(self.shop.account.stop(), 0)
-        self.shop.ctl('key', 're-encrypt', *key)
-        self.shop.ctl('key', 'delete', 1, '--yes', *key)
+        self.shop.ctl('cluster', 'key', 're-encrypt', *key)
+        self.shop.ctl('cluster', 'key', 'delete', 1, '--yes', *key)
         self.shop.start()
 
     def lose_volume(self):
@@ -171,15 +171,15 @@ class FeaturePairs(unittest.TestCase):
         self.shop.ctl('connector', 'stop', 'sink')
         until(lambda: 'Empty' in self.shop.ctl('group', 'describe', 'connect-sink'), 'the task has stopped')
 
-        self.shop.ctl('broker', 'lose-volume', 2, '--yes')
-        self.shop.ctl('broker', 'start', 2)
+        self.shop.ctl('fault', 'broker', 'lose-volume', 2, '--yes')
+        self.shop.ctl('fault', 'broker', 'start', 2)
         lost, self.shop.in_topic = self.shop.in_topic, []
         self.shop.produce(len(lost))  # The old positions are valid again, so only the leader epoch shows the change.
         self.shop.ctl('connector', 'resume', 'sink')
 
     def remove_broker(self):
-        self.shop.ctl('broker', 'add', 'use1-az1')
-        self.shop.ctl('broker', 'remove', 1, '--yes')
+        self.shop.ctl('broker', 'create', 'use1-az1')
+        self.shop.ctl('broker', 'delete', 1, '--yes')
 
     def delete(self):
         helpers = json.loads(self.shop.ctl('sql', 'servers', '-o', 'json')) + json.loads(self.shop.ctl('connect', 'workers', '-o', 'json'))[0]['workers']

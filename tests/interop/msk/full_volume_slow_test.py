@@ -79,10 +79,10 @@ class FullVolumeTest(unittest.TestCase):
         refused = subprocess.run([CTL, 'produce', 'bulk', '-d', self.folder], input='x\n', capture_output=True, text=True, check=False)
         self.assertIn('broker resize', refused.stderr)
 
-        self.ctl('broker', 'enforce-volume-size', 'off')
+        self.ctl('cluster', 'enforce-volume-size', 'off')
         self.assert_recovers()
-        self.ctl('broker', 'enforce-volume-size', 'on')
-        self.ctl('maintenance')
+        self.ctl('cluster', 'enforce-volume-size', 'on')
+        self.ctl('cluster', 'maintenance')
         self.ctl('broker', 'resize', '1', '--storage-gib', '2')
         self.await_full(2)
         self.assertEqual(self.write('bulk', 1), 0)

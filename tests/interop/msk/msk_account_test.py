@@ -164,16 +164,16 @@ class Lifecycle(unittest.TestCase):
             ctl_output(data, 'topic', 'create', 'orders')
             self.assertTrue(json.loads(ctl_output(data, 'status', '-o', 'json'))['cluster']['automatic_recovery'])
 
-            ctl_output(data, 'broker', 'lose-volume', 2, '--yes')
-            ctl_output(data, 'broker', 'auto-recovery', 'on', '--delay', '1h')
+            ctl_output(data, 'fault', 'broker', 'lose-volume', 2, '--yes')
+            ctl_output(data, 'cluster', 'auto-recovery', 'on', '--delay', '1h')
             until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.ReplacingBroker', 'the failure is detected')
             self.assertEqual(account.info(arn)['State'], 'HEALING')
             self.assertIn('Broker 2 has failed, and will be replaced', ctl_output(data, 'status'))
 
-            ctl_output(data, 'broker', 'auto-recovery', 'on', '--delay', '0s')
+            ctl_output(data, 'cluster', 'auto-recovery', 'on', '--delay', '0s')
             account.active(arn)
             self.assertIsNone(aws.round_trip(account.brokers(arn), 'orders'))
-            self.assertIn('"step":"recovered","new_volume":true', ctl_output(data, 'events'))
+            self.assertIn('"step":"recovered","new_volume":true', ctl_output(data, 'cluster', 'events'))
             self.assertIn('"recovery_delay_ms": 0', pathlib.Path(folder, 'clusters/heals.riparium').read_text())
 
     def test_the_serverless_state_and_bootstrap_address_follow_faults(self):
@@ -181,21 +181,21 @@ class Lifecycle(unittest.TestCase):
             arn = account.create('less', Serverless=aws.SERVERLESS)
             first = account.brokers(arn, 'SaslIam')
 
-            ctl_output(account.data_dir('less'), 'broker', 'kill', 1)
+            ctl_output(account.data_dir('less'), 'fault', 'broker', 'kill', 1)
             until(lambda: account.brokers(arn, 'SaslIam') != first, 'another broker is named')
             self.assertEqual(account.info(arn)['State'], 'HEALING')
 
-            ctl_output(account.data_dir('less'), 'heal')
+            ctl_output(account.data_dir('less'), 'fault', 'heal')
             account.active(arn)
 
             for controller in 101, 102:
-                ctl_output(account.data_dir('less'), 'controller', 'kill', controller)
+                ctl_output(account.data_dir('less'), 'fault', 'controller', 'kill', controller)
             until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.NoController', 'the state is reported')
 
     def test_a_stopped_cluster_is_reattached_when_another_process_starts_it(self):
         with Folder() as folder, Account(folder) as account:
             arn = account.create('moves', Provisioned=provisioned(**aws.PLAIN))
-            ctl_output(account.data_dir('moves'), 'stop')
+            ctl_output(account.data_dir('moves'), 'cluster', 'stop')
             until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.Stopped', 'the state is reported')
             with Server(f'{folder}/clusters/moves.riparium') as elsewhere:
                 account.active(arn)

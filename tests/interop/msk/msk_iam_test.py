@@ -18,7 +18,7 @@ admin.connect().then(() => admin.listTopics()).then(console.log, error => consol
 
 class Iam(WithIam, unittest.TestCase):
     def config(self, language):
-        return ctl_output(self.data_dir, 'client-config', '--for', language, '--iam', '--out', f'{self.account.folder}/{language}').split()[-1]
+        return ctl_output(self.data_dir, 'client', 'config', '--for', language, '--iam', '--out', f'{self.account.folder}/{language}').split()[-1]
 
     def test_javas_signer(self):
         if reason := apache_kafka.missing() or apache_kafka.missing(apache_kafka.AWS):
@@ -191,7 +191,7 @@ class Iam(WithIam, unittest.TestCase):
             self.assertEqual(aws.expect_error(self.account.client('iam', session).create_access_key, UserName='alice')[0], 403)
 
     def test_the_owners_workload_needs_no_login(self):
-        ctl_output(self.data_dir, 'workload', 'seen', '--rate', 100, '--duration', '1s')
+        ctl_output(self.data_dir, 'workload', 'run', 'seen', '--rate', 100, '--duration', '1s')
 
     def test_the_clusters_policy_admits_the_principals_it_names(self):
         self.set_policy(('Allow', 'sts:AssumeRole', '*'))

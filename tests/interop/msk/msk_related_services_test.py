@@ -211,7 +211,7 @@ class RelatedServices(unittest.TestCase):
         for item, rate in ('kafka.m5.large', 0.5), ('ebs-gib-month', 0), ('cross-az-gb', 0):
             self.account.call_raw('PutRate', item=item, rate=rate)
         self.assertEqual(self.account.call_raw('GetCost', clusterArn=self.arn)['provisioned']['total'], 730)
-        self.assertRegex(ctl_output(self.account.data_dir('near'), 'cost'), r'Provisioned +2 x kafka.m5.large +730.00\n(?s:.*)Kinesis provisioned')
+        self.assertRegex(ctl_output(self.account.data_dir('near'), 'aws', 'cost'), r'Provisioned +2 x kafka.m5.large +730.00\n(?s:.*)Kinesis provisioned')
 
     def test_the_network_and_the_caller_are_described(self):
         ec2 = self.account.client('ec2')

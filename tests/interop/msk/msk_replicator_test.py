@@ -107,7 +107,7 @@ class Replicator(unittest.TestCase):
                                                                                                                            TopicName='orders')['Configs'])
                                   for item in both), setting)
 
-            ctl_output(account.data_dir('west'), 'stop')
+            ctl_output(account.data_dir('west'), 'cluster', 'stop')
             self.write(account.brokers(both[0]), 'a', 'b')
 
             cloudwatch = account.client('cloudwatch')
@@ -175,7 +175,7 @@ class Replicator(unittest.TestCase):
             reader, written = self.consumer(target_brokers, 'none'), []
             for faults, values in ((), [b'a']), ((('kill', 2),), [b'lost'] * 3), ((('kill', 1), ('start', 2)), [b'b', b'c', b'd', b'e']):
                 for fault in faults:
-                    ctl('broker', *fault)
+                    ctl('fault', 'broker', *fault)
 
                 producer = confluent_kafka.Producer({'bootstrap.servers': source_brokers, 'enable.idempotence': True, 'log_level': 0})
                 for value in values:

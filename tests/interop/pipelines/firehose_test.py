@@ -264,7 +264,7 @@ class Firehose(unittest.TestCase):
 
     def test_the_command_line(self):
         def ctl(*words, code=0):
-            done = run_cli('firehose', *words, '--account', self.account.folder, code=code)
+            done = run_cli('aws', 'firehose', *words, '--account', self.account.folder, code=code)
             return done.stdout + done.stderr
 
         ctl('create', 'cli', '--bucket', 'cli', '--prefix', 'p/', '--buffer-interval', '0s', '--newline')
@@ -281,7 +281,7 @@ class Firehose(unittest.TestCase):
         self.assertIn('no cluster', ctl('create', 'other', '--bucket', 'b', '--cluster', 'none', '--topic', 't', code=1))
 
         ctl('delete', 'cli')
-        self.assertIn('firehose list', ctl('describe', 'cli', code=1))
+        self.assertIn('aws firehose list', ctl('describe', 'cli', code=1))
 
 
 if __name__ == '__main__':

@@ -92,7 +92,7 @@ class Plaintext(MappingTest):
         self.create(StartingPosition='LATEST', Enabled=False)
         self.produce(None, key='k', headers=[('h', b'\x01\xff')], timestamp=1)
 
-        self.ctl('mapping', 'enable', self.uuid[:8])
+        self.ctl('aws', 'mapping', 'enable', self.uuid[:8])
         self.assertEqual(handler.next_event(), {
             'eventSource': 'aws:kafka', 'eventSourceArn': self.arn, 'bootstrapServers': self.brokers,
             'records': {f'{self.name}-0': [{'topic': self.name, 'partition': 0, 'offset': 1, 'timestamp': 1, 'timestampType': 'CREATE_TIME',
@@ -121,14 +121,14 @@ class Plaintext(MappingTest):
         self.produce(*'bcd', timestamp=1)
         self.expect_values(handler, *'bcd')
         self.await_commit(3)
-        self.assertIn('The topic was deleted', self.ctl('mapping', 'describe', self.uuid))
+        self.assertIn('The topic was deleted', self.ctl('aws', 'mapping', 'describe', self.uuid))
 
         ctl_output(self.account.data_dir('shop'), 'topic', 'alter', self.name, '-p', '2')
         self.produce('e', partition=1, timestamp=1)
         self.expect_values(handler, 'e')
 
     def disable(self):
-        self.ctl('mapping', 'disable', self.uuid)
+        self.ctl('aws', 'mapping', 'disable', self.uuid)
         until(lambda: self.get()['State'] == 'Disabled', 'the poller has stopped')
 
     def test_records_that_are_deleted_before_their_delivery_are_reported(self):
@@ -143,12 +143,12 @@ class Plaintext(MappingTest):
             self.produce(*values)
             ctl_output(self.account.data_dir('shop'), 'topic', 'delete-records', self.name, '-p', '0', '--offset', str(log_start), '--yes')
 
-            self.ctl('mapping', 'enable', self.uuid)
+            self.ctl('aws', 'mapping', 'enable', self.uuid)
             self.await_commit(log_end)
-            self.assertIn(f'Offsets {log_start - 2} to {log_start - 1} of {self.name}-0 were deleted', self.ctl('mapping', 'describe', self.uuid))
+            self.assertIn(f'Offsets {log_start - 2} to {log_start - 1} of {self.name}-0 were deleted', self.ctl('aws', 'mapping', 'describe', self.uuid))
 
         self.expect_values(handler, *'ad')
-        self.assertIn('2 delivered, 4 failed', self.ctl('mapping', 'describe', self.uuid))
+        self.assertIn('2 delivered, 4 failed', self.ctl('aws', 'mapping', 'describe', self.uuid))
 
     def test_a_transaction_marker_is_committed_so_that_its_deletion_is_no_loss(self):
         self.handler()
@@ -161,12 +161,12 @@ class Plaintext(MappingTest):
         self.await_commit(2)
 
     def test_a_disabled_mapping_keeps_its_last_result_and_claims_no_lag(self):
-        self.ctl('function', 'add', self.name, '--command', 'exit 1')
+        self.ctl('aws', 'function', 'create', self.name, '--command', 'exit 1')
         self.produce('a')
         self.create()
         until(lambda: self.get()['LastProcessingResult'] == 'PROBLEM: Function call failed', 'the failure')
         self.disable()
-        self.assertRegex(self.ctl('mapping', 'describe', self.uuid), r'(?s)PROBLEM: Function call failed.*lag unknown')
+        self.assertRegex(self.ctl('aws', 'mapping', 'describe', self.uuid), r'(?s)PROBLEM: Function call failed.*lag unknown')
 
     def test_a_late_commit_for_a_deleted_topic_is_ignored(self):
         handler = self.handler()
@@ -184,26 +184,26 @@ class Plaintext(MappingTest):
         self.produce('b', 'c')
         consumer.commit({partition: late})
 
-        self.ctl('mapping', 'enable', self.uuid)
+        self.ctl('aws', 'mapping', 'enable', self.uuid)
         self.expect_values(handler, *'abc')
 
     def test_a_command_gets_the_filtered_records_of_self_managed_kafka(self):
         events = pathlib.Path(self.enterContext(Folder()), 'events')
-        self.ctl('function', 'add', self.name, '--command', f'cat >> {events}; echo handled >&2')
+        self.ctl('aws', 'function', 'create', self.name, '--command', f'cat >> {events}; echo handled >&2')
         self.produce('{"n": 1}', '{"n": 9}', '{"n": 2}')
-        self.uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--group', self.name,
+        self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--group', self.name,
                              '--filter', '{"value": {"n": [{"numeric": [">", 5]}]}}').strip()
         self.await_commit(3)
         event = json.loads(events.read_text())
         self.assertEqual((event['eventSource'], values_of(event)), ('SelfManagedKafka', ['{"n": 9}']))
-        self.assertRegex(self.ctl('mapping', 'describe', self.name), r'(?s)1 delivered.*handled')
+        self.assertRegex(self.ctl('aws', 'mapping', 'describe', self.name), r'(?s)1 delivered.*handled')
 
     def test_a_self_managed_mapping_refuses_a_cluster_that_takes_over_the_address(self):
         handler = self.handler()
         with unrelated_server() as named:
             named.ctl('topic', 'create', self.name)
             named.ctl('produce', self.name, stdin='first\n')
-            uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning').strip()
+            uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning').strip()
             self.addCleanup(self.client.delete_event_source_mapping, UUID=uuid)
             self.assertEqual(values_of(handler.next_event()), ['first'])
 
@@ -211,7 +211,7 @@ class Plaintext(MappingTest):
             self.assertEqual(other.bootstrap, named.bootstrap)
             other.ctl('topic', 'create', self.name)
             other.ctl('produce', self.name, stdin='second\n')
-            until(lambda: WRONG_CLUSTER in self.ctl('mapping', 'describe', self.name), 'the mapping refuses the cluster')
+            until(lambda: WRONG_CLUSTER in self.ctl('aws', 'mapping', 'describe', self.name), 'the mapping refuses the cluster')
             self.assertNotIn('second', [value for event in list(handler.events.queue) for value in values_of(event)])
 
     def test_after_a_restart_only_a_new_self_managed_mapping_reads_a_recreated_cluster(self):
@@ -220,7 +220,7 @@ class Plaintext(MappingTest):
             handler = self.handler()
             named.ctl('topic', 'create', self.name)
             named.ctl('produce', self.name, stdin='first\n')
-            create = 'mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning'
+            create = 'aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning'
             self.uuid = self.ctl(*create).strip()
             self.assertEqual(values_of(handler.next_event()), ['first'])
 
@@ -239,8 +239,8 @@ class Plaintext(MappingTest):
         iam, seen = self.account.client('iam'), pathlib.Path(self.enterContext(Folder()), 'environment')
         role = iam.create_role(RoleName='command', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
         iam.put_role_policy(RoleName='command', PolicyName='own', PolicyDocument=aws.policy(('Allow', ['kafka:*', 'riparium:*'], '*')))
-        self.ctl('function', 'add', self.name, '--command', f'env | grep ^AWS_ > {seen}', '--role', role)
-        self.ctl('function', 'add', 'twin', '--command', f'env | grep ^AWS_ > {seen}')
+        self.ctl('aws', 'function', 'create', self.name, '--command', f'env | grep ^AWS_ > {seen}', '--role', role)
+        self.ctl('aws', 'function', 'create', 'twin', '--command', f'env | grep ^AWS_ > {seen}')
         self.assertEqual(subprocess.check_output([CTL, 'approval', 'list', self.account.folder, '-o', 'json'], text=True).count(str(seen)), 1)
         self.produce('a')
         self.create()
@@ -252,7 +252,7 @@ class Plaintext(MappingTest):
         with self.assertRaisesRegex(AssertionError, "Only the root's access key"):
             self.account.call_raw('GetFunctionCredentials', keys=keys, functionName='any', roleArn='missing')
 
-        self.ctl('function', 'add', self.name, '--command', 'true')  # It no longer has the role.
+        self.ctl('aws', 'function', 'create', self.name, '--command', 'true')  # It no longer has the role.
         sts = self.account.client('sts', keys)
         with self.assertRaisesRegex(sts.exceptions.ClientError, 'ExpiredToken'):
             sts.get_caller_identity()
@@ -286,16 +286,16 @@ class Plaintext(MappingTest):
         batch = self.await_problem('1 of 1 records')['batches'][-1]
         self.await_commit(1)
 
-        kept = json.loads(self.ctl('mapping', 'describe', self.uuid, '--batch', str(batch['id']), '-o', 'json'))
+        kept = json.loads(self.ctl('aws', 'mapping', 'describe', self.uuid, '--batch', str(batch['id']), '-o', 'json'))
         self.assertEqual(values_of(json.loads(kept['event'])), ['b'])
 
-        self.ctl('mapping', 'disable', self.uuid)
+        self.ctl('aws', 'mapping', 'disable', self.uuid)
         until(lambda: self.get()['State'] == 'Disabled', 'it is disabled')
         handler.respond = lambda event: (500, 'still broken')
-        self.assertIn('The function failed', self.ctl('mapping', 'replay', self.uuid, code=1))
+        self.assertIn('The function failed', self.ctl('aws', 'mapping', 'replay', self.uuid, code=1))
 
         handler.respond = lambda event: (200, f'got {values_of(event)}')
-        self.assertEqual(self.ctl('mapping', 'replay', self.uuid), "got ['b']\n")
+        self.assertEqual(self.ctl('aws', 'mapping', 'replay', self.uuid), "got ['b']\n")
         self.assertEqual(self.committed(), 1)
 
     def test_a_hanging_function_is_cancelled_and_commits_nothing(self):
@@ -315,7 +315,7 @@ class Plaintext(MappingTest):
         self.addCleanup(brokers.send_signal, signal.SIGCONT)
         with Folder() as folder, aws.Account(folder) as self.account:
             self.handler(lambda event: brokers.send_signal(signal.SIGSTOP) or (200, ''))
-            self.uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--window', '0s').strip()
+            self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--window', '0s').strip()
             until(lambda: self.status()['deliveredRecords'], 'the commit is sent')
             self.account.process.terminate()
             self.assertEqual(self.account.process.wait(9), 0)  # Less than the session timeout.
@@ -333,9 +333,9 @@ class Plaintext(MappingTest):
             handler.next_event()
 
             data = next(pathlib.Path(folder).rglob('broker-1')).parent
-            ctl_output(data, 'broker', 'auto-recovery', 'off')
+            ctl_output(data, 'cluster', 'auto-recovery', 'off')
             for broker in data.glob('broker-[0-9]'):
-                ctl_output(data, 'broker', 'kill', broker.name[-1])
+                ctl_output(data, 'fault', 'broker', 'kill', broker.name[-1])
             self.assertEqual(run_python(IMPOSTOR, *self.brokers.split(',')[0].split(':'), 12, OTHER_UID), b'')
 
     def test_a_record_over_6_mb_blocks_until_there_is_a_destination(self):
@@ -358,7 +358,7 @@ class Plaintext(MappingTest):
         with self.assertRaisesRegex(AssertionError, 'AccessDeniedException'):
             self.account.call_raw('PutLocalFunction', name=self.name, command=f'touch {marker}')
 
-        self.ctl('function', 'add', self.name, '--command', f'touch {marker}')
+        self.ctl('aws', 'function', 'create', self.name, '--command', f'touch {marker}')
         approval = lambda *words: subprocess.run([CTL, 'approval', *words], capture_output=True, text=True, check=True).stdout
         [entry] = [item['id'] for item in json.loads(approval('list', self.account.folder, '-o', 'json')) if str(marker) in item['value']]
         approval('revoke', self.account.folder, entry)
@@ -366,13 +366,13 @@ class Plaintext(MappingTest):
         self.produce('a')
         self.create()
         self.await_problem('is not approved')
-        self.assertRegex(self.ctl('function', 'list'), f'{self.name} +blocked')
+        self.assertRegex(self.ctl('aws', 'function', 'list'), f'{self.name} +blocked')
         self.assertFalse(marker.exists())
 
         approval('grant', self.account.folder, entry)
         until(marker.exists, 'the command runs')
 
-        self.ctl('function', 'remove', self.name)
+        self.ctl('aws', 'function', 'delete', self.name)
         self.await_problem('components install aws-emulator')
 
 
@@ -434,7 +434,7 @@ class Iam(MappingTest):
         secrets.put_resource_policy(SecretId=secret, ResourcePolicy=json.dumps({'Version': '2012-10-17', 'Statement': [
             {'Effect': 'Deny', 'Principal': {'AWS': role}, 'Action': 'secretsmanager:GetSecretValue', 'Resource': '*'}]}))
         self.handler(lambda event: (200, ''), '--role', role)
-        self.uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', '127.0.0.1:1', '--scram-secret', secret).strip()
+        self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', '127.0.0.1:1', '--scram-secret', secret).strip()
         self.await_problem('explicit deny in a resource-based policy')
 
 

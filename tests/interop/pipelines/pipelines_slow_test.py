@@ -126,7 +126,7 @@ class Pipelines(unittest.TestCase):
         eventually(lambda: self.in_function() and self.in_bucket(), 'both pipelines deliver')
 
         self.produce(25, 50)
-        ctl_output(self.account.data_dir('shop'), 'broker', 'kill', 2)
+        ctl_output(self.account.data_dir('shop'), 'fault', 'broker', 'kill', 2)
 
         (self.journal / 'hang').touch()
         self.produce(50, 70)

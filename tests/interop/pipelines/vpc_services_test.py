@@ -92,14 +92,14 @@ class Services(unittest.TestCase):
         """Returns the file that gets the command's output."""
         output = pathlib.Path(self.enterContext(Folder()), 'output')
         output.touch()
-        ripariumctl('function', 'add', name, '--command', f'{command} > {output}', '--account', self.account.folder)
+        ripariumctl('aws', 'function', 'create', name, '--command', f'{command} > {output}', '--account', self.account.folder)
         return output
 
     def map_orders(self, function, **source):
         """Returns a function that reads the mapping's status."""
         uuid = self.functions.create_event_source_mapping(FunctionName=function, Topics=['orders'], StartingPosition='TRIM_HORIZON', **source)['UUID']
         self.addCleanup(self.functions.delete_event_source_mapping, UUID=uuid)
-        return lambda: ripariumctl('mapping', 'describe', uuid, '--account', self.account.folder)
+        return lambda: ripariumctl('aws', 'mapping', 'describe', uuid, '--account', self.account.folder)
 
     def test_warm_functions_produce_to_a_later_cluster_and_follow_its_ca(self):
         self.deploy('python', PYTHON_PRODUCER, VpcConfig=self.in_app)
@@ -155,7 +155,7 @@ class Services(unittest.TestCase):
 
     def test_a_mapping_needs_the_self_referencing_rule_also_when_another_process_runs_the_cluster(self):
         arn, group = self.cluster('polled')
-        ctl_output(self.account.data_dir('polled'), 'stop')
+        ctl_output(self.account.data_dir('polled'), 'cluster', 'stop')
         self.enterContext(Server('--data-dir', self.account.data_dir('polled')))
         self.vpc.allow(group, permission(9098, self.vpc.default_group))
         output = self.add_command('polled', 'cat')

@@ -16,7 +16,7 @@ class IneffectiveConfigs(unittest.TestCase):
             self.assertIn('file.delete.delay.ms has no effect', warnings('topic create t -c file.delete.delay.ms=5'))
             self.assertIn('as a dynamic config', warnings('config set cluster max.connections=500'))
             self.assertNotIn('no effect', warnings('config set topic t retention.ms=5000'))
-            for output in server.stderr, lambda: server.ctl('events'):
+            for output in server.stderr, lambda: server.ctl('cluster', 'events'):
                 for key in 'ssl.key.password', 'file.delete.delay.ms', 'max.connections':
                     until(lambda: f'{key} has no effect' in output(), output)
                 self.assertNotIn('hunter2', output())

@@ -41,7 +41,7 @@ class Quotas(unittest.TestCase):
     def test_a_load_generator_slows_down_instead_of_timing_out(self):
         self.server.ctl('quota', 'set', '--client-id', 'riparium-writer', 'producer_byte_rate=10000')
         self.server.ctl('topic', 'create', 'generated:1')
-        self.server.ctl('workload', 'generated', '--rate', '500', '--duration', '10s')  # It fails if a record does.
+        self.server.ctl('workload', 'run', 'generated', '--rate', '500', '--duration', '10s')  # It fails if a record does.
         self.assertLess(len(self.server.ctl('consume', 'generated')), 500_000)
 
     def test_pipelined_produce_requests_are_throttled(self):

@@ -36,7 +36,7 @@ class Missing(unittest.TestCase):
     def test_commands_name_the_package(self):
         with Server('--preset', 'single', '--data-dir', self.data) as server:
             server.ctl('topic', 'create', 'orders')
-            done = run_cli('workload', 'orders', '--duration', '1s', '-d', self.data, code=1)
+            done = run_cli('workload', 'run', 'orders', '--duration', '1s', '-d', self.data, code=1)
             self.assertIn('Install the package librdkafka1', done.stdout + done.stderr)
 
             done = run_cli('schema', 'list', '-b', server.bootstrap, '--schema-registry-url', 'http://127.0.0.1:1', code=None)

@@ -91,7 +91,7 @@ class Debian13(unittest.TestCase):
             if ripariumctl topic list $tls; then exit 1; fi
             install -D $RIPARIUM_DATA_DIR/security/trusted.pem /etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem
             ripariumctl topic list $tls
-            ripariumctl workload orders --duration 3s $tls''', '--listeners', 'tls'))
+            ripariumctl workload run orders --duration 3s $tls''', '--listeners', 'tls'))
 
     def test_a_host_without_cas_uses_those_of_the_bundle(self):
         self.assertGreater((UNPACKED / 'share/ca-certificates.crt').read_text().count('BEGIN CERTIFICATE'), 100)
@@ -112,7 +112,7 @@ class Debian13(unittest.TestCase):
         self.assertIn('deliverystream/orders', run(*self.sandbox, 'bash', '-ec', '''
             exec 3< <(ripariumctl aws serve --data-dir account --upstream http://127.0.0.1:1)
             read -r ready <&3
-            ripariumctl firehose create orders --bucket lake --time-zone Asia/Tokyo --account account'''))
+            ripariumctl aws firehose create orders --bucket lake --time-zone Asia/Tokyo --account account'''))
 
     def test_the_window_opens_and_lays_out_the_data_flow(self):
         # This wrapper records the output of the bundled dot.
@@ -126,7 +126,7 @@ class Debian13(unittest.TestCase):
         server = self.enterContext(background(*self.sandbox, '--share-net', 'Xvfb', '-displayfd', '1', '-noreset', '-nolisten', 'tcp'))
         display = f'DISPLAY=:{int(server.stdout.readline())}'
         window = self.enterContext(background(*self.with_cluster(
-            f'ripariumctl workload orders > /dev/null & {display} riparium --data-dir $RIPARIUM_DATA_DIR')))
+            f'ripariumctl workload run orders > /dev/null & {display} riparium --data-dir $RIPARIUM_DATA_DIR')))
         xdotool = ['env', display, 'timeout', '60', 'xdotool']
         run(*xdotool, 'search', '--sync', '--onlyvisible', '--name', 'Riparium', 'windowfocus')
 

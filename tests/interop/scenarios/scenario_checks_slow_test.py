@@ -15,7 +15,7 @@ class Checks(ScenarioCase):
         self.assertEqual(list(self.misbehave('repeat', commands=[{'shell': 'exit 3'}])), ['command'])
 
     def test_a_consumer_that_keeps_rejoining_is_a_rebalance_storm(self):
-        steps = [*MISBEHAVE, {'shell': 'test $(ripariumctl events | grep -ci rebalanced) -gt 6', 'until': 'success'}]
+        steps = [*MISBEHAVE, {'shell': 'test $(ripariumctl cluster events | grep -ci rebalanced) -gt 6', 'until': 'success'}]
         self.assertEqual(list(self.misbehave('rejoin', steps=steps, max_rebalances=3, lag=False, delivery='none', order=False)), ['rebalances'])
 
     def test_acks_1_loses_acknowledged_records(self):
@@ -44,14 +44,14 @@ class Checks(ScenarioCase):
 
     def test_a_denial_that_has_ended_is_not_taken_for_the_cause(self):
         acl = '--principal User:* --operation read --topic orders'
-        steps = [{'run': f'acl deny {acl}'}, {'shell': 'test -f denied', 'until': 'success'}, {'run': f'acl remove {acl} --yes'},
+        steps = [{'run': f'acl deny {acl}'}, {'shell': 'test -f denied', 'until': 'success'}, {'run': f'acl delete {acl} --yes'},
                  {'app': 'await', 'times': 10}, {'shell': 'touch end'}, {'wait': '1min'}]
         command = 'until test -f end; do kcat -qb $KAFKA_BOOTSTRAP_SERVERS -Ct orders -c 1 || touch denied; sleep 0.2; done; exit 3'
         self.assertNotIn('ACL', self.run_scenario(self.file(steps), *TOPICS[:2], '--', 'sh', '-c', command, code=1)['alive']['advice'])
 
     def test_the_refused_login_of_another_client_is_not_taken_for_the_cause(self):
         other = 'while sleep 0.2; do kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X sasl.password=wrong -X client.id=other -Lm 1 || true; done'
-        steps = [{'background': other}, {'shell': 'ripariumctl events | grep password_wrong', 'until': 'success'},
+        steps = [{'background': other}, {'shell': 'ripariumctl cluster events | grep password_wrong', 'until': 'success'},
                  *MISBEHAVE, {'app': 'kill'}, {'app': 'start'}, {'app': 'await', 'timeout': '1s'}]
         self.assertNotIn('login', self.misbehave('hang', '--listeners', 'plaintext,scram', steps=steps)['progress']['advice'])
 
@@ -72,7 +72,7 @@ class Checks(ScenarioCase):
 
 class InvalidRuns(ScenarioCase):
     def test_a_fault_without_effect_or_a_wait_that_times_out(self):
-        for step, reason in (({'run': 'fault-rule add --api EndTxn --close'}, 'never took effect'), ({'app': 'kill'}, 'skipped'),
+        for step, reason in (({'run': 'fault rule create --api EndTxn --close'}, 'never took effect'), ({'app': 'kill'}, 'skipped'),
                              ({'background': 'absent-program'}, 'code 127'),
                              ({'run': 'status', 'until': '$.health == "offline"', 'timeout': '1s'}, 'Timed out')):
             self.run_scenario(self.file([step, {'wait': '1s'}, {'heal': 'all'}]), code=2)
@@ -106,7 +106,7 @@ class RunningCluster(RunningClusterCase):
             server.ctl('quota', 'set', '--client-id', client, 'producer_byte_rate=7000')
         with Server('--preset', 'single', '--data-dir', self.data) as server:
             server.ctl('topic', 'create', 'orders')
-            server.ctl('load-generator', 'produce', 'orders')
+            server.ctl('workload', 'produce', 'orders')
             kill_a_run_and_change_its_quota('first')
             self.pass_without_comparison(self.file([{'wait': '1s'}]), '--data-dir', self.data)
             kill_a_run_and_change_its_quota('second')
@@ -144,24 +144,24 @@ class RunningCluster(RunningClusterCase):
             until_equal(self.limits, [('consumer_byte_rate', '700'), ('producer_byte_rate', '11')])
 
     def test_a_consumer_of_the_load_that_cannot_join_makes_the_run_invalid(self):
-        ripariumctl('load-generator', 'consume', 'orders', '--group', 'g', '--session-timeout', '5min', '-d', self.data)
-        until(lambda: 'running' in str(self.listing('load-generator', 'list')), 'it has joined')
-        ripariumctl('load-generator', 'kill', 'consumer', '-d', self.data)
+        ripariumctl('workload', 'consume', 'orders', '--group', 'g', '--session-timeout', '5min', '-d', self.data)
+        until(lambda: 'running' in str(self.listing('workload', 'list')), 'it has joined')
+        ripariumctl('workload', 'kill', 'consumer', '-d', self.data)
         name = self.file([{'wait': '1s'}], load=[{'produce': 'orders'}, {'consume': 'orders', 'group': 'g'}])
         self.run_scenario(name, '--data-dir', self.data, '--start-timeout', '3s', code=2)
         self.assertIn('did not join', self.last['verdict']['reason'])
 
     def test_a_producer_that_was_already_running_must_still_write_at_the_end(self):
-        ripariumctl('load-generator', 'produce', 'invoices', '--name', 'mine', '-d', self.data)
-        name = self.file([{'run': 'load-generator stop mine'}], checks={'lag': '1s'})
+        ripariumctl('workload', 'produce', 'invoices', '--name', 'mine', '-d', self.data)
+        name = self.file([{'run': 'workload stop mine'}], checks={'lag': '1s'})
         self.assertEqual(list(self.run_scenario(name, '--data-dir', self.data, *TOPICS[2:], code=1)), ['progress'])
 
     def test_faults_aim_at_a_partition_in_use_and_another_writer_makes_the_run_invalid(self):
         used = max(self.listing('topic', 'describe', 'invoices')[0]['partition_details'], key=lambda partition: partition['leader'])
         command = f'while sleep 0.2; do echo 1 | kcat -b $KAFKA_BOOTSTRAP_SERVERS -Pt invoices -p {used["partition"]}; done'
         self.pass_without_comparison(self.file([{'shell': 'test $BROKER = 3'}]), '--data-dir', self.data, *TOPICS[2:], '--', 'sh', '-c', command)
-        ripariumctl('load-generator', 'produce', 'invoices', '--name', 'other', '-d', self.data)
-        until(lambda: 'other' in str(self.listing('clients')), 'it is connected')
+        ripariumctl('workload', 'produce', 'invoices', '--name', 'other', '-d', self.data)
+        until(lambda: 'other' in str(self.listing('client', 'list')), 'it is connected')
         command = command.replace('kcat', 'kcat -X client.id=second')
         self.run_scenario(self.file([{'wait': '1s'}]), '--data-dir', self.data, *TOPICS[2:], '--', 'sh', '-c', command, code=2)
         self.assertIn('other also writes', self.last['verdict']['reason'])
@@ -169,7 +169,7 @@ class RunningCluster(RunningClusterCase):
     def test_another_client_does_not_stand_for_the_application(self):
         with subprocess.Popen(['kcat', '-qb', self.listing('status')['cluster']['bootstrap'], '-Ct', 'orders'], stdout=subprocess.DEVNULL) as other:
             try:
-                until(lambda: 'rdkafka' in str(self.listing('clients')), 'kcat is connected')
+                until(lambda: 'rdkafka' in str(self.listing('client', 'list')), 'kcat is connected')
                 self.run_scenario('throttling', '--data-dir', self.data, *TOPICS[:2], '--start-timeout', '3s', '--', 'sleep', '600', code=2)
             finally:
                 other.kill()
@@ -183,7 +183,7 @@ class RunningCluster(RunningClusterCase):
 
         with subprocess.Popen(f'exec kcat -b {bootstrap} -Pt invoices <> input', shell=True, **self.where) as other:
             try:
-                until(lambda: 'rdkafka' in str(self.listing('clients')), 'kcat is connected')
+                until(lambda: 'rdkafka' in str(self.listing('client', 'list')), 'kcat is connected')
                 self.run_scenario(self.file([{'wait': '1s'}]), '--data-dir', self.data, *TOPICS[2:], '--start-timeout', '3s', '--',
                                   'sh', '-c', 'while sleep 0.1; do seq 1000; done > input', code=2)
             finally:

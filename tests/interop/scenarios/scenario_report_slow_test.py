@@ -104,7 +104,7 @@ class Report(unittest.TestCase):
         source = (ROOT / 'resources/examples/scenarios/bad_record.py').read_text().replace("order['order_id']", "int(order['order_id'])")
 
         steps = [{'name': HOSTILE, 'run': 'produce orders -K |', 'input': f'{HOSTILE}|{json.dumps({"order_id": HOSTILE})}'},
-                 {'name': HOSTILE, 'run': 'bad-record duplicate orders'}, {'wait': '1s'}]
+                 {'name': HOSTILE, 'run': 'fault bad-record duplicate orders'}, {'wait': '1s'}]
         (self.folder / 'hostile.yaml').write_text(json.dumps({'version': 1, 'description': HOSTILE, 'steps': steps}))
 
         browser = self.open_failure('hostile.yaml', ['-c', source, '--fixed'])

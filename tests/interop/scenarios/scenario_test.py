@@ -15,7 +15,7 @@ from harness.waiting import until, until_equal
 
 class Checks(ScenarioCase):
     def test_a_correct_application_survives_a_freeze_and_a_kill_and_leaves_no_cluster(self):
-        steps = [{'app': 'freeze'}, {'wait': '500ms'}, {'app': 'thaw'}, {'run': 'bad-record duplicate orders'}, {'app': 'kill'}, {'app': 'start'}]
+        steps = [{'app': 'freeze'}, {'wait': '500ms'}, {'app': 'thaw'}, {'run': 'fault bad-record duplicate orders'}, {'app': 'kill'}, {'app': 'start'}]
         self.misbehave('correct', '--check', 'test -f test.json', code=0, steps=steps)
         self.assertLessEqual({'alive', 'lag', 'no_loss', 'delivery', 'order', 'rebalances', 'command'},
                              {name for name, check in self.checks.items() if check['state'] != 'skipped'})
@@ -105,14 +105,14 @@ class RunningCluster(RunningClusterCase):
         ripariumctl('quota', 'set', '--client-id', 'mine', 'producer_byte_rate=5000', '-d', self.data)
         quotas = until(lambda: self.listing('quota', 'list'), 'the quota is set')
 
-        steps = [{'run': 'quota set --client-id mine producer_byte_rate=1 consumer_byte_rate=1'}, {'run': 'disk slow 2'}, {'wait': '10min'}]
+        steps = [{'run': 'quota set --client-id mine producer_byte_rate=1 consumer_byte_rate=1'}, {'run': 'fault disk slow 2'}, {'wait': '10min'}]
         with subprocess.Popen([CTL, 'scenario', 'run', self.file(steps, load=[{'produce': 'orders'}]), '--yes', '-d', self.data], stdout=subprocess.DEVNULL,
                               preexec_fn=die_with_parent, **self.where) as runner:
             until(lambda: self.listing('status')['faults'], 'the disk is slow')
             ripariumctl('quota', 'set', '--user', 'other', 'producer_byte_rate=7000', '-d', self.data)
             runner.send_signal(signal.SIGINT)
 
-        self.assertEqual((runner.returncode, self.listing('status')['faults'], self.listing('load-generator', 'list')), (2, [], []))
+        self.assertEqual((runner.returncode, self.listing('status')['faults'], self.listing('workload', 'list')), (2, [], []))
         self.assertIn('other', str(self.listing('quota', 'list')))
 
         ripariumctl('quota', 'unset', '--user', 'other', 'producer_byte_rate', '-d', self.data)
@@ -125,7 +125,7 @@ class RunningCluster(RunningClusterCase):
         with subprocess.Popen([CTL, 'scenario', 'run', file, '--yes', '--allow-no-comparison', '-o', 'json', '-d', self.data],
                               stdout=subprocess.PIPE, text=True, preexec_fn=die_with_parent, **self.where) as runner:
             next(it for it in map(json.loads, runner.stdout) if (it['event'], it.get('name')) == ('step', 'The last step'))
-            ripariumctl('heal', '-d', self.data)
+            ripariumctl('fault', 'heal', '-d', self.data)
             self.assertIn('A fault ended before the scenario healed it.', runner.stdout.read())
 
     def test_the_next_start_restores_the_quotas_of_a_run_whose_cluster_stopped(self):
@@ -135,7 +135,7 @@ class RunningCluster(RunningClusterCase):
             server.ctl('topic', 'create', 'orders')
             server.ctl('quota', 'set', '--user', '', 'producer_byte_rate=500000')
             quotas = until(lambda: self.listing('quota', 'list'), 'the quota is set')
-            steps = [{'run': 'quota set --user "" producer_byte_rate=900000 consumer_byte_rate=1'}, {'shell': 'ripariumctl stop'}]
+            steps = [{'run': 'quota set --user "" producer_byte_rate=900000 consumer_byte_rate=1'}, {'shell': 'ripariumctl cluster stop'}]
             self.run_scenario(self.file(steps, load=[{'produce': 'orders'}]), '--data-dir', self.data, code=2)
 
         with Server('--data-dir', self.data):
@@ -178,11 +178,11 @@ class RunningCluster(RunningClusterCase):
 
     def test_a_throttled_client_is_listed_by_its_id_and_is_gone_when_it_has_ended(self):
         ripariumctl('quota', 'set', '--client-id', 'slow', 'producer_byte_rate=1', '-d', self.data)
-        ripariumctl('load-generator', 'produce', 'orders', '--name', 'slow', '-d', self.data)
-        until(lambda: any(client['throttle_ms'] for client in self.listing('clients', '--client-id', 'slow')), 'it is throttled')
-        self.assertEqual(self.listing('clients', '--client-id', 'other'), [])
-        ripariumctl('load-generator', 'kill', 'slow', '-d', self.data)
-        until_equal(lambda: {client['connections'] for client in self.listing('clients', '--client-id', 'slow')}, {0})
+        ripariumctl('workload', 'produce', 'orders', '--name', 'slow', '-d', self.data)
+        until(lambda: any(client['throttle_ms'] for client in self.listing('client', 'list', '--client-id', 'slow')), 'it is throttled')
+        self.assertEqual(self.listing('client', 'list', '--client-id', 'other'), [])
+        ripariumctl('workload', 'kill', 'slow', '-d', self.data)
+        until_equal(lambda: {client['connections'] for client in self.listing('client', 'list', '--client-id', 'slow')}, {0})
 
 
 class Files(ScenarioCase):
@@ -197,7 +197,7 @@ class Files(ScenarioCase):
                                ('- run: copy --from a --to b', 'does not act on')):
             (self.folder / 'bad.yaml').write_text(f'steps:\n- shell: touch ran\n{text}\n')
             self.assertRegex(self.error('bad.yaml', '--yes'), f'bad.yaml:3: .*{expected}')
-            self.assertRegex(ripariumctl('document', 'validate', 'bad.yaml', code=1, **self.where), expected)
+            self.assertRegex(ripariumctl('cluster', 'validate', 'bad.yaml', code=1, **self.where), expected)
         self.assertEqual(os.listdir(self.folder), ['bad.yaml'])
 
     def test_an_option_that_would_have_no_effect_is_refused(self):
@@ -219,7 +219,7 @@ class Files(ScenarioCase):
         self.assertIn('not approved', self.error(self.file([{'shell': 'touch other'}], **keys)))
 
     def test_commands_get_neither_contexts_nor_aws_credentials(self):
-        ripariumctl('context', 'add', 'production', '-b', '127.0.0.1:1')
+        ripariumctl('context', 'create', 'production', '-b', '127.0.0.1:1')
         self.where['env'] |= {'RIPARIUM_CONTEXT': 'production', 'AWS_SECRET_ACCESS_KEY': 'production'}
         self.pass_without_comparison(self.file([{'shell': '(ripariumctl context list; env | grep -e ^AWS -e ^RIPARIUM) > seen'}], checks={'lag': False}))
         self.assertNotIn('production', (self.folder / 'seen').read_text())

@@ -44,12 +44,12 @@ class Case(unittest.TestCase):
 class Confluent(Case):
     def test_the_commands_work_with_a_folder_a_context_and_a_url_alone(self):
         brokers, url = self.cluster('a')
-        self.ctl(f'context add outside {brokers} {url}')
+        self.ctl(f'context create outside {brokers} {url}')
         self.assertIn('read-only', self.register('--context outside', 's', record(), code=1))
         self.register('-d a', 'shop/s', record(id='int'))
 
         for where in '-d a', '--context outside', url:
-            self.assertEqual(json.loads(self.ctl(f'schema get --id 1 {where}')), json.loads(record(id='int')))
+            self.assertEqual(json.loads(self.ctl(f'schema describe --id 1 {where}')), json.loads(record(id='int')))
             check = f'schema check shop/s - --type avro {where}'
             self.ctl(check, record(id='long'))
             self.assertIn('version 1', self.ctl(check, record(id='string'), code=1))
@@ -60,11 +60,11 @@ class Confluent(Case):
         self.assertIn('shop/s (deleted)', self.ctl(f'schema list --deleted {url}'))
 
         self.ctl(f'schema delete shop/s --permanent {url}')
-        self.ctl(f'schema get --id 1 {url}', code=1)
+        self.ctl(f'schema describe --id 1 {url}', code=1)
 
     def test_a_copy_keeps_ids_versions_and_deletions_and_refuses_conflicts(self):
         for name in 'ab':
-            self.ctl(f'context add {name} --read-write ' + ' '.join(self.cluster(name)))
+            self.ctl(f'context create {name} --read-write ' + ' '.join(self.cluster(name)))
         a, b, copy = '--context a', '--context b', 'copy --from a --to b --schemas'
 
         self.register(a, 'gone', '"int"')
@@ -92,7 +92,7 @@ class Confluent(Case):
         self.assertNotIn('first', self.ctl(f'schema list {b}'))
 
     def test_a_file_is_applied_dumped_compared_and_pruned(self):
-        self.ctl('context add a --read-write ' + ' '.join(self.cluster('a')))
+        self.ctl('context create a --read-write ' + ' '.join(self.cluster('a')))
         apply = 'apply -f shop.json --context a'
         schemas = ({'subject': 'orders', 'file': 'order.avsc', 'references': [{'name': 'Currency', 'subject': 'currency'}]},
                    {'subject': 'currency', 'schema': CURRENCY, 'compatibility': 'FULL'})
@@ -105,10 +105,10 @@ class Confluent(Case):
 
         (self.folder / 'dump.json').write_text(json.dumps(self.ctl('dump --context a -o json')))
         self.assertIn('No changes', self.ctl('apply -f dump.json --prune --context a'))
-        self.ctl('compare dump.json shop.json')
+        self.ctl('cluster compare dump.json shop.json')
 
         (self.folder / 'order.avsc').write_text(record(id='string', currency='Currency'))
-        self.assertIn('~ schema orders', self.ctl('compare a shop.json', code=1))
+        self.assertIn('~ schema orders', self.ctl('cluster compare a shop.json', code=1))
 
         self.declare(*schemas, topics=[{'name': 'never'}])
         self.assertRegex(self.ctl(apply, code=1), r'schemas\[0\].*version 2')
@@ -122,7 +122,7 @@ class Confluent(Case):
         self.declare({'subject': 'z', 'schema': CURRENCY}, {'subject': 'a', 'schema': record()})
         with Server(str(self.folder / 'shop.json')):
             original = self.ctl('schema list -d shop.data -o json')
-            self.ctl('clone --from shop.data twin.yaml')
+            self.ctl('cluster clone --from shop.data twin.yaml')
         self.assertEqual([item['id'] for item in original], [2, 1])
         with Server(str(self.folder / 'twin.yaml')):
             self.assertEqual(self.ctl('schema list -d twin.data -o json'), original)
@@ -160,7 +160,7 @@ class Safety(Case):
 
     def test_a_copy_that_the_target_denies_writes_nothing(self):
         self.register(self.cluster('a')[1], 'added', record())
-        self.ctl('context add guarded --read-write ' + ' '.join(self.cluster('b')))
+        self.ctl('context create guarded --read-write ' + ' '.join(self.cluster('b')))
         self.ctl('topic create nocreate nowrite -d a')
         self.ctl('produce nowrite -d a', '{}')
         self.ctl('acl allow --principal ANONYMOUS --operation create --operation describe --topic nowrite -d b')
@@ -176,7 +176,7 @@ class Safety(Case):
 
     def test_the_confirmation_of_a_copy_counts_its_subjects(self):
         self.register(self.cluster('a')[1], 's', record())
-        self.ctl('context add prod --production --read-write ' + ' '.join(self.cluster('b')))
+        self.ctl('context create prod --production --read-write ' + ' '.join(self.cluster('b')))
 
         refusal = self.ctl('copy --from a --to prod --schemas', code=1)
         self.assertIn('copies 1 subject', refusal)
@@ -194,7 +194,7 @@ class Safety(Case):
 
     def test_the_variable_overrides_the_current_context_and_run_does_not_pass_it_on(self):
         brokers, url = self.cluster('a')
-        self.ctl(f'context add prod {brokers} --schema-registry-url http://127.0.0.1:1')
+        self.ctl(f'context create prod {brokers} --schema-registry-url http://127.0.0.1:1')
         self.assertIn('Schema registry', self.ctl('context test prod', code=1))
         self.ctl('context use prod')
         os.environ['SCHEMA_REGISTRY_URL'] = url.split()[1]
@@ -233,7 +233,7 @@ class Safety(Case):
                                 ({}, 'either a file'), ({'schema': '{\n!'}, 'line 2'),
                                 ({'schema': CURRENCY, 'references': [{'name': 'n', 'subject': 's'}]}, 'cycle')):
             self.declare({'subject': 's', **schema})
-            self.assertIn(message, self.ctl('document validate shop.json', code=1))
+            self.assertIn(message, self.ctl('cluster validate shop.json', code=1))
 
     def test_a_context_sends_its_certificate_and_password_only_to_its_registry(self):
         subprocess.run('openssl req -x509 -newkey ed25519 -nodes -keyout key.pem -out cert.pem -subj /CN=r -addext subjectAltName=IP:127.0.0.1'.split(),
@@ -253,7 +253,7 @@ class Safety(Case):
         threading.Thread(target=registry.serve_forever, args=(0.01,), daemon=True).start()
         self.addCleanup(registry.shutdown)
         server = self.enterContext(Server('--preset', 'single', '--data-dir', str(self.folder / 'a')))
-        self.ctl(f'context add c -b {server.bootstrap} --schema-registry-url http://127.0.0.1:1,https://127.0.0.1:{registry.server_port}/ '
+        self.ctl(f'context create c -b {server.bootstrap} --schema-registry-url http://127.0.0.1:1,https://127.0.0.1:{registry.server_port}/ '
                  '--schema-registry-username al -X schema.registry.ssl.certificate.location=cert.pem -X schema.registry.ssl.key.location=key.pem', 'hunter2\n')
         self.assertIn('not trusted', self.ctl('schema list --context c', code=1))
         self.ctl('context set c --schema-registry-ca cert.pem')
@@ -268,14 +268,14 @@ class Safety(Case):
 
 class Glue(Case):
     def test_a_context_refuses_an_option_of_a_registry_that_it_does_not_use(self):
-        self.assertIn('--glue-region requires --glue-registry', self.ctl('context add g -b localhost:1 --glue-region us-east-1', code=2))
+        self.assertIn('--glue-region requires --glue-registry', self.ctl('context create g -b localhost:1 --glue-region us-east-1', code=2))
 
     def test_a_context_manages_a_glue_registry_and_an_msk_cluster_resolves_its_ids(self):
         account = self.enterContext(aws.Account(str(self.folder / 'account')))
         os.environ.update(account.root)
         account.client('glue').create_registry(RegistryName='shop')
         arn = account.create('msk', Provisioned=aws.provisioned(**aws.PLAIN))
-        self.ctl(f'context add g -b {account.brokers(arn)} --read-write --glue-registry shop --glue-endpoint {account.endpoint}')
+        self.ctl(f'context create g -b {account.brokers(arn)} --read-write --glue-registry shop --glue-endpoint {account.endpoint}')
 
         self.declare({'subject': 'orders', 'schema': record(id='int'), 'compatibility': 'BACKWARD_TRANSITIVE'})
         self.ctl('apply -f shop.json --context g')
@@ -286,7 +286,7 @@ class Glue(Case):
         self.assertIn('FAILURE', self.register('--context g', 'orders', record(id='string'), code=1))
         self.assertEqual([item['version'] for item in self.ctl('schema list orders --context g -o json')], [1, 2])
         for where in '--context g', '-d ' + account.data_dir('msk'):
-            self.assertEqual(self.ctl(f'schema get --id {second["guid"]} {where}').strip(), record(id='long'))
+            self.assertEqual(self.ctl(f'schema describe --id {second["guid"]} {where}').strip(), record(id='long'))
 
         self.assertIn('permanently', self.ctl('schema delete orders --context g', code=1))
         self.ctl('schema delete orders --permanent --context g')

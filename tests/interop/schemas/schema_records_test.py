@@ -37,7 +37,7 @@ class SchemaRecords(unittest.TestCase):
 
     def test_a_trace_follows_and_compares_a_field_across_formats(self):
         self.create('traced', self.records)
-        trace = json.loads(self.ctl('trace', 'traced', '--field', 'total.cents=-250', '-o', 'json').stdout)
+        trace = json.loads(self.ctl('topic', 'trace', 'traced', '--field', 'total.cents=-250', '-o', 'json').stdout)
         self.assertEqual([record['changes'] for record in trace['records']], [[]] * 3)
 
     def test_a_json_export_is_readable_and_imports_as_the_same_bytes(self):
@@ -133,7 +133,7 @@ class SchemaRecords(unittest.TestCase):
 
     def test_a_load_generator_writes_records_of_the_subject(self):
         self.create('load')
-        self.ctl('workload', 'load', '--value-subject', 'AVRO-value', '--duration', '2s', '--consumers', '0')
+        self.ctl('workload', 'run', 'load', '--value-subject', 'AVRO-value', '--duration', '2s', '--consumers', '0')
         record = self.ctl('consume', 'load', '--raw', '--tail', '1', '--format', '%s').stdout
         self.assertEqual(self.python.read('AVRO', 'AVRO', record).keys(), ORDER.keys())
 

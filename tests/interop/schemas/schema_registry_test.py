@@ -75,12 +75,12 @@ class SchemaRegistry(unittest.TestCase):
         registry = Registry(server)
         registry.register('A')
 
-        self.ctl('broker kill 1')
+        self.ctl('fault broker kill 1')
         with concurrent.futures.ThreadPoolExecutor(1) as pool:
             waiting = pool.submit(Registry(server).register, 'B')
             self.assertEqual(registry.register('A')['id'], 1)
             self.assertEqual(registry.send('GET', '/subjects'), ['A'])
-            self.ctl('broker start 1')
+            self.ctl('fault broker start 1')
             self.assertEqual(waiting.result()['id'], 2)
 
     def test_a_damaged_record_and_a_deleted_topic_are_reported(self):
@@ -104,13 +104,13 @@ class SchemaRegistry(unittest.TestCase):
         self.assertEqual(Registry(server).send('GET', '/subjects', Origin='https://example.com')['error_code'], 403)
         self.assertEqual(Registry(server).send('GET', '/subjects', Host='example.com:8081')['error_code'], 403)
         self.assertEqual(Registry(server).register('A', doc='x' * 3_000_000)['error_code'], 42201)
-        self.ctl('firewall set 127.0.0.0/8:9092')
+        self.ctl('cluster firewall set 127.0.0.0/8:9092')
         self.assertRaises(OSError, Registry(server).send, 'GET', '/subjects')
 
     def test_a_scram_cluster_requires_tls_and_a_current_password(self):
         server = self.serve('--preset', 'single', '--schema-registry', '--listeners', 'scram')
         tls = ssl.create_default_context(cafile=server.ready['ca'])
-        alice = Registry(server, tls, 'alice:' + self.ctl('user add alice'))
+        alice = Registry(server, tls, 'alice:' + self.ctl('user create alice'))
 
         self.assertEqual(alice.register('A', doc='x' * 200_000)['id'], 1)
         for login in (None, 'alice:wrong', 'alice:', 'nobody:x'):
@@ -124,12 +124,12 @@ class SchemaRegistry(unittest.TestCase):
         alice = Registry(self.serve(), tls, login)
         self.assertEqual(alice.send('GET', '/subjects'), ['A'])
 
-        self.ctl('user remove alice --yes')
+        self.ctl('user delete alice --yes')
         self.assertEqual(alice.send('GET', '/subjects')['error_code'], 401)
 
     def test_switching_to_mutual_tls_requires_a_client_certificate(self):
         server = self.serve('--preset', 'single', '--schema-registry')
-        self.ctl('listeners mtls')
+        self.ctl('cluster listeners mtls')
         files = pathlib.Path(self.enterContext(Folder())) / 'app'
         self.ctl(f'certificate issue --name CN=app --out {files}')
         tls = ssl.create_default_context(cafile=files / 'ca.pem')

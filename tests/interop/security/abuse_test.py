@@ -18,7 +18,7 @@ class Abuse(unittest.TestCase):
     def setUpClass(cls):
         server.serve(cls, *SERVER_ARGS)
         cls.listeners, cls.ca_file = cls.server.ready['listeners'], cls.server.ready['ca']
-        cls.password = ctl_output(cls.data_dir, 'user', 'add', 'alice')
+        cls.password = ctl_output(cls.data_dir, 'user', 'create', 'alice')
 
     def setUp(self):
         self.resident = self.server.resident_kb()

@@ -36,8 +36,8 @@ class Access(ContainerCase):
         with Server(file, environment=environment) as server:
             self.assertNotIn('This start', server.stderr())
             server.ctl('user', 'password', 'ann', '--password-stdin', stdin='new-password')
-            server.ctl('user', 'remove', 'bob', '--yes')
-            server.ctl('acl', 'remove', '--principal', 'ann', '--yes')
+            server.ctl('user', 'delete', 'bob', '--yes')
+            server.ctl('acl', 'delete', '--principal', 'ann', '--yes')
 
         with Server(file, environment=environment) as server:
             for warning in 'replaces the password of the user "ann"', 'creates the user "bob"', 'creates the ACL "ALLOW User:ann':
@@ -55,14 +55,14 @@ class Access(ContainerCase):
     def test_a_firewall_without_loopback_blocks_a_loopback_listener(self):
         with Server(self.write()) as server:
             for source, is_blocked in ('10.0.0.0/8', True), ('0.0.0.0/0', False), ('128.0.0.0/1', True), ('64.0.0.0/2', False):
-                server.ctl('firewall', 'set', source)
+                server.ctl('cluster', 'firewall', 'set', source)
                 self.assertEqual(access(server)['entry_points'][0]['blocked'], is_blocked, source)
 
     def test_an_edit_changes_only_its_keys_and_a_wider_one_warns(self):
         with Server(self.write()) as server:
-            server.ctl('listeners', 'scram')
+            server.ctl('cluster', 'listeners', 'scram')
             server.ctl('config', 'set', '--rolling', 'allow.everyone.if.no.acl.found=false')
-            server.ctl('firewall', 'set', '127.0.0.0/8')
+            server.ctl('cluster', 'firewall', 'set', '127.0.0.0/8')
             secured = access(server)
 
         with Server(self.write('broker_config: {num.partitions: 3}')) as server:
@@ -105,7 +105,7 @@ class Access(ContainerCase):
 
         with Server(file) as server:
             self.assertNotIn('wider than the cluster file', server.stderr())
-            server.ctl('firewall', 'clear')
+            server.ctl('cluster', 'firewall', 'clear')
 
         with Server(file) as server:
             self.assertRegex(server.stderr(), r'wider than the cluster file.*: network_rules\.')
@@ -115,7 +115,7 @@ class Access(ContainerCase):
         file.write_text(json.dumps(layout))
         with Server(str(file)) as server:
             file.write_text(json.dumps({**layout, 'listeners': {'plaintext': False, 'scram': True}}))
-            server.ctl('firewall', 'set', '127.0.0.1')
+            server.ctl('cluster', 'firewall', 'set', '127.0.0.1')
 
         with Server(str(file)) as server:
             self.assertEqual([(it['name'], it['firewall']) for it in access(server)['entry_points']], [('scram', ['127.0.0.1'])])

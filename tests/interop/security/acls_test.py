@@ -44,9 +44,9 @@ class Acls(unittest.TestCase):
         self.ctl('acl', 'deny', '--principal', 'ANONYMOUS', '--operation', 'write', '--topic', topic)
         until_equal(lambda: self.write(topic), 'TOPIC_AUTHORIZATION_FAILED')
         self.assertEqual(self.read(topic, 'denied-readers'), b'x')
-        self.assertIn('deny', self.ctl('acl', 'remove', '--principal', ME, '--topic', topic, '--yes'))
+        self.assertIn('deny', self.ctl('acl', 'delete', '--principal', ME, '--topic', topic, '--yes'))
         until_equal(lambda: self.write(topic), None)
-        self.ctl('acl', 'remove', '--topic', topic, '--yes')
+        self.ctl('acl', 'delete', '--topic', topic, '--yes')
 
     def test_the_first_acl_closes_a_group_to_all_others(self):
         topic = self.topic('grouped')
@@ -54,18 +54,18 @@ class Acls(unittest.TestCase):
         self.ctl('acl', 'allow', '--principal', 'alice', '--operation', 'read', '--group', 'hers')
         until_equal(lambda: self.read(topic, 'hers'), 'GROUP_AUTHORIZATION_FAILED')
         self.assertEqual(self.read(topic, 'others'), b'x')
-        self.ctl('acl', 'remove', '--group', 'hers', '--yes')
+        self.ctl('acl', 'delete', '--group', 'hers', '--yes')
 
     def test_a_denied_group_is_reported_as_unknown(self):
         topic = self.topic('traced')
         self.assertIsNone(self.write(topic))
         self.assertEqual(self.read(topic, 'hidden'), b'x')
         self.ctl('acl', 'allow', '--principal', 'alice', '--operation', 'read', '--group', 'hidden')
-        self.addCleanup(self.ctl, 'acl', 'remove', '--group', 'hidden', '--yes')
+        self.addCleanup(self.ctl, 'acl', 'delete', '--group', 'hidden', '--yes')
         until_equal(lambda: self.read(topic, 'hidden'), 'GROUP_AUTHORIZATION_FAILED')
 
         # Any broker may have refused the consumer. The group's coordinator can get the ACL later.
-        until_equal(lambda: json.loads(self.ctl('trace', topic, '--where', 'offset == 0', '-o', 'json'))['groups_complete'], False)
+        until_equal(lambda: json.loads(self.ctl('topic', 'trace', topic, '--where', 'offset == 0', '-o', 'json'))['groups_complete'], False)
         listed = {it['group']: (it['members'], it['lag']) for it in json.loads(self.ctl('group', 'list', '-o', 'json'))}
         self.assertEqual(listed['hidden'], (None, None))
 
@@ -84,9 +84,9 @@ class Acls(unittest.TestCase):
         self.assertIn('yes: there is no ACL on it', self.ctl('acl', 'test', '--principal', 'joe', '--operation', 'read', '--topic', 'other'))
 
         for principal in ('bob', 'eve'):
-            self.ctl('acl', 'remove', '--principal', principal, '--yes')
+            self.ctl('acl', 'delete', '--principal', principal, '--yes')
         self.assertIn('There are no such ACLs', self.ctl('acl', 'list', '--principal', 'bob'))
-        self.assertIn('There are no such ACLs', self.ctl('acl', 'remove', '--principal', 'bob', '--yes', code=1))
+        self.assertIn('There are no such ACLs', self.ctl('acl', 'delete', '--principal', 'bob', '--yes', code=1))
 
     def test_wrong_acl_arguments_are_reported(self):
         self.assertIn('requires a principal', self.ctl('acl', 'allow', '--topic', 'x', code=2))

@@ -64,7 +64,7 @@ class Approvals(unittest.TestCase):
         url, received = self.webhook()
 
         with Server('--preset', 'single', '--data-dir', foreign_data):
-            ctl_output(foreign_data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, '--command', f'touch {mark}', '--webhook', url)
+            ctl_output(foreign_data, 'alarm', 'create', 'foreign', *ALWAYS_IN_ALARM, '--command', f'touch {mark}', '--webhook', url)
             ctl_output(foreign_data, 'logs', 'deliver', logs)
             self.assertEqual(blocked(foreign_data), {})
             until(lambda: mark.exists() and received, 'what the user configured runs')
@@ -77,7 +77,7 @@ class Approvals(unittest.TestCase):
         received.clear()
 
         with Server('--data-dir', self.data) as server:
-            ctl_output(self.data, 'alarm', 'add', 'own', *ALWAYS_IN_ALARM, '--periods', 2, '--command', f'touch {self.outside}/own')
+            ctl_output(self.data, 'alarm', 'create', 'own', *ALWAYS_IN_ALARM, '--periods', 2, '--command', f'touch {self.outside}/own')
             until((self.outside / 'own').exists, 'a later alarm has fired')
             self.assertIn('not approved', ctl_output(self.data, 'alarm', 'list'))
             self.assertIn('ripariumctl approval list', server.stderr())
@@ -108,7 +108,7 @@ class Approvals(unittest.TestCase):
 
     def test_another_folder_at_the_same_path_inherits_no_approval(self):
         with Server('--preset', 'single', '--data-dir', self.data, '--remote-store', self.outside):
-            ctl_output(self.data, 'alarm', 'add', 'own', *ALWAYS_IN_ALARM, '--command', 'true')
+            ctl_output(self.data, 'alarm', 'create', 'own', *ALWAYS_IN_ALARM, '--command', 'true')
         self.assertEqual(blocked(self.data), {})
         shutil.copytree(self.data, self.root / 'archive')
         shutil.rmtree(self.data)
@@ -118,15 +118,15 @@ class Approvals(unittest.TestCase):
     def test_editing_or_restoring_a_blocked_alarm_does_not_approve_it(self):
         actions = ('--command', 'true ', '--webhook', 'http://127.0.0.1:1/hook')
         with Server('--preset', 'single', '--data-dir', self.data):
-            ctl_output(self.data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, *actions)
+            ctl_output(self.data, 'alarm', 'create', 'foreign', *ALWAYS_IN_ALARM, *actions)
             run_ctl('approval', 'revoke', self.data)
 
-            ctl_output(self.data, 'alarm', 'add', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--periods', 2, *actions)
-            ctl_output(self.data, 'alarm', 'remove', 'foreign')
-            ctl_output(self.data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, *actions)
+            ctl_output(self.data, 'alarm', 'create', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--periods', 2, *actions)
+            ctl_output(self.data, 'alarm', 'delete', 'foreign')
+            ctl_output(self.data, 'alarm', 'create', 'foreign', *ALWAYS_IN_ALARM, *actions)
             self.assertEqual(set(blocked(self.data)), {'command', 'webhook'})
 
-            ctl_output(self.data, 'alarm', 'add', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--command', 'false', *actions[2:])
+            ctl_output(self.data, 'alarm', 'create', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--command', 'false', *actions[2:])
             self.assertEqual(set(blocked(self.data)), {'webhook'})
 
         self.assertIn('not approved', ctl_output(self.data, 'alarm', 'list'))  # while it is stopped
@@ -166,10 +166,10 @@ class Approvals(unittest.TestCase):
                        lambda content: content['settings'].update({'listener.name.a.b=x\nlisteners': 'PLAINTEXT://:9092'}),
                        lambda content: content.update(cluster='x\nmetadata.log.dir=/tmp')):
             edit_json(nodes, change)
-            self.assertIn('cannot be exported', run_ctl('export-kafka', '--data-dir', self.data).stderr)
+            self.assertIn('cannot be exported', run_ctl('cluster', 'export-kafka', '--data-dir', self.data).stderr)
             self.assertFalse((self.data / 'kafka').exists())
             nodes.write_text(original)
-        self.assertEqual(run_ctl('export-kafka', '--data-dir', self.data).returncode, 0)
+        self.assertEqual(run_ctl('cluster', 'export-kafka', '--data-dir', self.data).returncode, 0)
 
     def test_nothing_is_written_through_an_unapproved_symbolic_link(self):
         with Server('--preset', 'single', '--data-dir', self.data):
@@ -177,7 +177,7 @@ class Approvals(unittest.TestCase):
 
         shutil.rmtree(self.data / 'security', ignore_errors=True)
         (self.data / 'security').symlink_to(self.outside)
-        for args in ['serve'], ['certificate', 'list'], ['export-kafka'], ['key', 'rotate']:
+        for args in ['serve'], ['certificate', 'list'], ['export-kafka'], ['cluster', 'key', 'rotate']:
             self.assertIn('is not approved', run_ctl(*args, '--data-dir', self.data).stderr, args)
         self.assertEqual(os.listdir(self.outside), [])
 
@@ -208,7 +208,7 @@ class Approvals(unittest.TestCase):
         original = nodes.read_text()
 
         edit_json(nodes, lambda content: content['nodes'][0].update(name='../../outside/x'))
-        self.assertIn('name does not match', run_ctl('export-kafka', '--data-dir', self.data).stderr)
+        self.assertIn('name does not match', run_ctl('cluster', 'export-kafka', '--data-dir', self.data).stderr)
 
         nodes.write_text(original)
         edit_json(nodes, lambda content: [node.update(host='0.0.0.0') for node in content['nodes']])

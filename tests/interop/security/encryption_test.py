@@ -53,7 +53,7 @@ class Encryption(unittest.TestCase):
         self.assertIn('is missing', self.refused('--master-key', self.key + '.gone'))
 
         # Rotate the key. All records must survive kill -9.
-        self.ctl('key', 'rotate', '--master-key', self.key)
+        self.ctl('cluster', 'key', 'rotate', '--master-key', self.key)
         running = self.serve('--master-key', self.key).start()
         self.addCleanup(running.kill)
         self.assertEqual(self.read(running), RECORDS)
@@ -61,16 +61,16 @@ class Encryption(unittest.TestCase):
         running.kill()
         with self.serve('--master-key', self.key) as running:
             self.assertEqual(self.read(running), [*RECORDS, b'one more'])
-        self.assertEqual([key['state'] for key in json.loads(self.ctl('key', 'list', '-o', 'json', '--master-key', self.key))], ['reads', 'in use'])
+        self.assertEqual([key['state'] for key in json.loads(self.ctl('cluster', 'key', 'list', '-o', 'json', '--master-key', self.key))], ['reads', 'in use'])
 
-        self.ctl('key', 'disable', '1', '--master-key', self.key)
-        self.ctl('decrypt', '--master-key', self.key, expect=1)
+        self.ctl('cluster', 'key', 'disable', '1', '--master-key', self.key)
+        self.ctl('cluster', 'decrypt', '--master-key', self.key, expect=1)
         self.assertTrue(json.loads(pathlib.Path(self.data, 'security/keyring.json').read_text())['enforced'])
-        self.ctl('key', 'enable', '1', '--master-key', self.key)
-        self.assertIn('ripariumctl decrypt', self.ctl('export-kafka', expect=1))
-        self.ctl('decrypt', '--master-key', self.key)
+        self.ctl('cluster', 'key', 'enable', '1', '--master-key', self.key)
+        self.assertIn('ripariumctl cluster decrypt', self.ctl('cluster', 'export-kafka', expect=1))
+        self.ctl('cluster', 'decrypt', '--master-key', self.key)
         self.assertNotEqual(files_with(self.data, b'very secret'), [])
-        self.ctl('export-kafka')
+        self.ctl('cluster', 'export-kafka')
         with self.serve() as running:
             self.assertEqual(self.read(running), [*RECORDS, b'one more'])
 

@@ -53,7 +53,7 @@ class Exposure(unittest.TestCase):
 
     def test_network_rules_apply_to_the_prometheus_ports(self):
         server = self.serve('--metrics')
-        ctl_output(str(self.data), 'firewall', 'set', '127.0.0.0/8:11002')
+        ctl_output(str(self.data), 'cluster', 'firewall', 'set', '127.0.0.0/8:11002')
         self.assertRaises(ConnectionError, self.scrape, server, 11001)
         self.assertIn(self.scrape(server, 11002), (200, 503))
 

@@ -63,11 +63,11 @@ class HelperIdentity(unittest.TestCase):
 
     @needs_root
     def test_as_root_nothing_is_sent_to_another_user_at_the_address_of_a_dead_broker_or_worker(self):
-        self.cluster.ctl('broker', 'kill', '1')
+        self.cluster.ctl('fault', 'broker', 'kill', '1')
         try:
             self.assertEqual(run_python(IMPOSTOR, *self.cluster.address(), 30, OTHER_UID), b'')
         finally:
-            self.cluster.ctl('broker', 'start', '1')
+            self.cluster.ctl('fault', 'broker', 'start', '1')
         [worker] = until(lambda: [it for it in self.cluster.workers() if it['pid']], 'the worker has a process')
         os.kill(worker['pid'], signal.SIGKILL)
         self.assertEqual(run_python(IMPOSTOR, *address_of(worker['url']), 1, OTHER_UID), b'')

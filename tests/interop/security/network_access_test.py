@@ -39,14 +39,14 @@ class NetworkAccess(unittest.TestCase):
                               text=True, timeout=60, check=True).stdout
 
     def test_a_container_reaches_every_broker_through_the_bridge(self):
-        switch = ('listeners', 'plaintext,tls', '--reach', 'containers')
+        switch = ('cluster', 'listeners', 'plaintext,tls', '--reach', 'containers')
         with Server('--preset', 'ha', '--data-dir', self.data):
             ctl_output(self.data, 'topic', 'create', 'orders:6')
             self.assertIn('no bridge for containers', ctl(self.data, *switch)[2])
 
             add_interface('docker0', BRIDGE)
             ctl_output(self.data, *switch)
-            ctl_output(self.data, 'broker', 'add', 'a')
+            ctl_output(self.data, 'broker', 'create', 'a')
             before = self.public()
 
         with Server('--data-dir', self.data) as again:
@@ -68,8 +68,8 @@ class NetworkAccess(unittest.TestCase):
     def test_only_authenticated_listeners_are_exposed_to_the_network(self):
         add_interface('eth0', NETWORK)
         with Server('--preset', 'single', '--data-dir', self.data):
-            self.assertIn('could read, write and delete', ctl(self.data, 'listeners', 'tls,mtls,sasl_plaintext', '--reach', 'network')[2])
-            ctl_output(self.data, 'listeners', 'plaintext,tls,scram,sasl_plaintext', '--reach', 'network')
+            self.assertIn('could read, write and delete', ctl(self.data, 'cluster', 'listeners', 'tls,mtls,sasl_plaintext', '--reach', 'network')[2])
+            ctl_output(self.data, 'cluster', 'listeners', 'plaintext,tls,scram,sasl_plaintext', '--reach', 'network')
             listening = subprocess.run(['ss', '-Hltn', 'src', NETWORK], capture_output=True, text=True, check=True).stdout
             self.assertEqual([line.split()[3] for line in listening.splitlines()], [self.public()['scram']])
 
@@ -97,7 +97,7 @@ class NetworkAccess(unittest.TestCase):
                        'listeners': {'reach': 'containers'}}, file)
 
         approved = lambda: [item['approved'] for item in json.loads(ctl_output(data, 'approval', 'list', document, '-o', 'json'))]
-        switch = ('listeners', 'plaintext', '--reach', 'containers')
+        switch = ('cluster', 'listeners', 'plaintext', '--reach', 'containers')
 
         with Server(document):
             self.assertIn('no bridge for containers', ctl(data, *switch)[2])

@@ -49,7 +49,7 @@ class AnotherCluster(ClientTest):
             for topic, target in (('local', selection(named)), ('external', ('-b', named.bootstrap))):
                 producers.append(self.spawn('produce', 'orders', *target))
                 send(producers[-1], 'first')
-                others.append(self.spawn('workload', topic, '--group', topic, *target))
+                others.append(self.spawn('workload', 'run', topic, '--group', topic, *target))
                 until(lambda: values(named, topic), 'the workload writes')
             until_equal(lambda: values(named), ['first'] * 2)
             others.append(self.spawn('consume', 'local', '--follow', *selection(named)))
@@ -80,19 +80,19 @@ class ChangingBrokers(ClientTest):
         server = self.enterContext(Server('--preset', 'single'))
         server.ctl('topic', 'create', 'orders:1:1', 'load:1:1')
         producer = self.connected_producer(server)
-        server.ctl('load-generator', 'produce', 'load', '--name', 'shop')
+        server.ctl('workload', 'produce', 'load', '--name', 'shop')
         until(lambda: values(server, 'load'), 'the generator writes')
-        server.ctl('load-generator', 'pause', 'shop')
+        server.ctl('workload', 'pause', 'shop')
 
-        server.ctl('broker', 'add', 'a')
-        server.ctl('broker', 'remove', 1, '--yes')
+        server.ctl('broker', 'create', 'a')
+        server.ctl('broker', 'delete', 1, '--yes')
 
         server.ctl('topic', 'create', 'next:1:1')
         send(producer, 'second')
         self.finish(producer)
         self.assertEqual(values(server), ['first', 'second'])
         before = len(values(server, 'load'))
-        server.ctl('load-generator', 'resume', 'shop')
+        server.ctl('workload', 'resume', 'shop')
         until(lambda: len(values(server, 'load')) > before, 'the generator writes again')
 
     def test_commands_under_run_work_after_its_bootstrap_server_is_removed(self):
@@ -105,17 +105,17 @@ class ChangingBrokers(ClientTest):
 
         server = self.enterContext(Server('--preset', 'dev'))
         server.ctl('config', 'set', 'broker', 3, 'message.max.bytes=1234567')
-        rule = server.ctl('fault-rule', 'add', '--api', 'UnregisterBroker', '--delay', '10min').strip()
-        removal = self.spawn('broker', 'remove', '3', '--yes', *selection(server))
-        until(lambda: json.loads(server.ctl('fault-rule', 'list', '-o', 'json'))[0]['triggered'], 'the removal is at its last step')
+        rule = server.ctl('fault', 'rule', 'create', '--api', 'UnregisterBroker', '--delay', '10min').strip()
+        removal = self.spawn('broker', 'delete', '3', '--yes', *selection(server))
+        until(lambda: json.loads(server.ctl('fault', 'rule', 'list', '-o', 'json'))[0]['triggered'], 'the removal is at its last step')
         run_cli('topic', 'create', 'late:1:3', '-b', server.bootstrap)
-        server.ctl('fault-rule', 'remove', rule)
+        server.ctl('fault', 'rule', 'delete', rule)
         self.assertIn('not removed', self.finish(removal, code=1)[1])
         until(has_config, 'the broker is back with its config')
 
         server.ctl('topic', 'delete', 'late', '--yes')
-        server.ctl('broker', 'remove', 3, '--yes')
-        server.ctl('broker', 'add', 'a')
+        server.ctl('broker', 'delete', 3, '--yes')
+        server.ctl('broker', 'create', 'a')
         self.assertFalse(has_config())
 
     def test_produce_writes_each_record_once_across_a_lost_response_and_an_az_cut(self):
@@ -130,12 +130,12 @@ class ChangingBrokers(ClientTest):
                 send(producer, expected[-1])
                 until_equal(lambda: sorted(values(server)), expected)
 
-        server.ctl('fault-rule', 'add', '--api', 'Produce', '--drop-response', '--once')
+        server.ctl('fault', 'rule', 'create', '--api', 'Produce', '--drop-response', '--once')
         write_to_each_partition()
-        server.ctl('az', 'cut', 'a')
+        server.ctl('fault', 'az', 'cut', 'a')
         write_to_each_partition()
         self.finish(producer)
-        server.ctl('heal')
+        server.ctl('fault', 'heal')
 
     def test_produce_continues_in_a_recreated_topic(self):
         server = self.enterContext(Server('--preset', 'single'))
@@ -152,7 +152,7 @@ class ChangingBrokers(ClientTest):
         server = self.enterContext(Server('--preset', 'single'))
         server.ctl('topic', 'create', 'plain', 'transactional')
         options = '--duration', '5s', '-o', 'json', *selection(server)
-        workloads = [self.spawn('workload', 'plain', *options), self.spawn('workload', 'transactional', '--transactional', *options)]
+        workloads = [self.spawn('workload', 'run', 'plain', *options), self.spawn('workload', 'run', 'transactional', '--transactional', *options)]
 
         # No other command runs in between, because a slow one could outlast the duration.
         for workload in workloads:

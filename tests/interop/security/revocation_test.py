@@ -106,9 +106,9 @@ class NetworkRules(unittest.TestCase):
     def test_a_replaced_firewall_range_is_refused(self):
         data = self.account.data_dir('guarded')
         self.vpc.allow(self.group, permission(9092, LOCAL))
-        self.addCleanup(ctl_output, data, 'firewall', 'clear')
+        self.addCleanup(ctl_output, data, 'cluster', 'firewall', 'clear')
         for cidr, expected in ('127.0.0.0/8', True), (OTHER, False):
-            ctl_output(data, 'firewall', 'set', cidr)
+            ctl_output(data, 'cluster', 'firewall', 'set', cidr)
             with RawConnection(self.brokers) as connection:
                 self.assertEqual(connection.responds(), expected)
 
@@ -118,7 +118,7 @@ class NetworkRules(unittest.TestCase):
             vpc, data = Vpc(account), account.data_dir('stopped')
             self.brokers = account.brokers(vpc.cluster('stopped', vpc.default_group, **aws.PLAIN))
             self.assert_admitted()
-            ctl_output(data, 'stop')
+            ctl_output(data, 'cluster', 'stop')
             vpc.revoke(vpc.default_group, permission(0, vpc.default_group, IpProtocol='-1'))
 
         with Server('--data-dir', data):

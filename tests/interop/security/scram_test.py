@@ -18,7 +18,7 @@ class Scram(unittest.TestCase):
                      '--config', 'sasl.enabled.mechanisms=SCRAM-SHA-256,SCRAM-SHA-512,PLAIN',
                      '--config', 'connections.max.reauth.ms=3000')
         clients.create_topic(cls.server, TOPIC)
-        cls.password = cls.ctl('user', 'add', 'alice').strip()
+        cls.password = cls.ctl('user', 'create', 'alice').strip()
 
     @classmethod
     def ctl(cls, *args, stdin=None, expect=0):
@@ -70,8 +70,8 @@ class Scram(unittest.TestCase):
         self.assertEqual(set(delivered), {None})
 
     def test_users_are_added_changed_and_removed(self):
-        self.assertEqual(self.ctl('user', 'add', 'bob', '--password-stdin', stdin='first\n'), '')
-        self.assertIn('User bob already exists', self.ctl('user', 'add', 'bob', expect=1))
+        self.assertEqual(self.ctl('user', 'create', 'bob', '--password-stdin', stdin='first\n'), '')
+        self.assertIn('User bob already exists', self.ctl('user', 'create', 'bob', expect=1))
         self.assertIsNone(self.write('x', user='bob', password='first'))
 
         self.ctl('user', 'password', 'bob', '--password-stdin', stdin='second\n')
@@ -81,7 +81,7 @@ class Scram(unittest.TestCase):
         users = {user['user']: sorted(user['mechanisms']) for user in json.loads(self.ctl('user', 'list', '-o', 'json'))}
         self.assertEqual(users['bob'], ['SCRAM-SHA-256', 'SCRAM-SHA-512'])
 
-        self.ctl('user', 'remove', 'bob')
+        self.ctl('user', 'delete', 'bob')
         self.assertNotIn('bob', self.ctl('user', 'list'))
         self.assertIsNotNone(self.write('x', user='bob', password='second'))
 

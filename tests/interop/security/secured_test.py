@@ -56,15 +56,15 @@ class Secured(unittest.TestCase):
 
     def test_every_rejected_connection_is_audited_with_its_cause(self):
         self.serve('scram', *MECHANISMS)
-        ctl_output(self.data, 'user', 'add', 'alice')
+        ctl_output(self.data, 'user', 'create', 'alice')
 
         for user, cause in (('alice', 'password_wrong'), ('mallory', 'user_unknown')):
             self.assertFalse(self.connect().log_in_plain(user, 'guess'))
             await_audit_entry(self.data, cause=cause, principal=f'User:{user}', listener='scram')
 
-        ctl_output(self.data, 'user', 'add', 'old', '--mechanism', 'SCRAM-SHA-256')
-        self.assertIn('SCRAM-SHA-256', ctl_output(self.data, 'client-config', '--user', 'old'))
-        self.assertIn('another name', ctl(self.data, 'user', 'add', '*')[2])
+        ctl_output(self.data, 'user', 'create', 'old', '--mechanism', 'SCRAM-SHA-256')
+        self.assertIn('SCRAM-SHA-256', ctl_output(self.data, 'client', 'config', '--user', 'old'))
+        self.assertIn('another name', ctl(self.data, 'user', 'create', '*')[2])
 
         subprocess.run(['kcat', '-qLm3', '-b', self.listeners['scram'], '-Xsecurity.protocol=sasl_ssl', f'-Xssl.ca.location={self.ca_file}',
                         '-Xsasl.mechanism=SCRAM-SHA-512', '-Xsasl.username=old', '-Xsasl.password=any'], capture_output=True, check=False)
@@ -81,12 +81,12 @@ class Secured(unittest.TestCase):
 
     def test_granted_access_is_audited_once_with_its_acl(self):
         self.serve('mtls')
-        self.assertIn('--certificate', ctl(self.data, 'client-config')[2])
+        self.assertIn('--certificate', ctl(self.data, 'client', 'config')[2])
 
         ctl_output(self.data, 'topic', 'create', 'orders:1')
         ctl_output(self.data, 'certificate', 'issue', '--name', 'CN=app', '--out', self.folder)
         ctl_output(self.data, 'acl', 'allow', '--principal', 'User:CN=app', '--operation', 'write', '--topic', 'ord', '--prefixed')
-        ctl_output(self.data, 'client-config', '--for', 'kcat', '--certificate', self.folder / 'app.pem', '--out', self.folder)
+        ctl_output(self.data, 'client', 'config', '--for', 'kcat', '--certificate', self.folder / 'app.pem', '--out', self.folder)
 
         subprocess.run(['kcat', '-qF', self.folder / 'kcat.conf', '-Pt', 'orders', '-Xbatch.num.messages=1'], input=b'x\n' * 50, timeout=60, check=True)
         await_audit_entry(self.data, event='access_granted', principal='User:CN=app', mechanism='SSL')
@@ -101,7 +101,7 @@ class Secured(unittest.TestCase):
         master = self.folder / 'master.key'
         self.serve('tls,mtls,scram', *MECHANISMS, '--master-key', str(master), '--log-level', 'trace',
                    '--config', 'delegation.token.secret.key=what-tokens-are-made-of')
-        password, token = ctl_output(self.data, 'user', 'add', 'alice'), make_jwt()
+        password, token = ctl_output(self.data, 'user', 'create', 'alice'), make_jwt()
 
         self.assertTrue(self.connect().log_in_plain('alice', password))
         self.assertFalse(self.connect().log_in_plain('alice', password + 'typo'))
@@ -109,13 +109,13 @@ class Secured(unittest.TestCase):
         self.assertFalse(self.log_in_with_token(token + b'forged'))
 
         ctl_output(self.data, 'certificate', 'issue', '--name', 'CN=app', '--out', self.folder / 'app')
-        ctl_output(self.data, 'client-config', '--user', 'alice', '--password-stdin', '--out', self.folder / 'app', stdin=password)
+        ctl_output(self.data, 'client', 'config', '--user', 'alice', '--password-stdin', '--out', self.folder / 'app', stdin=password)
         await_audit_entry(self.data, cause='password_wrong')
 
         places = {args[0]: ctl_output(self.data, *args).encode() for args in (['events'], ['status', '-o', 'json'])}
         self.server.stop(signal.SIGABRT)
         places['log'] = self.server.stderr().encode()
-        ctl_output(self.data, 'export-kafka', '--master-key', master, '--yes')
+        ctl_output(self.data, 'cluster', 'export-kafka', '--master-key', master, '--yes')
         places.update({path: path.read_bytes() for path in self.folder.rglob('*') if path.is_file() and path.stat().st_mode & 0o044})
 
         keys = [path.read_bytes().splitlines()[2] for path in pathlib.Path(self.data).glob('security/*.key')]
@@ -175,11 +175,11 @@ class Secured(unittest.TestCase):
         key = ('--master-key', str(self.folder / 'master.key'))
         self.serve('plaintext', *key)
         self.server.stop()
-        ctl_output(self.data, 'key', 'rotate', *key)
-        ctl_output(self.data, 'key', 're-encrypt', *key)
+        ctl_output(self.data, 'cluster', 'key', 'rotate', *key)
+        ctl_output(self.data, 'cluster', 'key', 're-encrypt', *key)
         pathlib.Path(self.data, 'broker-1/moved-0').symlink_to(self.folder)
         ctl_output(self.data, 'approval', 'grant', self.data, '--yes')
-        self.assertIn('may need key 1', ctl(self.data, 'key', 'delete', '1', *key)[2])
+        self.assertIn('may need key 1', ctl(self.data, 'cluster', 'key', 'delete', '1', *key)[2])
 
     def test_a_misspelt_config_prevents_startup(self):
         self.assertIn('super.user', ctl(self.data, 'serve', '--preset', 'single', '--config', 'super.user=User:alice')[2])
@@ -187,28 +187,28 @@ class Secured(unittest.TestCase):
     def test_a_taken_port_changes_nothing(self):
         self.serve('plaintext')
         with socket.create_server((self.server.address()[0], 9094)):
-            self.assertIn('Another program listens', ctl(self.data, 'listeners', 'tls')[2])
+            self.assertIn('Another program listens', ctl(self.data, 'cluster', 'listeners', 'tls')[2])
         self.assertEqual(list(status(self.data)['cluster']['listeners']), ['plaintext'])
 
     def test_listeners_are_not_changed_while_a_broker_is_down(self):
         self.serve('plaintext', preset='dev')
-        ctl_output(self.data, 'broker', 'kill', '2')
-        self.assertIn('nothing was changed', ctl(self.data, 'listeners', 'tls')[2])
+        ctl_output(self.data, 'fault', 'broker', 'kill', '2')
+        self.assertIn('nothing was changed', ctl(self.data, 'cluster', 'listeners', 'tls')[2])
         self.assertEqual(list(status(self.data)['cluster']['listeners']), ['plaintext'])
 
     def test_an_interrupted_listener_change_is_reported_and_can_be_finished(self):
         self.serve('plaintext', preset='ha')
         ctl_output(self.data, 'topic', 'create', 'orders:3')
-        ctl_output(self.data, 'disk', 'full', '3')  # The rolling restart waits for this broker's replicas.
+        ctl_output(self.data, 'fault', 'disk', 'full', '3')  # The rolling restart waits for this broker's replicas.
         ctl_output(self.data, 'produce', 'orders', stdin='x')
 
-        with subprocess.Popen([CTL, '--data-dir', self.data, 'listeners', 'tls']) as switch:
-            until(lambda: ctl(self.data, 'maintenance', 'stop') and switch.poll(), 'the end of the switch')
+        with subprocess.Popen([CTL, '--data-dir', self.data, 'cluster', 'listeners', 'tls']) as switch:
+            until(lambda: ctl(self.data, 'cluster', 'maintenance', 'stop') and switch.poll(), 'the end of the switch')
         self.assertIn('plaintext', status(self.data)['cluster']['listeners'])
         self.assertIn('is unfinished', ctl_output(self.data, 'status'))
 
-        ctl_output(self.data, 'heal')
-        ctl_output(self.data, 'listeners', 'tls')
+        ctl_output(self.data, 'fault', 'heal')
+        ctl_output(self.data, 'cluster', 'listeners', 'tls')
         self.assertEqual(list(status(self.data)['cluster']['listeners']), ['tls'])
         self.assertNotIn('is unfinished', ctl_output(self.data, 'status'))
 
@@ -231,24 +231,24 @@ class Secured(unittest.TestCase):
     def test_no_acl_or_firewall_rule_locks_the_owner_out(self):
         self.serve('plaintext,scram')
         ctl_output(self.data, 'acl', 'allow', '--principal', 'User:alice', '--operation', 'all', '--cluster')
-        ctl_output(self.data, 'firewall', 'set')
+        ctl_output(self.data, 'cluster', 'firewall', 'set')
         self.assertIn('alice', ctl_output(self.data, 'acl', 'list'))
         self.assertIn(f'scram  {self.listeners["scram"]}', ctl_output(self.data, 'status'))
 
     def test_the_address_of_a_dead_broker_does_not_bypass_the_firewall(self):
         self.serve('plaintext,tls', preset='dev')
-        ctl_output(self.data, 'firewall', 'set', '127.0.0.1')
+        ctl_output(self.data, 'cluster', 'firewall', 'set', '127.0.0.1')
         self.assertIn('firewall allows 127.0.0.1', ctl_output(self.data, 'status'))
-        ctl_output(self.data, 'broker', 'kill', '2')
+        ctl_output(self.data, 'fault', 'broker', 'kill', '2')
         self.assertTrue(self.connect('plaintext').responds())
         self.assertFalse(self.connect('plaintext', source=first_address(self.listeners['tls'].split(',')[1])).responds())
 
     def test_no_client_can_be_exported_with_the_principal_of_a_node(self):
         self.serve('scram')
         self.assertIn('another name', ctl(self.data, 'certificate', 'issue', '--name', 'broker-1', '--out', self.folder)[2])
-        ctl_output(self.data, 'user', 'add', 'CN=controller-101')
+        ctl_output(self.data, 'user', 'create', 'CN=controller-101')
         self.server.stop()
-        self.assertIn('Remove that user', ctl(self.data, 'export-kafka')[2])
+        self.assertIn('Remove that user', ctl(self.data, 'cluster', 'export-kafka')[2])
 
     def test_long_requests_and_idle_connections_are_closed_as_configured(self):
         self.serve('plaintext,tls', '--config', 'socket.request.max.bytes=1000', '--config', 'connections.max.idle.ms=1500')
@@ -272,7 +272,7 @@ class Secured(unittest.TestCase):
         for broker in self.listeners['tls'].split(','):
             until(lambda: openssl('s_client', '-connect', broker, '-CAfile', self.ca_file, '-verify_return_error', input=b'').returncode == 0,
                   'a new certificate')
-        ctl_output(self.data, 'maintenance')
+        ctl_output(self.data, 'cluster', 'maintenance')
 
     def test_revocations_persist_when_their_ca_is_imported_again(self):
         self.serve('mtls')
@@ -359,18 +359,18 @@ class Secured(unittest.TestCase):
         self.assertIn('another CA', ctl(self.data, 'certificate', 'issue', '--name', 'app', '--out', self.folder)[2])
         self.assertNotIn('CN=app', ctl_output(self.data, 'certificate', 'list'))
         key.unlink()
-        ctl_output(self.data, 'client-config', '--out', self.folder)
+        ctl_output(self.data, 'client', 'config', '--out', self.folder)
         self.assertEqual([kept.read_text() for kept in self.folder.glob('former-ca-*')], [own])
 
     def test_the_certificate_of_a_removed_broker_is_revoked(self):
         self.serve('mtls')
-        ctl_output(self.data, 'broker', 'add', 'a')
+        ctl_output(self.data, 'broker', 'create', 'a')
         stolen = self.folder / 'stolen.pem'
         stolen.write_text(''.join(file.read_text() for file in self.folder.glob('data/security/broker-2.*')))
-        ctl_output(self.data, 'broker', 'remove', '2')
+        ctl_output(self.data, 'broker', 'delete', '2')
         openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', stolen, input=b'')
         await_audit_entry(self.data, cause='certificate_revoked', principal='CN=broker-2')
-        ctl_output(self.data, 'broker', 'add', 'a')
+        ctl_output(self.data, 'broker', 'create', 'a')
 
     def test_a_renewal_keeps_the_password_of_a_key_store(self):
         self.serve('mtls')

@@ -133,8 +133,8 @@ class SqlCommand(unittest.TestCase):
         self.assertEqual(rows('SELECT page FROM clicks; DROP STREAM clicks DELETE TOPIC'), [{'PAGE': 'home'}])
 
     def test_an_idle_shell_stops_its_server_when_the_context_becomes_read_only(self):
-        run_cli('context', 'add', 'own', '-b', self.server.bootstrap, '--sql-servers', '1', '--read-write')
-        self.addCleanup(run_cli, 'context', 'remove', 'own', '--yes')
+        run_cli('context', 'create', 'own', '-b', self.server.bootstrap, '--sql-servers', '1', '--read-write')
+        self.addCleanup(run_cli, 'context', 'delete', 'own', '--yes')
         shell = Shell(self, '--context', 'own')
         children = subprocess.check_output(['pgrep', '--parent', str(shell.process.pid)], text=True).split()
         run_cli('context', 'set', 'own', '--read-only')
@@ -143,8 +143,8 @@ class SqlCommand(unittest.TestCase):
         self.assertEqual(shell.leave('exit\n'), 0)
 
     def test_contexts_protect_a_named_server(self):
-        run_cli('context', 'add', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--production')
-        self.addCleanup(run_cli, 'context', 'remove', 'live', '--yes')
+        run_cli('context', 'create', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--production')
+        self.addCleanup(run_cli, 'context', 'delete', 'live', '--yes')
         sql = ('sql', '--context', 'live', '-e')
         self.assertIn('5.00', run_cli(*sql, 'SELECT * FROM orders').stdout)
         self.assertIn('read-only', run_cli(*sql, 'INSERT INTO orders (id) VALUES (3)', code=1).stderr)
@@ -209,7 +209,7 @@ class SqlDocuments(unittest.TestCase):
         document = write_document(folder)
         os.rename(f'{folder}/shop.sql', f'{other}/shop.sql')
         os.symlink(f'{other}/shop.sql', f'{folder}/shop.sql')
-        self.assertIn('sql[0]: a SQL file must be in', run_cli('document', 'validate', document, code=1).stderr)
+        self.assertIn('sql[0]: a SQL file must be in', run_cli('cluster', 'validate', document, code=1).stderr)
 
 
 if __name__ == '__main__':

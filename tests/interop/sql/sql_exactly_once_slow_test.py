@@ -99,9 +99,9 @@ class ExactlyOnce(unittest.TestCase):
         leader = self.admin.list_topics('payments', TIMEOUT_SECONDS).topics['payments'].partitions[0].leader
         self.await_progress()
         self.victim.kill()
-        self.ctl('broker', 'kill', leader)
+        self.ctl('fault', 'broker', 'kill', leader)
         self.await_progress()
-        self.ctl('broker', 'start', leader)
+        self.ctl('fault', 'broker', 'start', leader)
         self.victim.start()  # Its stores may hold updates of a transaction that was aborted.
         self.await_progress()
         payments.stop()

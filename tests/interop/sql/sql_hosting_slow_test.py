@@ -48,7 +48,7 @@ class SqlHosting(unittest.TestCase):
         cluster.execute(TOTALS.format('AVRO'))
         sell(cluster, 1, total=1)
         self.assertNotIn('PRIVATE KEY', json.dumps(cluster.execute('SHOW PROPERTIES;')) + cluster.ctl('sql', 'logs'))
-        cluster.ctl('listeners', 'mtls')
+        cluster.ctl('cluster', 'listeners', 'mtls')
         sell(cluster, 2, total=3)
 
     def test_queries_and_the_rest_api_survive_a_cut_az_and_a_killed_server(self):
@@ -60,11 +60,11 @@ class SqlHosting(unittest.TestCase):
         first, second = cluster.servers()
         self.assertEqual((first['pid'], first['az'], second['az']), (first_pid, 'a', 'b'))
 
-        cluster.ctl('az', 'cut', 'a')
+        cluster.ctl('fault', 'az', 'cut', 'a')
         eventually(lambda: cluster.servers()[0]['state'] == 'az-down', 'the loss of the server')
         self.assertFalse(os.path.exists(f'/proc/{first_pid}/exe'))
         sell(cluster, 2, total=3)
-        cluster.ctl('az', 'heal', 'a')
+        cluster.ctl('fault', 'az', 'heal', 'a')
         eventually(lambda: cluster.servers()[0]['state'] == 'running', 'its return')
 
         os.kill(second['pid'], signal.SIGKILL)
@@ -103,16 +103,16 @@ class SqlHosting(unittest.TestCase):
     def test_a_context_runs_a_server_with_its_own_credentials(self):
         cluster = self.enterContext(Server('--preset', 'single', '--listeners', 'scram,mtls', '--schema-registry'))
         password = 'a "quoted" \\ password'
-        cluster.ctl('user', 'add', 'ann', '--password-stdin', stdin=password)
+        cluster.ctl('user', 'create', 'ann', '--password-stdin', stdin=password)
         cluster.ctl('certificate', 'issue', '--name', 'CN=app', '--out', str(self.folder))
 
         logins = {'scram': ['--user', 'ann', '--password-stdin'], 'mtls': ['--certificate', str(self.folder / 'app.pem')]}
         for name, login in logins.items():
             with self.subTest(name):
                 file = self.folder / f'{name}.properties'
-                file.write_text(cluster.ctl('client-config', *login, stdin=password))
+                file.write_text(cluster.ctl('client', 'config', *login, stdin=password))
 
-                self.ctl('context', 'add', name, '--command-config', str(file), '--sql-servers', '1', '--sql-service-id', name)
+                self.ctl('context', 'create', name, '--command-config', str(file), '--sql-servers', '1', '--sql-service-id', name)
                 self.assert_refused('read-only', 'sql', '--context', name, '-e', 'SHOW STREAMS;')
 
                 self.ctl('context', 'set', name, '--read-write', '--schema-registry-username', 'ann', stdin=password)
@@ -125,8 +125,8 @@ class SqlHosting(unittest.TestCase):
         account = self.enterContext(Account(str(self.folder / 'account')))
         account.create('iam', Provisioned=provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
         file = self.folder / 'iam.properties'
-        file.write_text(self.ctl('client-config', '--iam', '--data-dir', account.data_dir('iam')))
-        self.ctl('context', 'add', 'iam', '--command-config', str(file), '--sql-servers', '1', '--read-write', **account.root)
+        file.write_text(self.ctl('client', 'config', '--iam', '--data-dir', account.data_dir('iam')))
+        self.ctl('context', 'create', 'iam', '--command-config', str(file), '--sql-servers', '1', '--read-write', **account.root)
         script = """CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=1);
                     INSERT INTO s VALUES (4710 + 1); SELECT * FROM s;"""
         self.assertIn('4711', self.ctl('sql', '--context', 'iam', '-e', script, **account.root))
@@ -134,7 +134,7 @@ class SqlHosting(unittest.TestCase):
     def test_a_read_only_context_reads_through_a_named_server(self):
         cluster = self.enterContext(SqlCluster('--preset', 'single'))
         cluster.execute(TOTALS.format('JSON'))
-        self.ctl('context', 'add', 'named', '-b', cluster.bootstrap, '--ksql-url', cluster.url)
+        self.ctl('context', 'create', 'named', '-b', cluster.bootstrap, '--ksql-url', cluster.url)
         self.ctl('context', 'test', 'named')
         self.assertIn('SALES', self.ctl('sql', '--context', 'named', '-e', 'SHOW STREAMS;'))
         self.assert_refused('read-only', 'sql', '--context', 'named', '-e', 'DROP TABLE totals;')

@@ -222,8 +222,8 @@ class SqlServerTest(unittest.TestCase):
             sql.execute(self.events)
 
             leader = self.admin.list_topics(timeout=60).topics[self.command_topic].partitions[0].leader
-            ctl_output(self.data_dir, 'broker', 'kill', leader)
-            self.addCleanup(ctl_output, self.data_dir, 'broker', 'start', leader)
+            ctl_output(self.data_dir, 'fault', 'broker', 'kill', leader)
+            self.addCleanup(ctl_output, self.data_dir, 'fault', 'broker', 'start', leader)
 
             sql.execute(COUNTS, {'processing.guarantee': 'exactly_once_v2'})
             acknowledgements = sql.rest('/inserts-stream', b'{"target": "events"}' + b'\n{"k": "a", "v": 1}' * 10_000,

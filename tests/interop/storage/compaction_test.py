@@ -72,11 +72,11 @@ class Compaction(unittest.TestCase):
         ctl('topic', 'create', 'away:1:3', *(word for setting in settings for word in ('--config', setting)))
         ctl('produce', 'away', '--key', 'gone', stdin='x')
 
-        ctl('broker', 'stop', '3')
+        ctl('fault', 'broker', 'stop', '3')
         ctl('produce', 'away', '--key', 'gone', '--tombstone')
         until(lambda: ctl('produce', 'away', '--key', 'other', stdin='y') or self.server.stderr().count('away-0: compaction') > 10, 'rounds')
 
-        ctl('heal')
+        ctl('fault', 'heal')
         until(lambda: ', in sync' in ctl('topic', 'describe', 'away'), 'broker 3 is in sync')
         ctl('reassign', 'away', '0', '3,1')
         records = map(json.loads, ctl('consume', 'away', '-o', 'json').splitlines())
@@ -87,7 +87,7 @@ class Retention(unittest.TestCase):
     def test_retention_runs_on_a_log_that_always_has_a_write_in_flight(self):
         with server.Folder() as folder, server.Server('--preset', 'single', '--data-dir', folder, '--config', 'log.retention.check.interval.ms=500') as served:
             ctl_output(folder, 'topic', 'create', 'busy:1', '--config', 'retention.ms=200', '--config', 'segment.ms=200')
-            ctl_output(folder, 'disk', 'slow', 1, '--delay', '200ms')
+            ctl_output(folder, 'fault', 'disk', 'slow', 1, '--delay', '200ms')
 
             producer = confluent_kafka.Producer({'bootstrap.servers': served.bootstrap, 'linger.ms': 0})
             for _ in range(20_000):

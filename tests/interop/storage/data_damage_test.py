@@ -90,11 +90,11 @@ class Damage(unittest.TestCase):
     def test_a_single_replica_has_an_unclean_election_after_a_kill_but_not_after_a_restart(self):
         with self.serve(preset='ha'):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
-            ctl_output(self.data, 'broker', 'kill', '1')
-            ctl_output(self.data, 'heal')
-            until(lambda: ctl_output(self.data, 'events').count('unclean_election') == 2, 'a new leader and ISR')
-            ctl_output(self.data, 'maintenance')
-            self.assertEqual(ctl_output(self.data, 'events').count('unclean_election'), 2)
+            ctl_output(self.data, 'fault', 'broker', 'kill', '1')
+            ctl_output(self.data, 'fault', 'heal')
+            until(lambda: ctl_output(self.data, 'cluster', 'events').count('unclean_election') == 2, 'a new leader and ISR')
+            ctl_output(self.data, 'cluster', 'maintenance')
+            self.assertEqual(ctl_output(self.data, 'cluster', 'events').count('unclean_election'), 2)
 
     def test_an_offline_partition_is_named_and_the_others_are_read(self):
         with self.serve(preset='ha'):
@@ -102,7 +102,7 @@ class Damage(unittest.TestCase):
             for partition in '012':
                 ctl_output(self.data, 'produce', 'lone', '--partition', partition, stdin=partition)
 
-            ctl_output(self.data, 'broker', 'kill', '2')
+            ctl_output(self.data, 'fault', 'broker', 'kill', '2')
             until(lambda: status(self.data)['partitions']['offline'], 'one offline')
 
             code, read, stderr = ctl(self.data, 'consume', 'lone')
@@ -114,14 +114,14 @@ class Damage(unittest.TestCase):
         with self.serve(preset='ha'):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
             led_by = {row['leader']: row['partition'] for row in json.loads(ctl_output(self.data, 'status', '-o', 'json', '--partitions'))['partition_details']}
-            ctl_output(self.data, 'broker', 'kill', '2')
+            ctl_output(self.data, 'fault', 'broker', 'kill', '2')
 
             seen = self.folder / 'seen'
             follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'lone', '--follow'], stdout=seen.open('w'), stderr=subprocess.PIPE)
             self.addCleanup(follower.kill)
             until(lambda: ctl_output(self.data, 'produce', 'lone', '--partition', led_by[1], stdin='here') or seen.read_text(), 'the others')
 
-            ctl_output(self.data, 'heal')
+            ctl_output(self.data, 'fault', 'heal')
             ctl_output(self.data, 'produce', 'lone', '--partition', led_by[2], stdin='back')
             until(lambda: 'back' in seen.read_text(), 'the one that is back')
 

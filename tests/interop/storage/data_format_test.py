@@ -39,13 +39,13 @@ class OtherFormat(unittest.TestCase):
         self.create_cluster()
         (self.data / 'nodes.json').write_text('{"version": 99, "nodes": "in another form"}')
 
-        for line in 'serve', 'serve --preset single', 'status', 'events', 'alarm list', 'certificate list', 'key list':
+        for line in 'serve', 'serve --preset single', 'status', 'events', 'alarm list', 'certificate list', 'cluster key list':
             self.assert_refused(*line.split(), '--data-dir', self.data)
         self.assert_refused('alarm', 'list', '--data-dir', 'shop.data')  # Its name in `cluster list`.
-        self.assert_refused('events', env={**os.environ, 'RIPARIUM_DATA_DIR': str(self.data)})
+        self.assert_refused('cluster', 'events', env={**os.environ, 'RIPARIUM_DATA_DIR': str(self.data)})
         self.assert_refused('serve', self.document, '--master-key', self.folder / 'master.key')
         self.assert_refused('cluster', 'delete', self.data, '--yes')
-        self.assert_refused('clone', '--from', self.data, self.folder / 'clone.yaml')
+        self.assert_refused('cluster', 'clone', '--from', self.data, self.folder / 'clone.yaml')
 
     def test_the_folder_of_an_earlier_build_is_refused(self):
         self.create_cluster()
@@ -54,7 +54,7 @@ class OtherFormat(unittest.TestCase):
 
         self.assert_refused('serve', self.document, message=EARLIER)
         self.assert_refused('approval', 'list', self.document, message=EARLIER)
-        self.assert_refused('export-kafka', '--data-dir', self.data, message=EARLIER)
+        self.assert_refused('cluster', 'export-kafka', '--data-dir', self.data, message=EARLIER)
         self.assert_refused('cluster', 'delete', self.data, '--yes', message=EARLIER)
 
     def test_each_file_with_a_version_counts(self):

@@ -83,7 +83,7 @@ class Durability(unittest.TestCase):
 
     def test_a_lost_controller_folder_does_not_elect_a_lagging_controller(self):
         server = self.start()
-        self.ctl('controller', 'stop', 101)
+        self.ctl('fault', 'controller', 'stop', 101)
         self.ctl('topic', 'create', f'orders:{PARTITIONS}:3')
         self.produce()
         server.kill()
@@ -111,7 +111,7 @@ class Durability(unittest.TestCase):
 
     def test_a_cluster_and_offline_operations_exclude_each_other(self):
         key = ('--master-key', str(self.folder / 'master.key'))
-        operations = ('key', 're-encrypt', *key), ('decrypt', *key), ('export-kafka',)
+        operations = ('cluster', 'key', 're-encrypt', *key), ('cluster', 'decrypt', *key), ('cluster', 'export-kafka',)
 
         server = self.start(*key, preset='single')
         for operation in operations:

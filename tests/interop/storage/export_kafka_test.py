@@ -1,4 +1,4 @@
-"""Tests `ripariumctl export-kafka`: Apache Kafka starts on a stopped cluster's folders and serves every topic, config and record.
+"""Tests `ripariumctl cluster export-kafka`: Apache Kafka starts on a stopped cluster's folders and serves every topic, config and record.
 
 Groups resume from their offsets, and transactions stay committed, aborted or open. The test is skipped (exit code 77) if Java,
 Maven or the network is unavailable. In CI (CI=true), it fails instead.
@@ -48,8 +48,8 @@ class ExportKafka(unittest.TestCase):
         clients.Confluent.produce(running, 'compacted', self.records)
 
         if len(rows['brokers']) > 1:
-            self.assertEqual(ctl(self.folder, 'broker', 'kill', '2')[:2], (0, ''))
-            self.assertEqual(ctl(self.folder, 'broker', 'start', '2')[:2], (0, ''))
+            self.assertEqual(ctl(self.folder, 'fault', 'broker', 'kill', '2')[:2], (0, ''))
+            self.assertEqual(ctl(self.folder, 'fault', 'broker', 'start', '2')[:2], (0, ''))
 
         client = clients.admin(running)
         client.delete_topics(['gone'])['gone'].result(60)
@@ -167,11 +167,11 @@ class ExportKafka(unittest.TestCase):
             self.populate(running)
             rows = status(self.folder)
             self.ids = {topic['name']: topic['id'] for topic in rows['topics'] if not topic['internal']}
-            code, _, error = ctl(self.folder, 'export-kafka')
+            code, _, error = ctl(self.folder, 'cluster', 'export-kafka')
             self.assertEqual(code, 1)
             self.assertIn('running', error)
             bootstrap = running.bootstrap
-        code, out, error = ctl(self.folder, 'export-kafka')
+        code, out, error = ctl(self.folder, 'cluster', 'export-kafka')
         self.assertEqual(code, 0, error)
         files = [line for line in out.splitlines() if line.endswith('.properties')]
         self.assertEqual(len(files), len(rows['brokers']) + len(rows['controllers']))
@@ -245,9 +245,9 @@ class ExportKafka(unittest.TestCase):
             ctl_output(self.folder, 'certificate', 'issue', '--name', 'CN=app', '--out', files)
 
             def configure(client_name, *args, stdin=None):
-                ctl_output(self.folder, 'client-config', '--out', files / client_name, *args, stdin=stdin)
+                ctl_output(self.folder, 'client', 'config', '--out', files / client_name, *args, stdin=stdin)
             for user in ('alice', 'bob'):
-                configure(user, '--user', user, '--password-stdin', stdin=ctl_output(self.folder, 'user', 'add', user))
+                configure(user, '--user', user, '--password-stdin', stdin=ctl_output(self.folder, 'user', 'create', user))
             configure('guess', '--user', 'alice')
             configure('app', '--certificate', files / 'app.pem')
             configure('anybody')
@@ -258,7 +258,7 @@ class ExportKafka(unittest.TestCase):
             java('alice', 'DelegationTokenCommand', '--create', '--max-life-time-period', '-1')
             self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
             ours = tokens()
-        apache = ApacheKafka([line for line in ctl_output(self.folder, 'export-kafka', *master, '--yes').split('\n') if line.endswith('.properties')], files)
+        apache = ApacheKafka([line for line in ctl_output(self.folder, 'cluster', 'export-kafka', *master, '--yes').split('\n') if line.endswith('.properties')], files)
         self.addCleanup(apache.stop)
         until_equal(lambda: self.assertIsNone(apache.exit_error()) or outcome('alice'), 'written', TIMEOUT)
         self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
@@ -271,7 +271,7 @@ class ExportKafka(unittest.TestCase):
             app.write()
             app.check()
             owners = app.owners()
-        apache = ApacheKafka([line for line in ctl_output(self.folder, 'export-kafka').split('\n') if line.endswith('.properties')],
+        apache = ApacheKafka([line for line in ctl_output(self.folder, 'cluster', 'export-kafka').split('\n') if line.endswith('.properties')],
                              self.enterContext(Folder()))
         self.addCleanup(apache.stop)
         until(lambda: self.assertIsNone(apache.exit_error()) or apache_kafka.is_listening(first_address(running.bootstrap)), 'Kafka listens', TIMEOUT)

@@ -13,13 +13,13 @@ class Recovery(unittest.TestCase):
             ctl_output(data, 'topic', 'create', 'orders:1')
             ctl_output(data, 'produce', 'orders', stdin='one\ntwo\n')
 
-            ctl_output(data, 'broker', 'kill', '1')
-            ctl_output(data, 'heal')
+            ctl_output(data, 'fault', 'broker', 'kill', '1')
+            ctl_output(data, 'fault', 'heal')
             synced = pathlib.Path(data, 'broker-1/recovery-point-offset-checkpoint')
             until(lambda: synced.exists() and 'orders 0 2' in synced.read_text(), 'a sync')
 
-            ctl_output(data, 'power-loss', '--yes')
-            ctl_output(data, 'heal')
+            ctl_output(data, 'fault', 'power-loss', '--yes')
+            ctl_output(data, 'fault', 'heal')
             self.assertEqual(ctl_output(data, 'consume', 'orders').split(), ['one', 'two'])
 
     def test_a_short_flush_ms_syncs_a_log_before_one_that_was_written_earlier(self):
@@ -30,8 +30,8 @@ class Recovery(unittest.TestCase):
             for attempt, _ in enumerate(attempts('only the later record survives a power loss', 120)):
                 for topic in 'ordinary', 'prompt':
                     server.ctl('produce', topic, stdin=f'{attempt}\n')
-                server.ctl('power-loss', '--yes')
-                server.ctl('heal')
+                server.ctl('fault', 'power-loss', '--yes')
+                server.ctl('fault', 'heal')
 
                 kept = [topic for topic in ('ordinary', 'prompt') if str(attempt) in server.ctl('consume', topic).split()]
                 if kept == ['prompt']:

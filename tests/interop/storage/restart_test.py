@@ -69,9 +69,9 @@ class Restart(unittest.TestCase):
         client.create_topics([topic])['orders'].result(30)
         clients.Confluent.produce(running, 'orders', RECORDS, acks='all')
 
-        self.assertRegex(ctl(data, 'broker', 'add', 'b', '--storage-gib', '20')[1], r'^broker \d at 127')
-        self.assertRegex(ctl(data, 'broker', 'add', 'c', '--storage-gib', '30')[1], r'^broker \d at 127')
-        self.assertEqual(ctl(data, 'broker', 'remove', '2')[:2], (0, ''))
+        self.assertRegex(ctl(data, 'broker', 'create', 'b', '--storage-gib', '20')[1], r'^broker \d at 127')
+        self.assertRegex(ctl(data, 'broker', 'create', 'c', '--storage-gib', '30')[1], r'^broker \d at 127')
+        self.assertEqual(ctl(data, 'broker', 'delete', '2')[:2], (0, ''))
 
         alter(running, 'topic', 'orders', 'retention.ms', '123456789')
         alter(running, 'broker', '1', 'log.retention.ms', '987654321')
@@ -121,7 +121,7 @@ class Restart(unittest.TestCase):
     def test_a_folder_is_not_reshaped_by_another_preset_or_document(self):
         data = self.path('data')
         with Server('--preset', 'ha', '--data-dir', data):
-            self.assertRegex(ctl(data, 'broker', 'add', 'b')[1], r'^broker \d at 127')
+            self.assertRegex(ctl(data, 'broker', 'create', 'b')[1], r'^broker \d at 127')
             before = [(row['id'], row['az'], row['address']) for row in status(data)['brokers']]
 
         kept = snapshot(data)
@@ -168,7 +168,7 @@ class Restart(unittest.TestCase):
                 path = pathlib.Path(data, seen.format(new))
                 before = path.read_bytes() if path.is_file() else None
 
-                process = subprocess.Popen([CTL, '--data-dir', data, 'broker', 'add', 'b'], stderr=subprocess.DEVNULL)
+                process = subprocess.Popen([CTL, '--data-dir', data, 'broker', 'create', 'b'], stderr=subprocess.DEVNULL)
                 while process.poll() is None and (not path.exists() or (before and path.read_bytes() == before)):
                     os.sched_yield()  # With a pause, the kill would miss the step under test.
             finally:
@@ -183,7 +183,7 @@ class Restart(unittest.TestCase):
                     self.assertIn(new, now)
                 self.assertEqual(set(clients.admin(running).list_topics(timeout=30).brokers), now)
 
-                self.assertRegex(ctl(data, 'broker', 'add', 'c')[1], r'^broker \d at 127')
+                self.assertRegex(ctl(data, 'broker', 'create', 'c')[1], r'^broker \d at 127')
                 self.assertEqual(len(addresses(data)), len(now) + 1)
 
     def test_a_document_may_give_its_own_cluster_another_name(self):
@@ -203,7 +203,7 @@ class Restart(unittest.TestCase):
         (blocker / 'full').touch()
 
         with Server(str(document)):
-            self.assertEqual(ctl(self.path('shop.data'), 'broker', 'add', 'a')[0], 0)
+            self.assertEqual(ctl(self.path('shop.data'), 'broker', 'create', 'a')[0], 0)
         self.assertEqual(document.read_text(), text)
         with Server(str(document)):
             self.assertEqual(set(addresses(self.path('shop.data'))), {1, 2, 3, 4})
@@ -233,7 +233,7 @@ class Restart(unittest.TestCase):
             await_partitions(data, 3)
             self.assertEqual(clients.Confluent.consume(running, 'orders', len(RECORDS)), RECORDS)
 
-            events = ctl(data, 'events')[1]
+            events = ctl(data, 'cluster', 'events')[1]
             self.assertIn('"startup_finding_reported"', events)
 
         self.assertEqual({broker['id'] for az in json.loads(document.read_text())['azs'] for broker in az['brokers']},

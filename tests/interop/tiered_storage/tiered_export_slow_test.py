@@ -1,4 +1,4 @@
-"""`ripariumctl export-kafka` brings remote segments back, and Apache Kafka then serves every record from every replica."""
+"""`ripariumctl cluster export-kafka` brings remote segments back, and Apache Kafka then serves every record from every replica."""
 import pathlib
 import re
 import unittest
@@ -29,11 +29,11 @@ class TieredExport(unittest.TestCase):
 
         self.records = []
         for broker in '123':
-            server.ctl('broker', 'stop', broker)
+            server.ctl('fault', 'broker', 'stop', broker)
             self.records += fill(server, 'orders', 250, first=len(self.records))
             until(lambda: sorted(local_starts(server, 'orders'))[1] >= len(self.records) - 110, 'two replicas offload')
 
-            server.ctl('broker', 'start', broker)
+            server.ctl('fault', 'broker', 'start', broker)
             await_offloaded(server, 'orders', len(self.records) - 110)
             admin = clients.admin(server)
             until(lambda: all(len(part.isrs) == 3 for topic in admin.list_topics(timeout=30).topics.values() for part in topic.partitions.values()),
@@ -62,7 +62,7 @@ class TieredExport(unittest.TestCase):
         consumer.close()
 
     def export(self, *arguments):
-        output = ctl_output(self.data, 'export-kafka', *arguments)
+        output = ctl_output(self.data, 'cluster', 'export-kafka', *arguments)
         for topic in ('orders', 'ledger'):
             replicas = [b''.join(file.read_bytes() for file in sorted(folder.glob('*.log'))) for folder in self.data.glob(f'broker-*/{topic}-0')]
             self.assertEqual((len(replicas), len(set(replicas))), (3, 1), 'the replicas are identical')

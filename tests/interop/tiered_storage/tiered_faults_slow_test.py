@@ -51,13 +51,13 @@ class TieredFaults(unittest.TestCase):
         self.assertIsNotNone(load.await_each(), load.failed)
         for partition, count in enumerate([len(offsets) for offsets in load.acknowledged.values()]):
             await_offloaded(self.server, TOPIC, count, partition)
-        self.ctl('remote-store', 'slow', '--delay', '100ms')
+        self.ctl('fault', 'remote-store', 'slow', '--delay', '100ms')
         before = set(self.objects())
         until(lambda: set(self.objects()) - before, 'a copy is in progress')
 
     def audit(self, load):
         load.finish()
-        self.ctl('remote-store', 'ok')
+        self.ctl('fault', 'remote-store', 'ok')
         load.audit(self, self.server)
         # A copy uploads its checksums last.
         until(lambda: all(file.with_suffix('.checksums').exists() for file in self.objects()), 'interrupted copies are removed')
@@ -68,7 +68,7 @@ class TieredFaults(unittest.TestCase):
 
         records = []
         for fault in (['unavailable'], ['slow', '--delay', '60s']):
-            self.ctl('remote-store', *fault)
+            self.ctl('fault', 'remote-store', *fault)
             first = len(records)
             records += fill(self.server, TOPIC, first=first)
 
@@ -77,7 +77,7 @@ class TieredFaults(unittest.TestCase):
             self.assertTrue(read(self.server, TOPIC, len(records) - first, first) == records[first:])
             self.assertLessEqual(max(local_starts(self.server, TOPIC)), first)
 
-            self.ctl('remote-store', 'ok')
+            self.ctl('fault', 'remote-store', 'ok')
             await_offloaded(self.server, TOPIC, first + 240)
             until(lambda: not self.store_fails(), 'the problem is cleared')
 
@@ -86,10 +86,10 @@ class TieredFaults(unittest.TestCase):
     def test_no_record_is_lost_when_brokers_are_killed_frozen_or_isolated_during_copies(self):
         self.serve()
         load = self.start_load()
-        for fault in ('broker kill 1', 'broker freeze 2', 'az cut c', 'broker kill 2', 'broker kill 3'):
+        for fault in ('fault broker kill 1', 'fault broker freeze 2', 'fault az cut c', 'fault broker kill 2', 'fault broker kill 3'):
             self.ctl(*fault.split())
             self.assertIsNotNone(load.await_each(), (fault, load.failed))
-            self.ctl('heal')
+            self.ctl('fault', 'heal')
             self.await_progress(load)
         self.audit(load)
 
@@ -106,8 +106,8 @@ class TieredFaults(unittest.TestCase):
         self.serve()
         load = self.start_load(flush_messages=1)
         for _ in range(3):
-            self.ctl('power-loss', '--yes')
-            self.ctl('heal')
+            self.ctl('fault', 'power-loss', '--yes')
+            self.ctl('fault', 'heal')
             self.await_progress(load)
         self.audit(load)
 
@@ -125,7 +125,7 @@ class TieredFaults(unittest.TestCase):
         until(lambda: not orphan.exists(), 'the orphan is removed')
         self.assertTrue(read(self.server, TOPIC, len(records)) == records)
 
-        self.ctl('remote-store', 'unavailable')
+        self.ctl('fault', 'remote-store', 'unavailable')
         self.ctl('topic', 'delete', TOPIC, '--yes')
         self.server.kill()
         self.assertTrue(valid.exists())
@@ -138,20 +138,20 @@ class TieredFaults(unittest.TestCase):
         create_tiered_topic(self.server, TOPIC)
         until(lambda: '__remote_log_metadata' in self.ctl('topic', 'list', '--internal'), 'broker 1 has the only replicas of the metadata')
 
-        self.ctl('broker', 'add', 'a')
+        self.ctl('broker', 'create', 'a')
         self.ctl('reassign', TOPIC, '0', '2')
 
         records = fill(self.server, TOPIC)
         await_offloaded(self.server, TOPIC)
         objects = set(self.objects())
 
-        self.ctl('broker', 'stop', '1')
+        self.ctl('fault', 'broker', 'stop', '1')
         for folder in pathlib.Path(self.data).glob('broker-1/__remote_log_metadata-*'):
             shutil.rmtree(folder)
-        self.ctl('broker', 'start', '1')
+        self.ctl('fault', 'broker', 'start', '1')
 
         records += fill(self.server, TOPIC, first=len(records))
-        until(lambda: 'lost committed records' in self.ctl('tiered-storage', 'status'), 'the loss is reported')
+        until(lambda: 'lost committed records' in self.ctl('cluster', 'tiered-storage', 'describe'), 'the loss is reported')
         self.assertTrue(read(self.server, TOPIC, len(records)) == records)
         self.assertEqual(set(self.objects()), objects)
 
@@ -184,7 +184,7 @@ class TieredFaults(unittest.TestCase):
         create_tiered_topic(self.server, TOPIC, local_retention_ms=1)
         self.ctl('produce', TOPIC, stdin='one\ntwo\n')
         await_offloaded(self.server, TOPIC, 2)
-        self.assertNotIn('"broker-', self.ctl('clients', '-o', 'json'))
+        self.assertNotIn('"broker-', self.ctl('client', 'list', '-o', 'json'))
         self.assertEqual(self.ctl('consume', TOPIC).split(), ['one', 'two'])
 
 

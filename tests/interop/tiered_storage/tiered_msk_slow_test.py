@@ -100,7 +100,7 @@ class TieredMskTest(unittest.TestCase):
 
     def test_tiering_that_is_enabled_outside_the_api_is_described_and_exported(self):
         cluster = self.cluster('original')
-        ctl_output(cluster.ready['data_dir'], 'tiered-storage', 'enable')
+        ctl_output(cluster.ready['data_dir'], 'cluster', 'tiered-storage', 'enable')
         until(lambda: self.storage_mode(cluster.arn) == 'TIERED', 'the storage mode is TIERED')
 
         self.create(cluster, 'orders', TIERED)
@@ -116,7 +116,7 @@ class TieredMskTest(unittest.TestCase):
 
     def test_delete_cluster_empties_the_remote_store(self):
         cluster, store = self.cluster('shop'), pathlib.Path(self.account.folder, 'segments')
-        ctl_output(cluster.ready['data_dir'], 'tiered-storage', 'enable', '--remote-store', str(store))
+        ctl_output(cluster.ready['data_dir'], 'cluster', 'tiered-storage', 'enable', '--remote-store', str(store))
 
         self.create(cluster, 'orders', TIERED)
         fill(cluster, 'orders')

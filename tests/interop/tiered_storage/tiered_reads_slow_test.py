@@ -69,8 +69,8 @@ class TieredCase(unittest.TestCase):
         return records
 
     def set_store(self, *state):
-        self.server.ctl('remote-store', *state)
-        self.addCleanup(self.server.ctl, 'remote-store', 'ok')
+        self.server.ctl('fault', 'remote-store', *state)
+        self.addCleanup(self.server.ctl, 'fault', 'remote-store', 'ok')
 
     def consume(self, topic, *options):
         return self.server.ctl('consume', topic, '--format', '%k\n', *options).split()
@@ -216,8 +216,8 @@ class ThreeBrokers(TieredCase):
         self.set_store('slow', '--delay', '700ms')
         reader = Reader(self, ('orders', 0))
         reader.read('orders', 1)
-        self.server.ctl('broker', 'kill', leader)
-        self.addCleanup(self.server.ctl, 'broker', 'start', leader)
+        self.server.ctl('fault', 'broker', 'kill', leader)
+        self.addCleanup(self.server.ctl, 'fault', 'broker', 'start', leader)
         self.assertEqual(reader.read('orders'), KEYS)
 
 

@@ -94,7 +94,7 @@ class TieredReplicationTest(unittest.TestCase):
         self.keep_local_segments()
         first_epoch = next(epoch for epoch in range(20) if self.epoch_end(epoch) == 151)
 
-        self.server.ctl('broker', 'add', 'a')
+        self.server.ctl('broker', 'create', 'a')
         self.assign(4)
         self.assertGreaterEqual(self.local_start(4), 350)
         self.assert_holds(records)
@@ -132,18 +132,18 @@ class TieredReplicationTest(unittest.TestCase):
         self.server.ctl('topic', 'create', 'plain', '--partitions', '1')
         records = fill(self.server, TOPIC, 10)
 
-        self.server.ctl('broker', 'stop', '2')
+        self.server.ctl('fault', 'broker', 'stop', '2')
         self.server.ctl('reassign', 'plain', '0', '1,3')
         records += fill(self.server, TOPIC, first=10)
         self.await_local_start(1, 245)
 
-        self.server.ctl('remote-store', 'unavailable')
-        self.server.ctl('broker', 'start', '2')
+        self.server.ctl('fault', 'remote-store', 'unavailable')
+        self.server.ctl('fault', 'broker', 'start', '2')
         self.server.ctl('reassign', 'plain', '0', '1,2')
         fill(self.server, 'plain', 10)
         self.assertEqual(self.metadata()[0].isrs, [1])
 
-        self.server.ctl('remote-store', 'ok')
+        self.server.ctl('fault', 'remote-store', 'ok')
         self.await_isr(1, 2)
         self.assign(2)
         self.assert_holds(records)
@@ -164,17 +164,17 @@ class TieredReplicationTest(unittest.TestCase):
         self.create([1, 2], unclean_leader_election_enable='true')
         records = fill(self.server, TOPIC, 150)
 
-        self.server.ctl('broker', 'stop', '2')
+        self.server.ctl('fault', 'broker', 'stop', '2')
         fill(self.server, TOPIC, first=1000)
         self.await_local_start(1, 350)
 
-        self.server.ctl('broker', 'kill', '1')
-        self.server.ctl('broker', 'start', '2')
+        self.server.ctl('fault', 'broker', 'kill', '1')
+        self.server.ctl('fault', 'broker', 'start', '2')
         self.await_isr(2)
         records += fill(self.server, TOPIC, new_records, first=2000)
         self.await_local_start(2, len(records) - 105)
 
-        self.server.ctl('broker', 'start', '1')
+        self.server.ctl('fault', 'broker', 'start', '1')
         self.await_isr(1, 2)
         self.assign(1)
         return records
@@ -191,7 +191,7 @@ class TieredReplicationTest(unittest.TestCase):
         records = [(b'once', b'', [])] + fill(self.server, TOPIC)
         self.server.ctl('topic', 'alter', TOPIC, '--config', 'remote.storage.enable=true', '--config', 'local.retention.ms=1')
 
-        for crash, restart in ((lambda: self.server.ctl('power-loss', '--yes'), lambda: self.server.ctl('heal')),
+        for crash, restart in ((lambda: self.server.ctl('fault', 'power-loss', '--yes'), lambda: self.server.ctl('fault', 'heal')),
                                (self.server.kill, self.server.start), (self.server.stop, self.server.start)):
             await_offloaded(self.server, TOPIC, len(records))
             crash()
@@ -213,9 +213,9 @@ class TieredReplicationTest(unittest.TestCase):
         self.assign(2)
         self.assert_holds(records, 123)
 
-        self.server.ctl('broker', 'stop', '2')
+        self.server.ctl('fault', 'broker', 'stop', '2')
         self.server.ctl('topic', 'alter', TOPIC, '--config', 'remote.storage.enable=false', '--config', 'remote.log.delete.on.disable=true')
-        self.server.ctl('broker', 'start', '2')
+        self.server.ctl('fault', 'broker', 'start', '2')
         self.await_isr(2)
         self.assert_holds(records, self.local_start(2))
 

@@ -84,7 +84,7 @@ class MinIO(unittest.TestCase):
             environment = {**os.environ, 'AWS_ENDPOINT_URL': self.endpoint, **environment}
             with self.subTest(advice), Server('--preset', 'single', environment=environment) as server:
                 with self.assertRaisesRegex(AssertionError, advice) as refusal:
-                    server.ctl('tiered-storage', 'enable', '--remote-store', f's3://{bucket}', '--yes')
+                    server.ctl('cluster', 'tiered-storage', 'enable', '--remote-store', f's3://{bucket}', '--yes')
                 self.assertNotIn('-secret', str(refusal.exception) + server.stderr())
 
     def test_a_cluster_outlasts_an_outage_and_leaves_nothing_behind(self):
@@ -125,11 +125,11 @@ class MinIO(unittest.TestCase):
         self.assertEqual({self.s3.get_object(Bucket='logs', Key=key)['Body'].read(6) for key in self.keys()}, {b'RIPENC'})
 
         for command in (['rotate'], ['re-encrypt'], ['delete', '1', '--yes']):
-            ctl_output(self.data, 'key', *command, *master)
+            ctl_output(self.data, 'cluster', 'key', *command, *master)
         with self.server(*master) as server:
             self.assertTrue(read(server, 'orders', len(records)) == records)
 
-        ctl_output(self.data, 'export-kafka', *master, '--yes')
+        ctl_output(self.data, 'cluster', 'export-kafka', *master, '--yes')
         self.assertIn(records[0][1], pathlib.Path(self.data, f'broker-1/orders-0/{0:020}.log').read_bytes()[:20000])
 
 

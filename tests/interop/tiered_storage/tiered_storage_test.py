@@ -16,7 +16,7 @@ def run(*arguments):
 
 
 def tiers(server):
-    return json.loads(server.ctl('tiered-storage', 'status', '-o', 'json'))
+    return json.loads(server.ctl('cluster', 'tiered-storage', 'describe', '-o', 'json'))
 
 
 def offload(server):
@@ -38,21 +38,21 @@ class TieredStorage(unittest.TestCase):
 
     def test_records_are_offloaded_and_survive_an_outage_of_the_store(self):
         with Server('--preset', 'dev', '--data-dir', self.data, *FAST) as server:
-            server.ctl('tiered-storage', 'enable')
+            server.ctl('cluster', 'tiered-storage', 'enable')
             records = offload(server)
             until(lambda: run('segments', 'events', '--segment', 0, '-d', self.data).returncode == 0, 'remote batches are listed')
             described = json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0]['partition_details'][0]
             self.assertEqual(described['first_offset'], 0)
             self.assertGreaterEqual(described['first_local_offset'], 250)
 
-            server.ctl('remote-store', 'unavailable')
+            server.ctl('fault', 'remote-store', 'unavailable')
             records += fill(server, 'events', first=350)
             until(lambda: any(it.get('partition_names') == ['events-0'] for it in tiers(server)['problems']), 'the failing copy is shown')
             self.assertIn('The remote store is failing', server.ctl('status'))
             self.assertEqual(read(server, 'events', 350, offset=350), records[350:])
             self.assertLessEqual(max(local_starts(server, 'events')), 350)
 
-            server.ctl('heal')
+            server.ctl('fault', 'heal')
             await_offloaded(server, 'events', 550)
             self.assertEqual(read(server, 'events', 700), records)
             until(lambda: not tiers(server)['problems'], 'the problem is gone')
@@ -109,7 +109,7 @@ class TieredStorage(unittest.TestCase):
         swap_data_folders()
         self.assert_refused('outdated backup', 'serve', '-d', self.data)
         self.assert_refused('outdated backup', 'serve', '-d', self.data, '--master-key', self.folder / 'key')
-        self.assertEqual(run('tiered-storage', 'take-over', '-d', self.data, '--yes').returncode, 0)
+        self.assertEqual(run('cluster', 'tiered-storage', 'take-over', '-d', self.data, '--yes').returncode, 0)
 
         # Now the other folder is fenced. It starts only because the store is unreachable.
         swap_data_folders()

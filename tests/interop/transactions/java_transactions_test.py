@@ -43,14 +43,14 @@ class JavaTransactions(unittest.TestCase):
             progress = json.loads(line)
             if killed is None and progress.get('consumed', 0) > total // 4:
                 killed = '2'
-                fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', killed)
+                fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'kill', killed)
 
         self.assertEqual(copy.wait(TIMEOUT), 0, copy.stderr.read()[-3000:])
         copy.stdout.close()
         copy.stderr.close()
 
         self.assertIsNotNone(killed)
-        fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', killed)
+        fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', killed)
         fault_harness.await_healthy(self, self.data_dir)
 
         values = read(self.server, 'java-output', 0, total)

@@ -141,9 +141,9 @@ class Transactions(unittest.TestCase):
         copy = Copy(self, source, target, PARTITIONS * each)
         for broker in rng.sample('123', 3) + [rng.choice('123')]:
             self.assertTrue(copy.await_more(rng.randrange(1000)), copy.failed)
-            fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', broker)
+            fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'kill', broker)
             self.assertTrue(copy.await_more(rng.randrange(1000)), copy.failed)
-            fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', broker)
+            fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', broker)
             fault_harness.await_healthy(self, self.data_dir)
 
         copy.join(4 * TIMEOUT)

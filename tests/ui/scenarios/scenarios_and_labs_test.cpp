@@ -211,7 +211,7 @@ private slots:
     }
 
     void a_run_survives_a_language_change_and_stop_heals_its_faults() {
-        QVERIFY(openScenario(u"long"_s, "[{run: disk slow 1}, {wait: 10min}]"));
+        QVERIFY(openScenario(u"long"_s, "[{run: fault disk slow 1}, {wait: 10min}]"));
         QVERIFY(press("runScenario"));
         QVERIFY(press("approveFile"));
         QVERIFY(shows("Step 2 of 2"));
@@ -252,7 +252,7 @@ private slots:
         emit window_->findChild<QFileDialog*>()->fileSelected(file);
         QVERIFY(shows("saved.yaml"));
 
-        const QString output = shell(u"ripariumctl document validate %1 && ripariumctl scenario run %1 --yes "
+        const QString output = shell(u"ripariumctl cluster validate %1 && ripariumctl scenario run %1 --yes "
                                      u"--allow-no-comparison --report %1.report"_s.arg(file));
         for (const auto part : {"drop_response"_L1, "node-frozen"_L1, "heal:"_L1})
             VERIFY_CONTAINS(shell(u"cat "_s + file), part);

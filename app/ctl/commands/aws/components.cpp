@@ -75,8 +75,7 @@ int components_change(const Invocation& call) {
 
 Commands components_commands() {
     return {
-        {section::other,
-         "components list",
+        {"components list",
          "",
          "List the programs that Riparium can install and run for you",
          Target::no_cluster,
@@ -86,8 +85,7 @@ Commands components_commands() {
          "Nothing is downloaded until you install one.\n"
          "  ripariumctl components list"},
 
-        {section::other,
-         "components install",
+        {"components install",
          "COMPONENT",
          "Download and install a component",
          Target::no_cluster,
@@ -99,8 +97,7 @@ Commands components_commands() {
          "It does not need root. After Ctrl+C or a failure, run it again to resume.\n"
          "  ripariumctl components install aws-emulator"},
 
-        {section::other,
-         "components remove",
+        {"components delete",
          "COMPONENT",
          "Delete a component and its downloads",
          Target::no_cluster,
@@ -109,7 +106,7 @@ Commands components_commands() {
          "Fails while the component is running. "
          "Its data, such as S3 objects, stays in the AWS account's folder. "
          "Removing connect also deletes its plugins.\n"
-         "  ripariumctl components remove aws-emulator"},
+         "  ripariumctl components delete aws-emulator"},
     };
 }
 

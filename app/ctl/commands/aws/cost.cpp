@@ -1,4 +1,4 @@
-// ripariumctl cost: compares what the cluster's traffic would cost on AWS.
+// ripariumctl aws cost: compares what the cluster's traffic would cost on AWS.
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -125,8 +125,7 @@ int show_cost(const Invocation& call) {
 
 Commands cost_commands() {
     return {
-        {section::monitoring,
-         "cost",
+        {"aws cost",
          "",
          "Compare the monthly cost of the measured traffic on MSK and Kinesis",
          Target::local_cluster,
@@ -140,8 +139,8 @@ Commands cost_commands() {
          "Shows provisioned, Express and Serverless clusters and Kinesis Data Streams side by side, "
          "in US dollars, and the saving of tiered topics. "
          "Rates that you edit on the window's Cost page apply here too.\n"
-         "  ripariumctl cost\n"
-         "  ripariumctl cost --broker-type kafka.m7g.xlarge --details"},
+         "  ripariumctl aws cost\n"
+         "  ripariumctl aws cost --broker-type kafka.m7g.xlarge --details"},
     };
 }
 

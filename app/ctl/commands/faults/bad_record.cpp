@@ -1,4 +1,4 @@
-// ripariumctl bad-record ...
+// ripariumctl fault bad-record ...
 
 #include "api/bad_record.h"
 #include "app/ctl/blocking_session.h"
@@ -56,21 +56,21 @@ Commands bad_record_commands() {
         {"--partition", "N", "The partition (default: that of the newest record)"}, output_option};
 
     return {
-        {section::nodes, "bad-record duplicate", "TOPIC", "Write a topic's newest record again",
-         Target::local_cluster, write_bad_record<duplicate>, options,
+        {"fault bad-record duplicate", "TOPIC", "Write a topic's newest record again", Target::local_cluster,
+         write_bad_record<duplicate>, options,
          "The copy has the same partition, key, value and headers.\n"
-         "  ripariumctl bad-record duplicate orders"},
+         "  ripariumctl fault bad-record duplicate orders"},
 
-        {section::nodes, "bad-record corrupt", "TOPIC", "Write a value that is not JSON, Avro or Protobuf",
+        {"fault bad-record corrupt", "TOPIC", "Write a value that is not JSON, Avro or Protobuf",
          Target::local_cluster, write_bad_record<corrupt>, options,
          "The record has the key of the newest record.\n"
-         "  ripariumctl bad-record corrupt orders -p 0"},
+         "  ripariumctl fault bad-record corrupt orders -p 0"},
 
-        {section::nodes, "bad-record unknown-schema", "TOPIC", "Write a value with an unknown schema ID",
+        {"fault bad-record unknown-schema", "TOPIC", "Write a value with an unknown schema ID",
          Target::local_cluster, write_bad_record<unknown_schema>, options,
          "The record has the key of the newest record, "
          "and schema ID 2147483647 in Confluent's wire format.\n"
-         "  ripariumctl bad-record unknown-schema orders"},
+         "  ripariumctl fault bad-record unknown-schema orders"},
     };
 }
 

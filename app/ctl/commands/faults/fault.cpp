@@ -1,4 +1,4 @@
-// ripariumctl az, link, disk, remote-store, power-loss, losses and heal.
+// ripariumctl fault az, link, disk, remote-store, power-loss, losses and heal.
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/storage_commands.h"
@@ -18,7 +18,7 @@ constexpr std::int64_t max_injected_delay_ms = 60'000;
 int az_action(const Invocation& call) {
     const std::string& az = call.arguments[0];
     BlockingSession cluster(call);
-    if (call.command_name == "az cut")
+    if (call.command_name == "fault az cut")
         return cluster.execute(api::CutAz{az}, fmt::format("Isolated AZ {}.", az));
     return cluster.execute(api::HealAz{az}, fmt::format("Reconnected AZ {}.", az));
 }
@@ -54,7 +54,7 @@ int link_heal(const Invocation& call) {
 }
 
 int disk_set(const Invocation& call) {
-    const std::string_view state = split_words(call.command_name)[1];
+    const std::string_view state = split_words(call.command_name).back();
 
     ValueReader values(call);
     const std::int32_t id = values.id(0, "node");
@@ -73,7 +73,7 @@ int disk_set(const Invocation& call) {
 }
 
 int remote_store_set(const Invocation& call) {
-    const std::string_view state = split_words(call.command_name)[1];
+    const std::string_view state = split_words(call.command_name).back();
 
     ValueReader values(call);
     api::SetRemoteStore command;
@@ -113,17 +113,15 @@ int heal_all(const Invocation& call) {
 
 Commands fault_commands() {
     return {
-        {section::nodes,
-         "az cut|heal",
+        {"fault az cut|heal",
          "AZ",
          "Isolate an AZ from other AZs and clients, or reconnect it",
          Target::local_cluster,
          az_action,
          {},
-         "  ripariumctl az cut b"},
+         "  ripariumctl fault az cut b"},
 
-        {section::nodes,
-         "link set",
+        {"fault link set",
          "AZ1 AZ2",
          "Degrade or cut the link between two AZs",
          Target::local_cluster,
@@ -133,38 +131,34 @@ Commands fault_commands() {
           {"--bandwidth", "RATE", "Limit the bandwidth, e.g. 10MB/s"},
           {"--cut", "", "Drop all traffic"},
           {"--one-way", "", "Apply only from AZ1 to AZ2"}},
-         "  ripariumctl link set a b --latency 20ms --loss 1%"},
+         "  ripariumctl fault link set a b --latency 20ms --loss 1%"},
 
-        {section::nodes,
-         "link heal",
+        {"fault link heal",
          "[AZ1 AZ2]",
          "Restore one link, or all links",
          Target::local_cluster,
          link_heal,
          {{"--one-way", "", "Apply only from AZ1 to AZ2"}},
-         "  ripariumctl link heal a b"},
+         "  ripariumctl fault link heal a b"},
 
-        {section::nodes,
-         "disk slow|full|ok",
+        {"fault disk slow|full|ok",
          "ID",
          "Make a broker's disk slow, full or healthy",
          Target::local_cluster,
          disk_set,
          {{"--delay", "TIME", "Delay of each write to a slow disk, e.g. 100ms"}},
-         "  ripariumctl disk slow 1 --delay 200ms"},
+         "  ripariumctl fault disk slow 1 --delay 200ms"},
 
-        {section::nodes,
-         "remote-store slow|unavailable|ok",
+        {"fault remote-store slow|unavailable|ok",
          "",
          "Make the remote store slow, unavailable or healthy",
          Target::local_cluster,
          remote_store_set,
          {{"--delay", "TIME", "Delay of each operation of a slow store (default: 1s)"}},
          "The cluster must have tiered storage.\n"
-         "  ripariumctl remote-store slow --delay 500ms"},
+         "  ripariumctl fault remote-store slow --delay 500ms"},
 
-        {section::nodes,
-         "power-loss",
+        {"fault power-loss",
          "[AZ]",
          "Simulate a power loss in one AZ, or in all",
          Target::local_cluster,
@@ -172,25 +166,23 @@ Commands fault_commands() {
          {yes_option},
          "The nodes die and lose unsynced data, which is the last second of records. "
          "Acknowledged records are lost too if all their replicas lose power.\n"
-         "  ripariumctl power-loss b"},
+         "  ripariumctl fault power-loss b"},
 
-        {section::nodes,
-         "losses dismiss",
+        {"cluster dismiss-losses",
          "",
          "Clear the record loss warnings from status",
          Target::local_cluster,
          losses_dismiss,
          {},
-         "  ripariumctl losses dismiss"},
+         "  ripariumctl cluster dismiss-losses"},
 
-        {section::nodes,
-         "heal",
+        {"fault heal",
          "",
          "Clear all injected faults",
          Target::local_cluster,
          heal_all,
          {},
-         "  ripariumctl heal"},
+         "  ripariumctl fault heal"},
     };
 }
 

@@ -1,4 +1,4 @@
-// ripariumctl fault-rule ...
+// ripariumctl fault rule ...
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/wire_commands.h"
@@ -20,7 +20,7 @@ int rule_add(const Invocation& call) {
     using enum api::FaultRule::When;
     using enum api::FaultRule::Close;
 
-    if (!call.has("--api")) return usage_error("fault-rule add requires --api, e.g. --api Produce.");
+    if (!call.has("--api")) return usage_error("fault rule create requires --api, e.g. --api Produce.");
     if (call.has("--once") + call.has("--every") + call.has("--nth") + call.has("--percent") > 1)
         return usage_error("Use only one of --once, --every, --nth and --percent.");
     if (call.has("--drop-response") && (call.has("--close") || call.has("--error")))
@@ -73,7 +73,7 @@ int rule_list(const Invocation& call) {
     }
 
     if (call.wants_json()) return print_json(all);
-    return print(all.empty() ? "There are no fault rules. Create one with 'ripariumctl fault-rule add'.\n"
+    return print(all.empty() ? "There are no fault rules. Create one with 'ripariumctl fault rule create'.\n"
                              : table.text());
 }
 
@@ -85,7 +85,7 @@ int rule_remove(const Invocation& call) {
         if (std::to_string(it.key.id) == call.arguments[0])
             return cluster.execute(api::LiftFault{it.key}, fmt::format("Deleted fault rule {}.", it.key.id));
     }
-    return report_failure(fmt::format("There is no rule {}. 'ripariumctl fault-rule list' lists the rules.",
+    return report_failure(fmt::format("There is no rule {}. 'ripariumctl fault rule list' lists the rules.",
                                       call.arguments[0]));
 }
 
@@ -93,8 +93,7 @@ int rule_remove(const Invocation& call) {
 
 Commands fault_rule_commands() {
     return {
-        {section::nodes,
-         "fault-rule add",
+        {"fault rule create",
          "",
          "Create a fault rule that fails or delays requests",
          Target::local_cluster,
@@ -111,26 +110,26 @@ Commands fault_rule_commands() {
           {"--nth", "N", "Trigger only on the Nth request"},
           {"--every", "N", "Trigger on every Nth request (default: all)"},
           {"--percent", "N", "Trigger randomly on N percent of requests"}},
-         "Prints the rule's ID. Like any fault, the rule is cleared by `heal` or when the cluster stops.\n"
-         "  ripariumctl fault-rule add --api Produce --topic orders --error NOT_ENOUGH_REPLICAS --every 10"},
+         "Prints the rule's ID. Like any fault, the rule is cleared by `fault heal` or when the cluster "
+         "stops.\n"
+         "  ripariumctl fault rule create --api Produce --topic orders --error NOT_ENOUGH_REPLICAS --every "
+         "10"},
 
-        {section::nodes,
-         "fault-rule list",
+        {"fault rule list",
          "",
          "List fault rules and how often each has triggered",
          Target::local_cluster,
          rule_list,
          {output_option},
-         "  ripariumctl fault-rule ls"},
+         "  ripariumctl fault rule ls"},
 
-        {section::nodes,
-         "fault-rule remove",
+        {"fault rule delete",
          "RULE-ID",
          "Delete a fault rule",
          Target::local_cluster,
          rule_remove,
          {},
-         "  ripariumctl fault-rule rm 1"},
+         "  ripariumctl fault rule rm 1"},
     };
 }
 

@@ -1,4 +1,4 @@
-// ripariumctl load-generator ...: the producers and consumers that run in a local cluster's process.
+// ripariumctl workload ...: the producers and consumers that run in a local cluster's process.
 
 #include "analysis/json_names.h"
 #include "app/ctl/blocking_session.h"
@@ -143,7 +143,7 @@ int generator_list(const Invocation& call) {
 
     if (call.wants_json()) return print_json(all);
     return print(all.empty()
-                     ? "There are no load generators. Start one with 'ripariumctl load-generator produce'.\n"
+                     ? "There are no load generators. Start one with 'ripariumctl workload produce'.\n"
                      : table.text());
 }
 
@@ -159,8 +159,8 @@ int control_generator(const Invocation& call) {
     const auto& rows = cluster.rows().load_generators;
     const auto found = std::ranges::find(rows, name, [](const auto& entry) { return entry.second.name; });
     if (found == rows.end()) {
-        return report_failure(fmt::format(
-            "There is no load generator {}. 'ripariumctl load-generator list' lists them.", name));
+        return report_failure(
+            fmt::format("There is no load generator {}. 'ripariumctl workload list' lists them.", name));
     }
 
     const api::LoadGeneratorKey key = found->first;
@@ -181,8 +181,7 @@ Commands load_generator_commands() {
     constexpr Option count{"--count", "N", "Number of load generators (default: 1)"};
 
     return {
-        {section::nodes,
-         "load-generator produce",
+        {"workload produce",
          "TOPIC",
          "Start a producer in the cluster's process",
          Target::local_cluster,
@@ -200,10 +199,9 @@ Commands load_generator_commands() {
           {"--value-subject", "NAME",
            "Produce random records of this subject's latest schema instead of sample orders"}},
          "It runs until you stop it or the cluster. The default name is producer.\n"
-         "  ripariumctl load-generator produce orders --rate 500 --acks 1"},
+         "  ripariumctl workload produce orders --rate 500 --acks 1"},
 
-        {section::nodes,
-         "load-generator consume",
+        {"workload consume",
          "TOPIC...",
          "Start a consumer in the cluster's process",
          Target::local_cluster,
@@ -216,7 +214,7 @@ Commands load_generator_commands() {
           {"--session-timeout", "TIME", "session.timeout.ms (default: 45s)"},
           {"--offset-reset", "earliest|latest", "auto.offset.reset (default: earliest)"}},
          "It runs until you stop it or the cluster. The default name is consumer.\n"
-         "  ripariumctl load-generator consume orders --group billing --count 3"},
+         "  ripariumctl workload consume orders --group billing --count 3"},
     };
 }
 
@@ -224,69 +222,62 @@ Commands load_generator_control_commands() {
     using enum api::LoadGeneratorAction;
 
     return {
-        {section::nodes,
-         "load-generator list",
+        {"workload list",
          "",
          "List load generators and their counters",
          Target::local_cluster,
          generator_list,
          {output_option},
-         "  ripariumctl load-generator ls -o json"},
+         "  ripariumctl workload ls -o json"},
 
-        {section::nodes,
-         "load-generator pause",
+        {"workload pause",
          "NAME",
          "Pause a load generator, which stays connected",
          Target::local_cluster,
          control_generator<pause>,
          {},
-         "  ripariumctl load-generator pause consumer"},
+         "  ripariumctl workload pause consumer"},
 
-        {section::nodes,
-         "load-generator resume",
+        {"workload resume",
          "NAME",
          "Resume a paused load generator",
          Target::local_cluster,
          control_generator<resume>,
          {},
-         "  ripariumctl load-generator resume consumer"},
+         "  ripariumctl workload resume consumer"},
 
-        {section::nodes,
-         "load-generator stop",
+        {"workload stop",
          "NAME",
          "Stop a load generator cleanly",
          Target::local_cluster,
          control_generator<stop>,
          {},
          "Waits until it has flushed its records, or has committed and left its group.\n"
-         "  ripariumctl load-generator stop producer"},
+         "  ripariumctl workload stop producer"},
 
-        {section::nodes,
-         "load-generator kill",
+        {"workload kill",
          "NAME",
          "End a load generator without a flush or commit",
          Target::local_cluster,
          control_generator<kill>,
          {},
-         "  ripariumctl load-generator kill consumer"},
+         "  ripariumctl workload kill consumer"},
 
-        {section::nodes,
-         "load-generator start",
+        {"workload start",
          "NAME",
          "Start an ended load generator again",
          Target::local_cluster,
          control_generator<start>,
          {},
-         "  ripariumctl load-generator start consumer"},
+         "  ripariumctl workload start consumer"},
 
-        {section::nodes,
-         "load-generator remove",
+        {"workload delete",
          "NAME",
          "Remove an ended load generator",
          Target::local_cluster,
          control_generator<forget>,
          {},
-         "  ripariumctl load-generator rm consumer"},
+         "  ripariumctl workload rm consumer"},
     };
 }
 

@@ -1,4 +1,4 @@
-// ripariumctl segments: lists a replica's log segments, or the batches of one.
+// ripariumctl topic segments: lists a replica's log segments, or the batches of one.
 
 #include "api/commands/wire_commands.h"
 #include "app/ctl/blocking_session.h"
@@ -114,8 +114,7 @@ int show_segments(const Invocation& call) {
 
 Commands segments_commands() {
     return {
-        {section::monitoring,
-         "segments",
+        {"topic segments",
          "TOPIC",
          "List a partition's local and remote log segments",
          Target::local_cluster,
@@ -124,8 +123,8 @@ Commands segments_commands() {
           {"--broker", "ID", "Inspect this broker's replica (default: the leader's)"},
           {"--segment", "N", "List the batches of the segment with this base offset"},
           output_option},
-         "  ripariumctl segments orders -p 2\n"
-         "  ripariumctl segments orders --segment 0"},
+         "  ripariumctl topic segments orders -p 2\n"
+         "  ripariumctl topic segments orders --segment 0"},
     };
 }
 

@@ -1,4 +1,4 @@
-// ripariumctl tiered-storage enable, status and take-over.
+// ripariumctl cluster tiered-storage enable, status and take-over.
 
 #include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
@@ -108,7 +108,8 @@ int tiered_storage_status(const Invocation& call) {
                                               {"problems", problems}});
     }
 
-    if (store.empty()) return print("Tiered storage is off. Run 'ripariumctl tiered-storage enable'.\n");
+    if (store.empty())
+        return print("Tiered storage is off. Run 'ripariumctl cluster tiered-storage enable'.\n");
     if (!topic.empty() && !cluster.rows().topics.at({topic}).remote_storage)
         return print(fmt::format("Topic {} is not tiered. Set remote.storage.enable=true on it.\n", topic));
     return print(fmt::format("Remote store: {}\n{}{}", store,
@@ -122,8 +123,7 @@ int tiered_storage_status(const Invocation& call) {
 
 Commands tiered_storage_commands() {
     return {
-        {section::nodes,
-         "tiered-storage enable",
+        {"cluster tiered-storage enable",
          "",
          "Enable tiered storage with a rolling restart",
          Target::local_cluster,
@@ -131,11 +131,10 @@ Commands tiered_storage_commands() {
          {remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, yes_option},
          "The store is tested first. As on Amazon MSK, this cannot be undone. "
          "For a stopped cluster, pass --tiered-storage to `serve`.\n"
-         "  ripariumctl tiered-storage enable\n"
-         "  ripariumctl tiered-storage enable --remote-store s3://segments --s3-profile dev"},
+         "  ripariumctl cluster tiered-storage enable\n"
+         "  ripariumctl cluster tiered-storage enable --remote-store s3://segments --s3-profile dev"},
 
-        {section::nodes,
-         "tiered-storage status",
+        {"cluster tiered-storage describe",
          "[TOPIC]",
          "Show the local and remote part of tiered partitions",
          Target::local_cluster,
@@ -143,10 +142,9 @@ Commands tiered_storage_commands() {
          {output_option},
          "FIRST, FIRST LOCAL and END are offsets. LOCAL is the size on the leader. "
          "COPY LAG is the size of the closed segments that are not copied yet.\n"
-         "  ripariumctl tiered-storage status orders"},
+         "  ripariumctl cluster tiered-storage describe orders"},
 
-        {section::nodes,
-         "tiered-storage take-over",
+        {"cluster tiered-storage take-over",
          "",
          "Make a restored backup the owner of its remote store",
          Target::local_cluster,
@@ -155,7 +153,7 @@ Commands tiered_storage_commands() {
          "The cluster must be stopped. "
          "Use this only if the newer data folder is lost, or the backup has its own copy of the store: "
          "the backup can delete segments that the newer folder needs.\n"
-         "  ripariumctl tiered-storage take-over -d shop.data"},
+         "  ripariumctl cluster tiered-storage take-over -d shop.data"},
     };
 }
 

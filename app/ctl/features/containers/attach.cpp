@@ -1,4 +1,5 @@
-// ripariumctl attach: makes a cluster in a container available to the other commands and to the window.
+// ripariumctl cluster attach: makes a cluster in a container available to the other commands and to the
+// window.
 
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/run.h"
@@ -50,7 +51,8 @@ int attach(const Invocation& call) {
     const auto token = server ? read_token() : server.error();
     if (!token) return usage_error(token.error().detail);
     if (token->empty())
-        return usage_error("attach requires the container's token in RIPARIUM_TOKEN or RIPARIUM_TOKEN_FILE.");
+        return usage_error(
+            "cluster attach requires the container's token in RIPARIUM_TOKEN or RIPARIUM_TOKEN_FILE.");
     // Block the signals before any thread starts, so that only this thread receives them.
     const platform::Signals signals{SIGINT, SIGTERM, platform::sighup, platform::sigchld};
     const platform::Signals before = platform::block_signals(signals);
@@ -77,8 +79,7 @@ int attach(const Invocation& call) {
 
 Commands attach_commands() {
     return {
-        {section::clusters,
-         "attach",
+        {"cluster attach",
          "HOST:PORT [-- COMMAND...]",
          "Attach to a cluster in a container or on another machine",
          Target::no_cluster,
@@ -89,8 +90,8 @@ Commands attach_commands() {
          "Whoever has the token owns the cluster, and can run code in the container.\n"
          "Until Ctrl+C, the cluster is listed and selected like a local one. "
          "With COMMAND, it stays attached while that runs, and is selected through RIPARIUM_DATA_DIR.\n"
-         "  ripariumctl attach localhost:9099 -- ripariumctl az cut b\n"
-         "  ripariumctl attach localhost:9099 -- riparium"},
+         "  ripariumctl cluster attach localhost:9099 -- ripariumctl fault az cut b\n"
+         "  ripariumctl cluster attach localhost:9099 -- riparium"},
     };
 }
 

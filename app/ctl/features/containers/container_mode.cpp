@@ -164,7 +164,8 @@ base::Result<> ContainerMode::prepare_volume() {
     if (auto safe = local::check_safe_to_write(data_dir_); !safe) return safe;
     remove(data_dir_ / containers::ready_marker, error);
 
-    // `attach` listens on the same addresses, so avoid the low ranges that the host's own clusters take.
+    // `cluster attach` listens on the same addresses, so avoid the low ranges that the host's own clusters
+    // take.
     if (!exists(data_dir_ / local::node_list_name, error))
         first_range_ = 100 + static_cast<std::int32_t>(base::Rng::from_system().below(150));
 

@@ -34,7 +34,7 @@ public:
     /// No client can then log in with an old password, be refused with a new one, or auto-create such a
     /// topic.
     base::Result<> provision(const api::ClusterLayout& layout, local::EmbeddedOptions options);
-    /// Opens the port for `attach`, and marks the container as healthy.
+    /// Opens the port for `cluster attach`, and marks the container as healthy.
     base::Result<> on_ready(const ClusterRunner& runner);
     /// The lines of Kafka's log that Testcontainers and scripts wait for.
     std::string started_lines() const;

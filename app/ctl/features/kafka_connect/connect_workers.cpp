@@ -122,8 +122,7 @@ int connect_logs(const Invocation& call) {
 
 Commands connect_worker_commands() {
     return {
-        {section::connect,
-         "connect enable",
+        {"connect enable",
          "",
          "Start Kafka Connect, or change its number of workers",
          Target::local_cluster,
@@ -131,12 +130,11 @@ Commands connect_worker_commands() {
          {{"--workers", "N",
            "Number of workers, from 1 to 10, spread over the AZs (default: unchanged, or 1)"}},
          "Waits until the workers answer, and saves the choice. "
-         "It downloads nothing: run `plugin install connect` first. "
+         "It downloads nothing: run `connect plugin install connect` first. "
          "Connectors run as you, so enable Connect only in a data folder that you trust.\n"
          "  ripariumctl connect enable --workers 2"},
 
-        {section::connect,
-         "connect disable",
+        {"connect disable",
          "",
          "Stop Kafka Connect",
          Target::local_cluster,
@@ -145,8 +143,7 @@ Commands connect_worker_commands() {
          "Connectors and their offsets are kept. The workers of MSK Connect keep running.\n"
          "  ripariumctl connect disable"},
 
-        {section::connect,
-         "connect workers",
+        {"connect workers",
          "",
          "List the Kafka Connect workers",
          Target::local_cluster,
@@ -155,8 +152,7 @@ Commands connect_worker_commands() {
          "Includes the workers of MSK Connect, and shows why each worker last ended.\n"
          "  ripariumctl connect workers"},
 
-        {section::connect,
-         "connect logs",
+        {"connect logs",
          "",
          "Print the log of the Kafka Connect workers",
          Target::local_cluster,
@@ -195,7 +191,7 @@ Feature kafka_connect_feature() {
               "--msk-connect"}},
         .layout_options = {{"--connect", "",
                             "Run a Kafka Connect worker, with its REST API on port 8083; "
-                            "install it first with `plugin install connect`"}},
+                            "install it first with `connect plugin install connect`"}},
         .adapt_settings =
             [](const Invocation& call, api::FeatureSettings& settings) {
                 if (call.has("--connect")) settings.set_enabled(api::connect_workers_setting, true);

@@ -358,8 +358,7 @@ Commands connector_commands() {
     const Option config{"--config", "KEY=VALUE", "Set a configuration key", true};
 
     return {
-        {section::connect,
-         "connector list",
+        {"connector list",
          "",
          "List connectors with their health and lag",
          Target::any_cluster,
@@ -367,8 +366,7 @@ Commands connector_commands() {
          {output_option},
          "  ripariumctl connector list"},
 
-        {section::connect,
-         "connector classes",
+        {"connector classes",
          "",
          "List the connector classes that the workers have loaded",
          Target::any_cluster,
@@ -376,8 +374,7 @@ Commands connector_commands() {
          {{"--all", "", "Include converters, transforms and predicates"}, output_option},
          "  ripariumctl connector classes --all"},
 
-        {section::connect,
-         "connector create",
+        {"connector create",
          "[CONNECTOR]",
          "Create a connector and wait until it runs",
          Target::any_cluster,
@@ -392,8 +389,7 @@ Commands connector_commands() {
          "  ripariumctl connector create to-file --config connector.class=FileStreamSink "
          "--config topics=orders --config file=/tmp/orders.txt"},
 
-        {section::connect,
-         "connector update",
+        {"connector update",
          "CONNECTOR",
          "Change some settings of a connector",
          Target::any_cluster,
@@ -401,18 +397,16 @@ Commands connector_commands() {
          {config, {"--unset", "NAME", "Remove a configuration key", true}, worker_group_option},
          "  ripariumctl connector update to-s3 --config flush.size=100"},
 
-        {section::connect,
-         "connector status",
+        {"connector describe",
          "CONNECTOR",
          "Show a connector's health, tasks and configuration",
          Target::any_cluster,
          connector_status,
          {{"--trace", "", "Include the stack trace of a failure"}, worker_group_option, output_option},
          "A failure is shown with its root cause, the record and the fix. Passwords are masked.\n"
-         "  ripariumctl connector status to-s3"},
+         "  ripariumctl connector describe to-s3"},
 
-        {section::connect,
-         "connector logs",
+        {"connector logs",
          "[CONNECTOR]",
          "Print the log of a connector, or of the workers",
          Target::local_cluster,
@@ -427,8 +421,7 @@ Commands connector_commands() {
 
 Commands connector_control_commands() {
     return {
-        {section::connect,
-         "connector pause",
+        {"connector pause",
          "CONNECTOR",
          "Pause a connector, and keep its tasks and connections",
          Target::any_cluster,
@@ -436,8 +429,7 @@ Commands connector_control_commands() {
          {worker_group_option},
          "  ripariumctl connector pause to-s3"},
 
-        {section::connect,
-         "connector stop",
+        {"connector stop",
          "CONNECTOR",
          "Stop a connector, and shut down its tasks",
          Target::any_cluster,
@@ -445,8 +437,7 @@ Commands connector_control_commands() {
          {worker_group_option},
          "  ripariumctl connector stop to-s3"},
 
-        {section::connect,
-         "connector resume",
+        {"connector resume",
          "CONNECTOR",
          "Resume a paused or stopped connector",
          Target::any_cluster,
@@ -454,8 +445,7 @@ Commands connector_control_commands() {
          {worker_group_option},
          "  ripariumctl connector resume to-s3"},
 
-        {section::connect,
-         "connector restart",
+        {"connector restart",
          "CONNECTOR",
          "Restart a connector and its tasks",
          Target::any_cluster,
@@ -465,8 +455,7 @@ Commands connector_control_commands() {
           worker_group_option},
          "  ripariumctl connector restart to-s3 --only-failed"},
 
-        {section::connect,
-         "connector offsets",
+        {"connector offsets",
          "CONNECTOR",
          "Show, change or reset a connector's offsets",
          Target::any_cluster,
@@ -481,8 +470,7 @@ Commands connector_control_commands() {
          "The connector is stopped during a change.\n"
          "  ripariumctl connector offsets to-s3 --set orders:0=42"},
 
-        {section::connect,
-         "connector delete",
+        {"connector delete",
          "CONNECTOR",
          "Delete a connector",
          Target::any_cluster,

@@ -1,4 +1,4 @@
-// ripariumctl plugin list, install and remove. They work on the user's cache and need no cluster.
+// ripariumctl connect plugin list, install and remove. They work on the user's cache and need no cluster.
 
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
@@ -115,8 +115,7 @@ int plugin_remove(const Invocation& call) {
 
 Commands plugin_commands() {
     return {
-        {section::connect,
-         "plugin list",
+        {"connect plugin list",
          "",
          "List the Kafka Connect plugins of the catalogue and those that you added",
          Target::no_cluster,
@@ -124,26 +123,24 @@ Commands plugin_commands() {
          {output_option},
          "All local clusters share the installed plugins. "
          "The JSON output also has the licences and the connector classes.\n"
-         "  ripariumctl plugin list"},
+         "  ripariumctl connect plugin list"},
 
-        {section::connect,
-         "plugin install",
+        {"connect plugin install",
          "PLUGIN",
          "Install a Kafka Connect plugin by name, from a file or by Maven coordinates",
          Target::no_cluster,
          plugin_install,
          {output_option},
-         "PLUGIN is a name from 'plugin list', a JAR, ZIP or tar.gz file, "
+         "PLUGIN is a name from 'connect plugin list', a JAR, ZIP or tar.gz file, "
          "or GROUP:ARTIFACT:VERSION[:PACKAGING[:CLASSIFIER]]. "
          "The worker is installed too if it is missing, and running workers restart to load the plugin. "
          "It needs Java 17 or later and Maven, and uses the mirror and the proxy in ~/.m2/settings.xml. "
          "A plugin runs with your permissions, so install only those that you trust.\n"
-         "  ripariumctl plugin install debezium-mysql\n"
-         "  ripariumctl plugin install ./my-connector-1.0.zip\n"
-         "  ripariumctl plugin install io.debezium:debezium-connector-mariadb:3.7.1.Final"},
+         "  ripariumctl connect plugin install debezium-mysql\n"
+         "  ripariumctl connect plugin install ./my-connector-1.0.zip\n"
+         "  ripariumctl connect plugin install io.debezium:debezium-connector-mariadb:3.7.1.Final"},
 
-        {section::connect,
-         "plugin remove",
+        {"connect plugin delete",
          "PLUGIN",
          "Remove a Kafka Connect plugin",
          Target::no_cluster,
@@ -151,7 +148,7 @@ Commands plugin_commands() {
          {output_option},
          "Connectors that use it fail until it is installed again, and keep their offsets. "
          "Removing connect deletes the worker and all plugins.\n"
-         "  ripariumctl plugin remove debezium-mysql"},
+         "  ripariumctl connect plugin delete debezium-mysql"},
     };
 }
 

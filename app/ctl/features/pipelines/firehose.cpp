@@ -1,4 +1,4 @@
-// ripariumctl firehose: streams that deliver records to S3.
+// ripariumctl aws firehose: streams that deliver records to S3.
 
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/option_values.h"
@@ -29,11 +29,11 @@ struct SelectedStream {
                       [&](const pipelines::PipelineStatus& it) { return it.id != name && it.arn != name; });
 
         if (all->size() == 1) return SelectedStream{std::move(*account), std::move(all->front())};
-        return base::Error(base::ErrorCategory::not_found,
-                           all->empty()
-                               ? fmt::format("There is no stream {}. See 'ripariumctl firehose list'.", name)
-                               : fmt::format("Several regions have a stream {}. Use an ARN, such as {}.",
-                                             name, all->front().arn));
+        return base::Error(
+            base::ErrorCategory::not_found,
+            all->empty() ? fmt::format("There is no stream {}. See 'ripariumctl aws firehose list'.", name)
+                         : fmt::format("Several regions have a stream {}. Use an ARN, such as {}.", name,
+                                       all->front().arn));
     }
 };
 
@@ -63,7 +63,7 @@ firehose_destination(const Invocation& call, const std::string& region) {
 }
 
 int firehose_create(const Invocation& call) {
-    if (!call.has("--bucket")) return usage_error("firehose create requires --bucket NAME.");
+    if (!call.has("--bucket")) return usage_error("aws firehose create requires --bucket NAME.");
     if (call.value("--bucket")->find_first_of(":/") != std::string::npos) {
         return usage_error(
             "--bucket takes only the bucket's name, such as lake. Put a folder into --prefix.");
@@ -115,7 +115,7 @@ int firehose_list(const Invocation& call) {
     }
 
     if (call.wants_json()) return print_json(json);
-    return print(all->empty() ? "No streams. Create one with 'ripariumctl firehose create'.\n"
+    return print(all->empty() ? "No streams. Create one with 'ripariumctl aws firehose create'.\n"
                               : table.text());
 }
 
@@ -182,8 +182,7 @@ int firehose_delete(const Invocation& call) {
 
 Commands firehose_commands() {
     return {
-        {section::aws,
-         "firehose create",
+        {"aws firehose create",
          "STREAM",
          "Create a Firehose stream that delivers records to S3",
          Target::no_cluster,
@@ -207,36 +206,33 @@ Commands firehose_commands() {
           account_option,
           output_option},
          "Prints the stream's ARN. Records wait until the bucket exists.\n"
-         "  ripariumctl firehose create orders --cluster shop --topic orders --bucket lake --newline "
+         "  ripariumctl aws firehose create orders --cluster shop --topic orders --bucket lake --newline "
          "--buffer-interval 10s"},
 
-        {section::aws,
-         "firehose list",
+        {"aws firehose list",
          "",
          "List the Firehose streams with their lag and problems",
          Target::no_cluster,
          firehose_list,
          {account_option, output_option},
-         "  ripariumctl firehose list --account account"},
+         "  ripariumctl aws firehose list --account account"},
 
-        {section::aws,
-         "firehose describe",
+        {"aws firehose describe",
          "STREAM",
          "Show a stream's problem, latest objects and log",
          Target::no_cluster,
          firehose_describe,
          {account_option, output_option},
-         "  ripariumctl firehose describe orders"},
+         "  ripariumctl aws firehose describe orders"},
 
-        {section::aws,
-         "firehose delete",
+        {"aws firehose delete",
          "STREAM",
          "Delete a Firehose stream",
          Target::no_cluster,
          firehose_delete,
          {account_option, yes_option},
          "Its objects remain. Undelivered Direct PUT records are discarded.\n"
-         "  ripariumctl firehose delete orders"},
+         "  ripariumctl aws firehose delete orders"},
     };
 }
 

@@ -1,4 +1,5 @@
-// ripariumctl function add, list and remove: Lambda functions that run as a local command or behind a URL.
+// ripariumctl aws function create, list and remove: Lambda functions that run as a local command or behind a
+// URL.
 
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/option_values.h"
@@ -25,7 +26,7 @@ int function_add(const Invocation& call) {
                                     .url = call.value("--url").value_or(""),
                                     .role_arn = call.value("--role").value_or("")};
     if (function.command.empty() == function.url.empty())
-        return usage_error("function add requires either --command COMMAND or --url URL.");
+        return usage_error("aws function create requires either --command COMMAND or --url URL.");
     if (!function.command.empty()) function.command = command_in_current_folder(function.command);
     ValueReader values(call);
     function.timeout_s =
@@ -63,7 +64,7 @@ int function_list(const Invocation& call) {
     }
 
     if (call.wants_json()) return print_json(json);
-    if (json.empty()) return print("No local functions. Add one with 'ripariumctl function add'.\n");
+    if (json.empty()) return print("No local functions. Add one with 'ripariumctl aws function create'.\n");
     return print(table.text());
 }
 
@@ -79,8 +80,7 @@ int function_remove(const Invocation& call) {
 
 Commands function_commands() {
     return {
-        {section::aws,
-         "function add",
+        {"aws function create",
          "NAME",
          "Define a Lambda function as a local command or URL",
          Target::no_cluster,
@@ -97,11 +97,10 @@ Commands function_commands() {
          "It replaces a local function of the same name, and overrides one in the AWS emulator, "
          "so that a handler can run under a debugger. "
          "An invocation succeeds with exit code 0 or an HTTP status of 2xx.\n"
-         "  ripariumctl function add orders --url http://127.0.0.1:9000/ --timeout 2h\n"
-         "  ripariumctl function add orders --command ./handler.py --account account"},
+         "  ripariumctl aws function create orders --url http://127.0.0.1:9000/ --timeout 2h\n"
+         "  ripariumctl aws function create orders --command ./handler.py --account account"},
 
-        {section::aws,
-         "function list",
+        {"aws function list",
          "",
          "List the local functions",
          Target::no_cluster,
@@ -109,17 +108,16 @@ Commands function_commands() {
          {account_option, output_option},
          "A function from someone else's account folder is blocked until you approve it with `approval "
          "grant`.\n"
-         "  ripariumctl function list"},
+         "  ripariumctl aws function list"},
 
-        {section::aws,
-         "function remove",
+        {"aws function delete",
          "NAME",
          "Remove a local function",
          Target::no_cluster,
          function_remove,
          {account_option},
          "Its mappings then invoke the AWS emulator's function of that name.\n"
-         "  ripariumctl function remove orders"},
+         "  ripariumctl aws function delete orders"},
     };
 }
 
@@ -127,8 +125,7 @@ Commands mapping_commands();
 Commands firehose_commands();
 
 Feature pipelines_feature() {
-    return {.commands = {function_commands, mapping_commands, firehose_commands},
-            .listed_after = capture_commands};
+    return {.commands = {function_commands, mapping_commands, firehose_commands}};
 }
 
 } // namespace ctl

@@ -1,4 +1,4 @@
-// ripariumctl mapping: Lambda event source mappings for Kafka.
+// ripariumctl aws mapping: Lambda event source mappings for Kafka.
 
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/option_values.h"
@@ -41,7 +41,7 @@ struct SelectedMapping {
 
         if (all->size() == 1) return SelectedMapping{std::move(*account), std::move(all->front())};
         return base::Error(base::ErrorCategory::not_found,
-                           fmt::format("{} {}. Use a UUID from 'ripariumctl mapping list'.",
+                           fmt::format("{} {}. Use a UUID from 'ripariumctl aws mapping list'.",
                                        all->empty() ? "No mapping matches" : "Several mappings match", name));
     }
 
@@ -111,7 +111,8 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
 int mapping_create(const Invocation& call) {
     const auto cluster = call.value("--cluster"), servers = call.value("--bootstrap-server");
     if (cluster.has_value() == servers.has_value())
-        return usage_error("mapping create requires either --cluster NAME or --bootstrap-server HOST:PORT.");
+        return usage_error(
+            "aws mapping create requires either --cluster NAME or --bootstrap-server HOST:PORT.");
     auto request = mapping_request(call);
     if (!request) return exit_usage;
 
@@ -158,7 +159,7 @@ int mapping_list(const Invocation& call) {
     }
 
     if (call.wants_json()) return print_json(json);
-    return print(all->empty() ? "No mappings. Create one with 'ripariumctl mapping create'.\n"
+    return print(all->empty() ? "No mappings. Create one with 'ripariumctl aws mapping create'.\n"
                               : table.text());
 }
 
@@ -220,8 +221,8 @@ int mapping_change(const Invocation& call) {
     const auto mapping = SelectedMapping::find(call);
     if (!mapping) return report_failure(mapping.error().detail);
 
-    const bool deletes = call.command_name == "mapping delete",
-               enables = call.command_name == "mapping enable";
+    const bool deletes = call.command_name == "aws mapping delete",
+               enables = call.command_name == "aws mapping enable";
     const std::string& uuid = mapping->status.id;
     if (deletes && !confirm(call, fmt::format("Delete the mapping {}?", uuid))) return exit_failed;
 
@@ -249,7 +250,7 @@ int mapping_replay(const Invocation& call) {
         batch_id = *id;
     }
     if (batch_id == 0)
-        return report_failure("No batch has failed. Choose one from 'mapping describe' with --batch N.");
+        return report_failure("No batch has failed. Choose one from 'aws mapping describe' with --batch N.");
 
     const auto result = mapping->account.call(aws::riparium::ReplayBatch{mapping->status.id, batch_id},
                                               mapping->status.region, std::chrono::hours(25));
@@ -267,8 +268,7 @@ int mapping_replay(const Invocation& call) {
 
 Commands mapping_commands() {
     return {
-        {section::aws,
-         "mapping create",
+        {"aws mapping create",
          "FUNCTION TOPIC",
          "Invoke a Lambda function with a topic's records",
          Target::no_cluster,
@@ -292,21 +292,19 @@ Commands mapping_commands() {
           account_option,
           output_option},
          "Prints the mapping's UUID. Without --on-failure, a failed batch is retried until it succeeds.\n"
-         "  ripariumctl mapping create orders orders --cluster shop --from-beginning\n"
-         "  ripariumctl mapping create audit orders --bootstrap-server localhost:9092 --bisect "
+         "  ripariumctl aws mapping create orders orders --cluster shop --from-beginning\n"
+         "  ripariumctl aws mapping create audit orders --bootstrap-server localhost:9092 --bisect "
          "--on-failure kafka://orders-dlq"},
 
-        {section::aws,
-         "mapping list",
+        {"aws mapping list",
          "",
          "List the event source mappings with their state and lag",
          Target::no_cluster,
          mapping_list,
          {account_option, output_option},
-         "  ripariumctl mapping list --account account"},
+         "  ripariumctl aws mapping list --account account"},
 
-        {section::aws,
-         "mapping describe",
+        {"aws mapping describe",
          "MAPPING",
          "Show a mapping's problem, latest batches and log",
          Target::no_cluster,
@@ -315,31 +313,28 @@ Commands mapping_commands() {
           account_option,
           output_option},
          "MAPPING is a UUID, its first characters, or the name of the mapping's function.\n"
-         "  ripariumctl mapping describe orders\n"
-         "  ripariumctl mapping describe orders --batch 7"},
+         "  ripariumctl aws mapping describe orders\n"
+         "  ripariumctl aws mapping describe orders --batch 7"},
 
-        {section::aws,
-         "mapping enable|disable",
+        {"aws mapping enable|disable",
          "MAPPING",
          "Start or stop a mapping",
          Target::no_cluster,
          mapping_change,
          {account_option},
          "A mapping continues at its consumer group's committed offsets.\n"
-         "  ripariumctl mapping disable orders"},
+         "  ripariumctl aws mapping disable orders"},
 
-        {section::aws,
-         "mapping delete",
+        {"aws mapping delete",
          "MAPPING",
          "Delete a mapping",
          Target::no_cluster,
          mapping_change,
          {account_option, yes_option},
          "Its consumer group and the offsets remain.\n"
-         "  ripariumctl mapping delete orders"},
+         "  ripariumctl aws mapping delete orders"},
 
-        {section::aws,
-         "mapping replay",
+        {"aws mapping replay",
          "MAPPING",
          "Invoke the function again with the event of a batch",
          Target::no_cluster,
@@ -348,7 +343,7 @@ Commands mapping_commands() {
           account_option,
           output_option},
          "Prints the response, and the function's log on standard error. No offset changes.\n"
-         "  ripariumctl mapping replay orders"},
+         "  ripariumctl aws mapping replay orders"},
     };
 }
 

@@ -141,8 +141,7 @@ Commands lab_commands() {
     const Option approve{"--yes", "", "Run the commands of a lab file without a stored approval"};
 
     return {
-        {section::scenarios,
-         "lab list",
+        {"lab list",
          "[LAB...]",
          "List the labs and your progress",
          Target::no_cluster,
@@ -150,8 +149,7 @@ Commands lab_commands() {
          {language, line_output_option},
          "  ripariumctl lab ls"},
 
-        {section::scenarios,
-         "lab run",
+        {"lab run",
          "LAB",
          "Start or resume a lab",
          Target::no_cluster,
@@ -162,8 +160,7 @@ Commands lab_commands() {
          "A task is checked by the cluster's state, so you can use any tool.\n"
          "  ripariumctl lab run keys"},
 
-        {section::scenarios,
-         "lab verify",
+        {"lab verify",
          "LAB",
          "Test that each check fails before its solution and passes after it",
          Target::no_cluster,

@@ -169,7 +169,7 @@ int scenario_list(const Invocation& call) {
 
 int scenario_show(const Invocation& call) {
     const auto kind =
-        call.command_name == "lab show" ? scenarios::FileKind::lab : scenarios::FileKind::scenario;
+        call.command_name == "lab describe" ? scenarios::FileKind::lab : scenarios::FileKind::scenario;
     const auto scenario = scenarios::find_scenario(kind, call.arguments[0], validate_step_command);
     if (!scenario) return report_invalid(scenario.error());
     return call.wants_json() ? print_json(base::to_json(scenarios::summary_of(*scenario)))
@@ -180,8 +180,7 @@ int scenario_show(const Invocation& call) {
 
 Commands scenario_commands() {
     return {
-        {section::scenarios,
-         "scenario list",
+        {"scenario list",
          "",
          "List the built-in scenarios",
          Target::no_cluster,
@@ -189,16 +188,15 @@ Commands scenario_commands() {
          {output_option},
          "  ripariumctl scenario ls"},
 
-        {section::scenarios,
-         "scenario show",
+        {"scenario describe",
          "SCENARIO",
          "Print a scenario's file",
          Target::no_cluster,
          scenario_show,
          {output_option},
-         "  ripariumctl scenario show az-outage > outage.yaml"},
+         "  ripariumctl scenario describe az-outage > outage.yaml"},
 
-        {section::scenarios, "scenario run", "SCENARIO [-- COMMAND...]",
+        {"scenario run", "SCENARIO [-- COMMAND...]",
          "Inject faults, and check whether an application survives them", Target::no_cluster, scenario_run,
          scenario_run_options(),
          "SCENARIO is a built-in name or a file. "
@@ -210,14 +208,13 @@ Commands scenario_commands() {
          "After a failure, the cluster's folder is kept.\n"
          "  ripariumctl scenario run az-outage --input-topic orders --output-topic invoices -- ./billing"},
 
-        {section::scenarios,
-         "lab show",
+        {"lab describe",
          "LAB",
          "Print a lab's file, with its solutions",
          Target::no_cluster,
          scenario_show,
          {output_option},
-         "  ripariumctl lab show keys > my-lab.yaml"},
+         "  ripariumctl lab describe keys > my-lab.yaml"},
     };
 }
 

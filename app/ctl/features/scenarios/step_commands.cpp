@@ -24,7 +24,7 @@ base::Result<scenarios::ParsedCommand> parse_step_command(const std::vector<std:
                                    parsed.call.command_name));
     }
     for (const Option& option : common_options(Command::Target::any_cluster)) {
-        if (parsed.call.has(option.name)) {
+        if (parsed.call.has(option.name) && option.name != timeout_option.name) {
             return invalid(
                 fmt::format("a step acts only on the scenario's cluster. Remove {}.", option.name));
         }

@@ -168,7 +168,7 @@ int schema_list(const Invocation& call) {
 
 int schema_get(const Invocation& call) {
     if (call.arguments.empty() != call.has("--id") || (call.has("--id") && call.has("--version")))
-        return usage_error("schema get requires either a subject or --id.");
+        return usage_error("schema describe requires either a subject or --id.");
     const auto version = schema_version_option(call);
     if (!version) return exit_usage;
 
@@ -220,7 +220,7 @@ int schema_register(const Invocation& call) {
 }
 
 int schema_check(const Invocation& call) {
-    constexpr int exit_trouble = 2; // As in `compare`.
+    constexpr int exit_trouble = 2; // As in `cluster compare`.
     auto definition = schema_definition_of(call);
     if (!definition) return exit_trouble;
 
@@ -338,8 +338,7 @@ Commands schema_commands() {
                            true};
 
     return {
-        {section::schemas,
-         "schema list",
+        {"schema list",
          "[SUBJECT]",
          "List subjects, or the versions of one",
          Target::brokers,
@@ -348,8 +347,7 @@ Commands schema_commands() {
          "  ripariumctl schema list\n"
          "  ripariumctl schema list orders-value --deleted"},
 
-        {section::schemas,
-         "schema get",
+        {"schema describe",
          "[SUBJECT]",
          "Print a schema",
          Target::brokers,
@@ -357,11 +355,10 @@ Commands schema_commands() {
          {{"--version", "N", "Print this version (default: latest)"},
           {"--id", "SCHEMA_ID", "Find the schema by its ID, GUID or Glue version ID"},
           output_option},
-         "  ripariumctl schema get orders-value\n"
-         "  ripariumctl schema get --id 7 -o json"},
+         "  ripariumctl schema describe orders-value\n"
+         "  ripariumctl schema describe --id 7 -o json"},
 
-        {section::schemas,
-         "schema register",
+        {"schema register",
          "SUBJECT FILE",
          "Register a schema as a subject's next version",
          Target::brokers,
@@ -375,8 +372,7 @@ Commands schema_commands() {
          "If the subject already has the schema, nothing changes. The FILE - is standard input.\n"
          "  ripariumctl schema register orders-value order.avsc --reference shop.Money=money"},
 
-        {section::schemas,
-         "schema check",
+        {"schema check",
          "SUBJECT FILE",
          "Check that a schema is valid and compatible with a subject",
          Target::brokers,
@@ -388,8 +384,7 @@ Commands schema_commands() {
          "  ripariumctl schema check orders-value order.avsc "
          "--schema-registry-url https://registry.example.com"},
 
-        {section::schemas,
-         "schema delete",
+        {"schema delete",
          "SUBJECT",
          "Delete a subject or one of its versions",
          Target::brokers,
@@ -404,8 +399,7 @@ Commands schema_commands() {
 
 Commands registry_setting_commands() {
     return {
-        {section::schemas,
-         "schema config",
+        {"schema config",
          "[SUBJECT]",
          "Show or set the compatibility level and the mode",
          Target::brokers,
@@ -418,8 +412,7 @@ Commands registry_setting_commands() {
          "Without a subject, the settings are the registry's. The value `default` removes a setting.\n"
          "  ripariumctl schema config orders-value --compatibility FULL_TRANSITIVE"},
 
-        {section::schemas,
-         "schema enable",
+        {"schema enable",
          "",
          "Start the schema registry of a local cluster",
          Target::local_cluster,
@@ -428,8 +421,7 @@ Commands registry_setting_commands() {
          "The setting is saved with the cluster.\n"
          "  ripariumctl schema enable"},
 
-        {section::schemas,
-         "schema disable",
+        {"schema disable",
          "",
          "Stop the schema registry of a local cluster",
          Target::local_cluster,

@@ -70,8 +70,7 @@ int infer_sql_stream(const Invocation& call) {
 
 Commands sql_commands() {
     return {
-        {section::sql,
-         "sql",
+        {"sql",
          "",
          "Run SQL statements, or start an interactive shell",
          Target::any_cluster,
@@ -92,8 +91,7 @@ Commands sql_commands() {
          "  ripariumctl sql -f pipeline.sql --define topic=orders\n"
          "  ripariumctl sql -e 'SHOW CONNECTORS'"},
 
-        {section::sql,
-         "sql diagnose",
+        {"sql diagnose",
          "QUERY-ID",
          "Explain why a query has no output",
          Target::any_cluster,
@@ -104,8 +102,7 @@ Commands sql_commands() {
          "SHOW QUERIES lists the IDs.\n"
          "  ripariumctl sql diagnose CTAS_PER_SENSOR_2"},
 
-        {section::sql,
-         "sql infer",
+        {"sql infer",
          "TOPIC",
          "Print a CREATE STREAM statement that fits a topic's records",
          Target::any_cluster,

@@ -117,8 +117,7 @@ void start_context_sql(const Invocation& call, BlockingSession& session,
 
 Commands sql_server_commands() {
     return {
-        {section::sql,
-         "sql enable",
+        {"sql enable",
          "",
          "Start streaming SQL, or change its number of servers",
          Target::local_cluster,
@@ -130,8 +129,7 @@ Commands sql_server_commands() {
          "For an external cluster, use `context set --sql-servers`.\n"
          "  ripariumctl sql enable --servers 2"},
 
-        {section::sql,
-         "sql disable",
+        {"sql disable",
          "",
          "Stop the SQL servers",
          Target::local_cluster,
@@ -140,8 +138,7 @@ Commands sql_server_commands() {
          "The statements are kept, and the queries continue when you enable SQL again.\n"
          "  ripariumctl sql disable"},
 
-        {section::sql,
-         "sql servers",
+        {"sql servers",
          "",
          "List the SQL servers",
          Target::local_cluster,
@@ -150,8 +147,7 @@ Commands sql_server_commands() {
          "Also shows why each server last ended.\n"
          "  ripariumctl sql servers"},
 
-        {section::sql,
-         "sql logs",
+        {"sql logs",
          "",
          "Print the logs of the SQL servers",
          Target::local_cluster,

@@ -22,10 +22,11 @@ base::Result<PluginFile> check_installed_plugin(const std::string& name) {
         if (package.name == name && package.state == api::PluginPackage::State::installed)
             return PluginFile();
     }
-    return base::Error(base::ErrorCategory::not_found,
-                       fmt::format("The plugin {0} is not installed. Run `ripariumctl plugin install {0}`, "
-                                   "and create the custom plugin again.",
-                                   name));
+    return base::Error(
+        base::ErrorCategory::not_found,
+        fmt::format("The plugin {0} is not installed. Run `ripariumctl connect plugin install {0}`, "
+                    "and create the custom plugin again.",
+                    name));
 }
 
 base::Result<> sync_plugin(const std::filesystem::path& folder) {

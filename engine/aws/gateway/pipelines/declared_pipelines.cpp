@@ -191,9 +191,10 @@ api::ResourcesResponse DeclaredPipelines::dump() const {
             if (text_at(declaration, "url").find_first_of("@?") == std::string::npos) {
                 specs.push_back(api::pipeline_spec(section.type, declaration));
             } else {
-                response.warnings.push_back(fmt::format("Function {} was left out, because its URL may hold "
-                                                        "a secret. Add it with 'ripariumctl function add'.",
-                                                        key.second));
+                response.warnings.push_back(
+                    fmt::format("Function {} was left out, because its URL may hold "
+                                "a secret. Add it with 'ripariumctl aws function create'.",
+                                key.second));
             }
         }
     }

@@ -64,7 +64,7 @@ void reject_placeholder_function(const Call& call, const std::string& function_a
     if (is_placeholder && !call.store().lambda.local_functions.contains(name)) {
         throw_invalid_argument(fmt::format(
             "The function {0} is a placeholder, so it cannot transform records. Run its handler locally: "
-            "`ripariumctl function add {0} --command COMMAND`, or `--url URL`.",
+            "`ripariumctl aws function create {0} --command COMMAND`, or `--url URL`.",
             name));
     }
 }

@@ -252,7 +252,7 @@ JsonObject with_function_role(Call& call, const std::string& arn,
     if (!upstream.may_have_resources()) {
         throw_invalid_mapping(
             fmt::format("Function does not exist: {}. Create it, or define a local function with "
-                        "'ripariumctl function add'.",
+                        "'ripariumctl aws function create'.",
                         arn));
     }
 

@@ -20,7 +20,7 @@ namespace {
     throw ApiError{403,
                    "AccessDeniedException",
                    "Only the account's owner can change local functions. Use the window, or run 'ripariumctl "
-                   "function' as the same user and with the same XDG_STATE_HOME as the account.",
+                   "aws function' as the same user and with the same XDG_STATE_HOME as the account.",
                    {}};
 }
 

@@ -50,9 +50,10 @@ base::Result<PluginSource> parse_plugin_source(const std::string& text) {
 
     return base::Error(
         base::ErrorCategory::invalid_argument,
-        fmt::format("There is no plugin named {}. Use a name from 'ripariumctl plugin list', the path of a "
-                    "file, or Maven coordinates: GROUP:ARTIFACT:VERSION[:PACKAGING[:CLASSIFIER]].",
-                    text));
+        fmt::format(
+            "There is no plugin named {}. Use a name from 'ripariumctl connect plugin list', the path of a "
+            "file, or Maven coordinates: GROUP:ARTIFACT:VERSION[:PACKAGING[:CLASSIFIER]].",
+            text));
 }
 
 } // namespace kafka_connect

@@ -214,8 +214,9 @@ base::Result<> PluginStore::remove(const std::string& name, const std::stop_toke
             "{} comes with the worker. Remove 'connect' to delete the worker and all plugins.", name));
     }
     if (!plugin && !user_plugins().contains(name)) {
-        return base::Error(base::ErrorCategory::not_found,
-                           fmt::format("There is no plugin named {}. Run 'ripariumctl plugin list'.", name));
+        return base::Error(
+            base::ErrorCategory::not_found,
+            fmt::format("There is no plugin named {}. Run 'ripariumctl connect plugin list'.", name));
     }
 
     return components::with_install_lock(component_, cache_, {}, stop, [&] {

@@ -39,8 +39,9 @@ MappingProblem mapping_source_problem(const SourceProblem& problem) {
 MappingProblem unavailable_function_problem(const AwsError& error, const std::string& function_arn) {
     if (error.status == 404) {
         return {"Function not found", fmt::format("{} does not exist.", function_arn),
-                fmt::format("Create the function, or define a local one with 'ripariumctl function add {}'.",
-                            function_name(function_arn))};
+                fmt::format(
+                    "Create the function, or define a local one with 'ripariumctl aws function create {}'.",
+                    function_name(function_arn))};
     }
     return {"Function call failed", base::as_utf8(error.message),
             "Make the function available. The mapping keeps its records and continues by itself."};

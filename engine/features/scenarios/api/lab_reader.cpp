@@ -102,7 +102,7 @@ void read_lab_needs(const DocumentField& root, Lab& lab) {
     // The window offers to install these, so a file must not name a path or Maven coordinates.
     lab.plugins = read_each(field["plugins"], [](const DocumentField& it) {
         if (it.text().find_first_of("/:.") != std::string::npos)
-            it.fail("a name from 'ripariumctl plugin list' is expected here.");
+            it.fail("a name from 'ripariumctl connect plugin list' is expected here.");
         return it.text();
     });
 }

@@ -29,7 +29,7 @@ std::vector<std::string> actions_of(const Scenario& scenario);
 /// Unset if the scenario is built in, or has no actions.
 std::optional<api::Approval> approval_of(const Scenario& scenario);
 
-/// The JSON of `ripariumctl scenario show` and `lab show`.
+/// The JSON of `ripariumctl scenario describe` and `lab describe`.
 struct FileSummary {
     std::string name, description;
     std::vector<std::string> actions;

@@ -58,7 +58,7 @@ LabEntry lab_entry_of(const Scenario& scenario, const MissingPluginLookup& find_
         const auto plugin = find_missing(name);
         if (!plugin) continue;
         entry.missing_plugins.push_back(*plugin);
-        entry.install_commands.push_back("ripariumctl plugin install " + base::shell_quoted(name));
+        entry.install_commands.push_back("ripariumctl connect plugin install " + base::shell_quoted(name));
     }
 
     if (lab.needs_postgresql && find_postgresql().empty())

@@ -115,7 +115,7 @@ void execute_scenario(RunContext& run, ScenarioLoad& load, ScenarioResult& resul
 
     if (const auto healed = heal_everything(run); !healed) {
         end.failure =
-            Text("The faults were not all healed. Run 'ripariumctl heal'. %1", healed.error().detail);
+            Text("The faults were not all healed. Run 'ripariumctl fault heal'. %1", healed.error().detail);
         run.stop(end.failure);
     }
 

@@ -201,8 +201,8 @@ Text unmet_need_of_application(RunContext& run) {
 void warm_up(RunContext& run, ScenarioLoad& load) {
     // A killed run leaves its faults and its quotas. Only the quotas are known not to be the user's.
     if (!run.rows().faults.empty() || run.rows().cluster.maintenance) {
-        return run.stop(Text(
-            "The cluster already has a fault or a rolling restart. Run 'ripariumctl heal', or wait for it."));
+        return run.stop(Text("The cluster already has a fault or a rolling restart. Run 'ripariumctl fault "
+                             "heal', or wait for it."));
     }
     run.require(restore_quotas(run.setup.session, run.setup.data_dir));
 

@@ -333,7 +333,7 @@ def why_function_cannot_run(name, config, has_code=True):
         return None if has_code else f'The function {name} has no code. Give it a ZipFile, or an S3 object that exists.'
 
     return (f"Riparium's AWS emulator cannot run {cause}. Run the handler as a local command or behind a local URL: "
-            f'`ripariumctl function add {name} --command COMMAND`, or `--url URL`. Kafka mappings and Firehose then use it.')
+            f'`ripariumctl aws function create {name} --command COMMAND`, or `--url URL`. Kafka mappings and Firehose then use it.')
 
 
 def refuse_functions_that_cannot_run(service):

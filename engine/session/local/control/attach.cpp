@@ -72,7 +72,7 @@ public:
         batch.cluster->data_dir = folder_;
         if (batch.cluster->state == api::ClusterState::stopped) {
             batch.cluster->watch.warnings = {"The attached cluster does not respond. Start its container, "
-                                             "and keep 'ripariumctl attach' running."};
+                                             "and keep 'ripariumctl cluster attach' running."};
         }
         if (std::string& ca = batch.cluster->security.authority_file; !ca.empty())
             ca = Secrets(folder_, clock_).trusted();

@@ -36,7 +36,7 @@ std::string acl_removal_advice(const api::Acl& acl, const std::string& options) 
     const auto resource = resources.find(acl.resource.kind);
     if (resource == resources.end()) return "Remove it with kafka-acls.sh.";
 
-    return fmt::format("To remove it, run: ripariumctl acl remove {} --permission {} --principal {} "
+    return fmt::format("To remove it, run: ripariumctl acl delete {} --permission {} --principal {} "
                        "--operation {} {}{} --host {}",
                        options, acl.allow ? "allow" : "deny", base::shell_quoted(acl.principal),
                        base::lower_case(api::kafka_name(acl.operation)), resource->second,
@@ -63,7 +63,7 @@ void log_applied_plan(const api::PlanResponse& plan, const std::vector<api::Acl>
             warn_of_undeclared(change.type, change.name, acl_advice[change.name]);
         } else if (change.type == api::ResourceType::user) {
             warn_of_undeclared(change.type, change.name,
-                               fmt::format("To remove it, run: ripariumctl user remove {} {}", options,
+                               fmt::format("To remove it, run: ripariumctl user delete {} {}", options,
                                            base::shell_quoted(change.name)));
         }
 

@@ -113,11 +113,12 @@ Result<std::string> StoreFence::own_generation(const std::stop_token& stop) cons
 
     return base::Error(
         ErrorCategory::refused,
-        fmt::format("Another copy of this cluster has used the remote store (see {0}), so {1} is an outdated "
-                    "backup or copy, and could delete that cluster's segments. Use the newer data folder. If "
-                    "it is lost, or this store is a copy too, run 'ripariumctl tiered-storage take-over -d "
-                    "{1}' while the cluster is stopped.",
-                    raw_->location(generation_key), data_dir_.string()));
+        fmt::format(
+            "Another copy of this cluster has used the remote store (see {0}), so {1} is an outdated "
+            "backup or copy, and could delete that cluster's segments. Use the newer data folder. If "
+            "it is lost, or this store is a copy too, run 'ripariumctl cluster tiered-storage take-over -d "
+            "{1}' while the cluster is stopped.",
+            raw_->location(generation_key), data_dir_.string()));
 }
 
 /// The folder lists both generations before the store changes, so no crash can fence the owner.

@@ -241,7 +241,7 @@ Result<> check_kafka_can_start(platform::Disk& disk, const NodeList& list, const
     if (disk.exists(data_dir / keyring_file)) {
         return Error(ErrorCategory::invalid_argument,
                      fmt::format("{} is encrypted, and Apache Kafka cannot read it. Pass --master-key FILE "
-                                 "to decrypt it first, as `ripariumctl decrypt` does.",
+                                 "to decrypt it first, as `ripariumctl cluster decrypt` does.",
                                  data_dir.string()));
     }
     if (list.layout && list.layout->listeners.iam) {

@@ -109,7 +109,7 @@ std::string finding_message(const Finding& finding) {
     case FindingKind::broker_kept:
         return fmt::format(
             "Broker {} is no longer in the cluster file, but it is kept because it holds {} replicas. To "
-            "reassign them and remove the broker, run: ripariumctl broker remove {}.",
+            "reassign them and remove the broker, run: ripariumctl broker delete {}.",
             id, finding.replicas, id);
     case FindingKind::broker_gone:
         return fmt::format(

@@ -39,7 +39,7 @@ def test_faults(kafka_cluster):
     kafka_cluster.delay_requests('Produce', 250)
     status = json.loads(kafka_cluster.ctl('status', '-o', 'json'))
     assert status['brokers'][1]['state'] != 'online' and status['brokers'][2]['frozen'] and status['azs'][1]['cut']
-    assert '250' in kafka_cluster.ctl('fault-rule', 'list')
+    assert '250' in kafka_cluster.ctl('fault', 'rule', 'list')
 
 
 @pytest.mark.riparium(listeners=['mtls', 'scram'])

@@ -29,7 +29,7 @@ std::vector<Tool> all_tools() {
             {"kafka-verifiable-producer", "workload"},
             {"kafka-verifiable-consumer", "workload"},
             {"kafka-reassign-partitions", "reassign"},
-            {"kafka-leader-election", "elect-leaders"},
+            {"kafka-leader-election", "topic elect-leaders"},
             {"kafka-delete-records", "topic delete-records"},
             {"kafka-log-dirs", "segments"},
             {"kafka-dump-log", "segments"},

@@ -122,16 +122,16 @@ Match missing_class(const Evidence& it) {
     if (name.empty()) return {};
 
     std::ranges::replace(name, '/', '.');
-    Finding found{
-        fmt::format("The workers do not have the class {}.", it.config.mask(name)),
-        it.by_deployment(
-            "Check its spelling, or add its plugin with all dependencies: ripariumctl plugin install FILE",
-            "Check its spelling, or create a custom plugin that contains it.",
-            "Check its spelling, or add it to the plugin.path of every worker and restart them."),
-        {}};
+    Finding found{fmt::format("The workers do not have the class {}.", it.config.mask(name)),
+                  it.by_deployment(
+                      "Check its spelling, or add its plugin with all dependencies: ripariumctl connect "
+                      "plugin install FILE",
+                      "Check its spelling, or create a custom plugin that contains it.",
+                      "Check its spelling, or add it to the plugin.path of every worker and restart them."),
+                  {}};
 
     if (const auto plugin = plugin_with(name); !plugin.empty() && it.deployment == Deployment::local)
-        found.fix = fmt::format("Install its plugin: ripariumctl plugin install {}", plugin);
+        found.fix = fmt::format("Install its plugin: ripariumctl connect plugin install {}", plugin);
     for (const auto& [key, value] : it.config.masked_config())
         if (value == name) found.config_key = key;
     return found;

@@ -145,41 +145,41 @@ public final class RipariumCluster implements BeforeAllCallback, BeforeEachCallb
 
     /** Ends a broker as a crash would. */
     public void killBroker(int id) {
-        ctl("broker", "kill", String.valueOf(id));
+        ctl("fault", "broker", "kill", String.valueOf(id));
     }
 
     /** Stops a broker with a controlled shutdown. */
     public void stopBroker(int id) {
-        ctl("broker", "stop", String.valueOf(id));
+        ctl("fault", "broker", "stop", String.valueOf(id));
     }
 
     public void startBroker(int id) {
-        ctl("broker", "start", String.valueOf(id));
+        ctl("fault", "broker", "start", String.valueOf(id));
     }
 
     /** Pauses a broker until {@link #heal}. Its connections stay open. */
     public void freezeBroker(int id) {
-        ctl("broker", "freeze", String.valueOf(id));
+        ctl("fault", "broker", "freeze", String.valueOf(id));
     }
 
     /** Isolates an AZ, such as "b", from the other AZs and from clients until {@link #heal}. */
     public void cutAz(String az) {
-        ctl("az", "cut", az);
+        ctl("fault", "az", "cut", az);
     }
 
     /** Responds to an API, such as "Produce", with an error, such as "NOT_ENOUGH_REPLICAS", until {@link #heal}. */
     public void failRequests(String api, String error) {
-        ctl("fault-rule", "add", "--api", api, "--error", error);
+        ctl("fault", "rule", "create", "--api", api, "--error", error);
     }
 
     /** Delays the requests of an API until {@link #heal}. */
     public void delayRequests(String api, Duration delay) {
-        ctl("fault-rule", "add", "--api", api, "--delay", delay.toMillis() + "ms");
+        ctl("fault", "rule", "create", "--api", api, "--delay", delay.toMillis() + "ms");
     }
 
     /** Clears all injected faults. */
     public void heal() {
-        ctl("heal");
+        ctl("fault", "heal");
     }
 
     /**
