@@ -10,11 +10,13 @@
 #include "app/ctl/external/production_guard.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
+#include "base/log.h"
 #include "session/contexts/context_store.h"
 #include "session/external/external_session.h"
 #include "session/local/control/attach.h"
 #include "session/local/security/admin_connection.h"
 
+#include <boost/core/demangle.hpp>
 #include <iostream>
 #include <set>
 #include <thread>
@@ -47,7 +49,8 @@ std::set<std::string> no_effect_warnings(const api::Command& command) {
 
 } // namespace
 
-BlockingSession::BlockingSession(const Invocation& call, Rows rows, Monitoring monitoring) : call_(&call) {
+BlockingSession::BlockingSession(const Invocation& call, Rows rows, Monitoring monitoring)
+    : call_(&call), client_(nullptr, call.timeout) {
     const auto selection = select_cluster(call);
     if (!selection) {
         exit_code_ = usage_error(selection.error().detail);
@@ -80,6 +83,8 @@ BlockingSession::BlockingSession(const ClusterSelection& selection, Rows rows,
 
 void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitoring monitoring) {
     context_ = selection.context;
+    base::log::debug("app", "Cluster: {}",
+                     printable(context_ ? context_->bootstrap_servers : selection.data_dir));
     if (context_) {
         external::SessionOptions options;
         options.context = *context_;
@@ -182,6 +187,7 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
             std::cerr << "Warning: " << printable(warning) << '\n';
     }
 
+    base::log::debug("app", "Request: {}", boost::core::demangle(command.type().name()));
     return client_.wait_for(std::move(command), [&] {
         if (is_interrupted_ && is_interrupted_()) return false;
         if (follows_safety) follow_safety();

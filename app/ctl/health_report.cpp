@@ -222,6 +222,11 @@ std::string problem_message(const api::Problem& problem, const api::RowStore& ro
     return api::describe_problem(problem, rows.cluster, base::SystemClock().wall_ms()).english();
 }
 
+api::Verdict cluster_verdict(const api::RowStore& rows) {
+    const bool is_fragile = api::check_best_practices(api::practice_input_of(rows)).has_problems();
+    return api::summary_of(rows, api::problems_of(rows), is_fragile).verdict;
+}
+
 HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options) {
     const api::RowStore& rows = cluster.rows();
     if (rows.cluster.state != api::ClusterState::running)

@@ -22,6 +22,9 @@ struct HealthReport {
     std::vector<std::string> local_azs; ///< Empty for an external cluster.
 };
 
+/// The same verdict as that of read_health(), which needs no request.
+api::Verdict cluster_verdict(const api::RowStore& rows);
+
 struct HealthOptions {
     std::optional<std::int32_t> recommended_partitions; ///< Per broker. It overrides the cluster's.
     std::int64_t commit_wait_ms = api::commit_wait_ms;

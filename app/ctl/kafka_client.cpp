@@ -70,7 +70,7 @@ base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const I
     auto options = client_options_of(*access);
     if (!options) return report_failure(options.error().detail);
 
-    options->operation_timeout = std::chrono::seconds(20);
+    options->operation_timeout = call.timeout.value_or(std::chrono::seconds(20));
     options->metadata_timeout = std::chrono::seconds(5);
     options->missing_topic_timeout = std::chrono::milliseconds(500);
     if (!access->context || !access->context->properties.contains("client.id"))

@@ -154,6 +154,19 @@ int print_json(const boost::json::value& value) {
     return print(base::json_text(value) + '\n');
 }
 
+void print_batch_json(const Invocation& call, const std::vector<std::string>& names,
+                      const api::RejectionsResponse& response) {
+    if (!call.wants_json()) return;
+
+    boost::json::array items;
+    for (const std::string& name : names) {
+        boost::json::object item{{"name", name}, {"error", nullptr}};
+        if (response.rejected.contains(name)) item["error"] = kafka::name(response.rejected.at(name).code);
+        items.push_back(std::move(item));
+    }
+    print_json(items);
+}
+
 std::string pluralize(std::int64_t count, std::string_view what) {
     return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
 }

@@ -4,6 +4,7 @@
 #include "app/ctl/command.h"
 
 #include "api/commands/impact.h"
+#include "api/commands/topic_commands.h"
 #include "base/result.h"
 
 #include <boost/json/value.hpp>
@@ -64,6 +65,10 @@ std::string read_secret(const std::string& prompt);
 /// the message does not name the resource.
 int report_error(const base::Error& error, std::string_view what = {});
 int report_group_error(const base::Error& error, const std::string& group);
+
+/// With -o json, prints [{"name": ..., "error": null}, ...] for the items of a batch.
+void print_batch_json(const Invocation& call, const std::vector<std::string>& names,
+                      const api::RejectionsResponse& response);
 
 /// Replaces control characters, because client-chosen names could contain terminal escape sequences.
 std::string printable(std::string text);

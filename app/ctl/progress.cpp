@@ -21,7 +21,8 @@ ProgressLine::~ProgressLine() {
 void ProgressLine::update(const std::string& text) {
     const auto now = std::chrono::steady_clock::now();
     if (text.empty() || text == last_text_ || now < next_update_) return;
-    next_update_ = now + std::chrono::milliseconds(on_terminal_ ? 100 : 1000);
+    next_update_ = now + pause_;
+    if (!on_terminal_) pause_ *= 2;
     last_text_ = text;
     const std::string line = printable(text) + "...";
     std::cerr << (on_terminal_ ? std::string(erase_line) + line : line + '\n');

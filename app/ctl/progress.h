@@ -7,7 +7,7 @@
 namespace ctl {
 
 /// On a terminal, each update replaces the last one, and the destructor erases it. Otherwise each update is a
-/// line. Updates that repeat the last one or come too fast are skipped.
+/// line, and the pause between them doubles. Updates that repeat the last one or come too fast are skipped.
 class ProgressLine {
 public:
     ProgressLine();
@@ -21,6 +21,7 @@ private:
     const bool on_terminal_;
     std::string last_text_;
     std::chrono::steady_clock::time_point next_update_{};
+    std::chrono::milliseconds pause_{on_terminal_ ? 100 : 1000};
 };
 
 } // namespace ctl

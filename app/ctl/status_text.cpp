@@ -309,10 +309,23 @@ std::string remote_tier_text(const api::RowStore& rows) {
 
 } // namespace
 
+std::string brokers_text(const api::RowStore& rows) {
+    const auto counts = api::replica_counts_by_broker(rows);
+    const auto figure = [&](const api::SplitCount& count) {
+        return api::are_topics_known(rows) ? api::split_count_text(count) : "unknown";
+    };
+
+    Table table{"ID", "AZ", "STATE", "ADDRESS", "LEADERS", "REPLICAS"};
+    for (const auto& [key, broker] : rows.brokers) {
+        table.row({std::to_string(key.id), broker.az,
+                   state_text(rows, {api::NodeKind::broker, key.id}, broker.state), broker.address,
+                   figure(counts.at(key.id).leaders), figure(counts.at(key.id).replicas)});
+    }
+    return table.text();
+}
+
 std::string health_line(const api::RowStore& rows) {
-    const bool is_fragile = api::check_best_practices(api::practice_input_of(rows)).has_problems();
-    std::string line =
-        "  " + verdict_words(api::summary_of(rows, api::problems_of(rows), is_fragile).verdict);
+    std::string line = "  " + verdict_words(cluster_verdict(rows));
     for (const auto& [key, broker] : rows.brokers) {
         const auto condition = api::diagnose_node(rows, {api::NodeKind::broker, broker.id}).condition;
         if (condition != api::NodeCondition::none)

@@ -166,10 +166,15 @@ int aws_warnings(const Invocation& call) {
     if (!account) return report_failure(account.error().detail);
     const auto described = account->call(aws::riparium::GetAccount());
     if (!described) return report_failure(described.error().detail);
+
     std::string text;
-    for (const aws::riparium::Note& note : *described->notes)
+    boost::json::array notes;
+    for (const aws::riparium::Note& note : *described->notes) {
         text += fmt::format("{}  {}: {}\n", time_text(*note.time), *note.operation_, *note.text);
-    return print(text);
+        notes.push_back(boost::json::object{
+            {"time_ms", std::int64_t{*note.time}}, {"operation", *note.operation_}, {"message", *note.text}});
+    }
+    return call.wants_json() ? print_json(notes) : print(text);
 }
 
 int aws_placeholders(const Invocation& call) {
@@ -277,7 +282,7 @@ Commands aws_account_commands() {
          "List the AWS parameters that had no effect, and other warnings",
          Target::no_cluster,
          aws_warnings,
-         {account_option},
+         {account_option, output_option},
          "Prints the latest 100 warnings of a running AWS account, oldest first.\n"
          "  ripariumctl aws warnings --account account"},
 

@@ -18,6 +18,7 @@
 
 #include <boost/json.hpp>
 #include <fmt/ranges.h>
+#include <thread>
 
 namespace ctl {
 
@@ -77,6 +78,38 @@ int cluster_delete(const Invocation& call) {
         fmt::format("Deleted the cluster in {}. These files remain: {}.", shown, fmt::join(*kept, ", "))));
 }
 
+int print_status(const Invocation& call, const api::RowStore& rows, const HealthReport& report) {
+    const std::int64_t now_ms = base::SystemClock().wall_ms();
+    const bool lists_partitions = call.has("--partitions");
+    if (!call.wants_json())
+        return print(status_text(rows, report, lists_partitions, now_ms) + health_report_text(report, rows));
+
+    boost::json::object status = local::status_json(rows, lists_partitions, now_ms);
+    add_health_json(status, report, rows);
+    return print_json(status);
+}
+
+/// The cluster may not exist yet. It prints nothing, because the caller then reads and reports the health.
+void await_healthy_cluster(const Invocation& call) {
+    using namespace std::chrono;
+    const auto deadline = steady_clock::now() + call.timeout.value_or(minutes(1));
+
+    for (; steady_clock::now() < deadline; std::this_thread::sleep_for(milliseconds(250))) {
+        const auto selection = select_cluster(call);
+        if (!selection) continue;
+
+        BlockingSession cluster(*selection, BlockingSession::Rows::with,
+                                ceil<milliseconds>(deadline - steady_clock::now()));
+        if (!cluster.request(api::Ping{})) continue;
+
+        const api::RowStore& rows = cluster.rows();
+        for (; rows.cluster.state == api::ClusterState::running && steady_clock::now() < deadline;
+             cluster.await_rows()) {
+            if (cluster_verdict(rows) == api::Verdict::healthy) return;
+        }
+    }
+}
+
 int cluster_status(const Invocation& call) {
     HealthOptions options;
     if (const auto name = call.value("--broker-type")) {
@@ -93,29 +126,30 @@ int cluster_status(const Invocation& call) {
         options.commit_wait_ms = static_cast<std::int64_t>(*wait_ms);
     }
 
-    // A monitor must see a failure, not a usage error, when the only cluster has stopped.
-    if (const auto selection = select_cluster(call); !selection && call.has("--check"))
-        return report_failure(selection.error().detail);
+    if (call.has("--wait")) await_healthy_cluster(call);
 
     BlockingSession cluster(call, BlockingSession::Rows::with);
-    if (!cluster) return cluster.exit_code();
+    if (!cluster) {
+        if (call.wants_json()) {
+            print_json(boost::json::object{{"health", "unknown"},
+                                           {"applications", "unknown"},
+                                           {"check_failures", boost::json::array{"unreachable"}}});
+        }
 
-    const HealthReport report = read_health(call, cluster, options);
-    const std::int64_t now_ms = base::SystemClock().wall_ms();
-    const bool lists_partitions = call.has("--partitions");
-
-    int printed = 0;
-    if (call.wants_json()) {
-        boost::json::object status = local::status_json(cluster.rows(), lists_partitions, now_ms);
-        add_health_json(status, report, cluster.rows());
-        printed = print_json(status);
-    } else {
-        printed = print(status_text(cluster.rows(), report, lists_partitions, now_ms) +
-                        health_report_text(report, cluster.rows()));
+        // A monitor must see a failure, not a usage error, when the only cluster has stopped.
+        return call.has("--check") || call.has("--wait") ? exit_failed : cluster.exit_code();
     }
 
-    if (!call.has("--check") || report.failures.empty()) return printed;
-    return report_failure(fmt::format("The check failed: {}.", fmt::join(report.failures, ", ")));
+    const HealthReport report = read_health(call, cluster, options);
+    if (const int code = print_status(call, cluster.rows(), report)) return code;
+
+    const bool has_waited_in_vain = call.has("--wait") && report.summary.verdict != api::Verdict::healthy;
+    if (!has_waited_in_vain && (!call.has("--check") || report.failures.empty())) return 0;
+
+    report_failure(fmt::format("The check failed: {}.",
+                               report.failures.empty() ? "maintenance"
+                                                       : fmt::to_string(fmt::join(report.failures, ", "))));
+    return exit_unhealthy;
 }
 
 int cluster_events(const Invocation& call) {
@@ -179,7 +213,8 @@ Commands cluster_commands() {
          Target::any_cluster,
          cluster_status,
          {{"--partitions", "", "List every partition, least healthy first"},
-          {"--check", "", "Exit with 1 if there is a problem, or if the health cannot be read"},
+          {"--check", "", "Exit with 3 if the cluster or an application has a problem"},
+          {"--wait", "", "Wait until the cluster is healthy; exit with 3 after --timeout (default: 1min)"},
           {"--broker-type", "TYPE", "Check the partitions per broker against this MSK instance type"},
           {"--commit-wait", "DURATION", "Wait this long for a lagging group to commit (default: 6s)"},
           output_option},

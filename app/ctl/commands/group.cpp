@@ -279,6 +279,8 @@ int group_delete(const Invocation& call) {
     const auto response = cluster.send_request<api::RejectionsResponse>(command);
     if (!response) return cluster.exit_code();
 
+    print_batch_json(call, call.arguments, *response);
+
     int code = 0;
     for (const std::string& id : call.arguments) {
         if (response->rejected.contains(id))
@@ -342,7 +344,7 @@ Commands group_commands() {
          "Delete consumer groups and their committed offsets",
          Target::brokers,
          group_delete,
-         {yes_option},
+         {yes_option, output_option},
          "  ripariumctl group rm billing"},
 
         {"group delete-offsets",

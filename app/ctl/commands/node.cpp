@@ -12,7 +12,10 @@
 #include "app/ctl/output.h"
 #include "app/ctl/progress_text.h"
 #include "app/ctl/reassignment_text.h"
+#include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
+#include "base/clock.h"
+#include "session/local/control/rows_json.h"
 
 #include <fmt/ranges.h>
 #include <iostream>
@@ -44,6 +47,14 @@ int node_action(const Invocation& call) {
     return execute(api::ThawNode{node}, "Thawed");
 }
 
+int broker_list(const Invocation& call) {
+    const BlockingSession cluster(call, subscribe_to_rows);
+    if (!cluster) return cluster.exit_code();
+
+    if (!call.wants_json()) return print(brokers_text(cluster.rows()));
+    return print_json(local::status_json(cluster.rows(), false, base::SystemClock().wall_ms()).at("brokers"));
+}
+
 int broker_add(const Invocation& call) {
     ValueReader values(call);
     const api::AddBroker command{call.arguments[0], values.gib_as_bytes("--storage-gib"),
@@ -61,15 +72,18 @@ int broker_add(const Invocation& call) {
     if (!cluster.rows().partitions.empty())
         report_done("No partition moves to it by itself. See 'reassign plan --balance'.");
 
-    std::string added;
+    api::BrokerRow added;
     for (const auto& [key, broker] : cluster.rows().brokers)
-        if (!before.contains(key)) added += fmt::format("broker {} at {}\n", broker.id, broker.address);
+        if (!before.contains(key)) added = broker;
+
     if (api::has_published_ports(cluster.rows().cluster.security)) {
         (void)report_done("Warning: The new broker has its own ports. Clients on the host fail unless the "
                           "container publishes "
                           "them. 'ripariumctl status' lists them.");
     }
-    return print(added);
+    if (call.wants_json())
+        return print_json(boost::json::object{{"id", added.id}, {"address", added.address}});
+    return print(fmt::format("broker {} at {}\n", added.id, added.address));
 }
 
 int broker_remove(const Invocation& call) {
@@ -184,19 +198,22 @@ int firewall_clear(const Invocation& call) {
 int elect_leaders(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
-    if (!call.has("--unclean"))
-        return cluster.execute(api::ElectLeaders{}, "Ran a preferred leader election.");
+    const bool is_unclean = call.has("--unclean"), names_topics = !call.arguments.empty();
+    api::ElectLeaders command{is_unclean ? api::ElectionKind::unclean : api::ElectionKind::preferred, {}};
 
-    api::ElectLeaders command{api::ElectionKind::unclean, {}};
-    if (cluster.is_external()) {
-        // Naming the partitions limits the election to those that the user has confirmed.
-        const auto described = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
+    // Naming the partitions also limits an unclean election to those that the user has confirmed.
+    if (names_topics || (is_unclean && cluster.is_external())) {
+        const auto described = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{call.arguments});
         if (!described) return cluster.exit_code();
+
         for (const api::TopicMetadata& topic : described->topics) {
             for (const api::PartitionMetadata& partition : topic.partitions)
-                if (partition.leader < 0) command.partitions.push_back({topic.name, partition.index});
+                if (!is_unclean || partition.leader < 0)
+                    command.partitions.push_back({topic.name, partition.index});
         }
     }
+    if (names_topics && command.partitions.empty()) return report_done("Every partition has a leader.");
+    if (!is_unclean) return cluster.execute(command, "Ran a preferred leader election.");
 
     if (!confirm(call,
                  "Electing an out-of-sync replica permanently loses the records that it has not "
@@ -226,13 +243,21 @@ Commands node_commands() {
          {},
          "  ripariumctl fault controller freeze 101"},
 
+        {"broker list",
+         "",
+         "List the brokers with their state and replicas",
+         Target::any_cluster,
+         broker_list,
+         {output_option},
+         "  ripariumctl broker list"},
         {"broker create",
          "AZ",
          "Add a broker in an AZ",
          Target::local_cluster,
          broker_add,
          {{"--storage-gib", "N", "Disk size in GiB (default: same as the other brokers)"},
-          {"--new-az", "", "Add the AZ to the cluster, which Amazon MSK cannot do"}},
+          {"--new-az", "", "Add the AZ to the cluster, which Amazon MSK cannot do"},
+          output_option},
          "  ripariumctl broker create a --storage-gib 100"},
 
         {"broker delete",
@@ -332,8 +357,8 @@ Commands cluster_operation_commands() {
          "  ripariumctl cluster firewall clear"},
 
         {"topic elect-leaders",
-         "",
-         "Run a preferred leader election (any Kafka cluster)",
+         "[TOPIC...]",
+         "Run a preferred leader election in some topics, or in all",
          Target::any_cluster,
          elect_leaders,
          {{"--unclean", "",

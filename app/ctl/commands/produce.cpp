@@ -274,6 +274,9 @@ public:
     }
 
     int report_total() const {
+        if (call_.wants_json())
+            print_json(
+                boost::json::object{{"topic", options_.prototype.topic}, {"records", records_written_}});
         if (importer_.edits() > 0) {
             report_done(fmt::format("Edited keys and values that were encoded with their schema: {}.",
                                     importer_.edits()));
@@ -426,7 +429,8 @@ Commands produce_commands() {
           {"--sample", "N", "Generate N random records from the schemas, without reading input"},
           {"--null", "", "Delimit records with a NUL byte instead of a newline"},
           {"--whole", "", "Send the whole input as one record"},
-          {"--tombstone", "", "Send one record with a null value for --key, without reading input"}},
+          {"--tombstone", "", "Send one record with a null value for --key, without reading input"},
+          output_option},
          "TOPIC is required unless the template names one. A line of --json returns to the partition that it "
          "names, unless it is of another topic or you pass --partitioner. The first record is compared with "
          "the newest ones of the topic, and a difference is a warning.\n"

@@ -7,6 +7,7 @@
 #include "app/ctl/quantities.h"
 
 #include <boost/json.hpp>
+#include <cmath>
 #include <fmt/format.h>
 
 namespace ctl {
@@ -45,7 +46,9 @@ int quota_list(const Invocation& call) {
         for (const auto& [type, name] : quota.owner)
             owner[type] = name ? boost::json::value(*name) : boost::json::value();
         for (const auto& [key, value] : quota.limits) {
-            limits[key] = value;
+            const bool is_whole = value == std::trunc(value) && std::abs(value) < 0x1p63;
+            limits[key] =
+                is_whole ? boost::json::value(static_cast<std::int64_t>(value)) : boost::json::value(value);
             table.row({quota_entity_label(quota.owner), key, fmt::format("{}", value)});
         }
 

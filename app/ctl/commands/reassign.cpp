@@ -111,15 +111,23 @@ int follow_plan(BlockingSession& cluster, const std::string& confirmation) {
         *plan));
 }
 
+int report_nothing_to_move(const Invocation& call) {
+    if (call.wants_json()) print_json(boost::json::object{{"plan", nullptr}});
+    return report_done("Nothing to do: the replicas are already in place.");
+}
+
 int start_plan(const Invocation& call, BlockingSession& cluster, const api::ExecutePlan& command,
                const std::string& confirmation) {
     const std::int64_t previous_id = current_plan_id(cluster);
     if (!cluster.send_request(command)) return cluster.exit_code();
 
-    if (current_plan_id(cluster) == previous_id)
-        return report_done("Nothing to do: the replicas are already in place.");
-    if (call.has("--no-wait")) return report_done("Started the plan. 'reassign list' shows its progress.");
-    return follow_plan(cluster, confirmation);
+    if (current_plan_id(cluster) == previous_id) return report_nothing_to_move(call);
+
+    const int code = call.has("--no-wait")
+                         ? report_done("Started the plan. 'reassign list' shows its progress.")
+                         : follow_plan(cluster, confirmation);
+    if (call.wants_json()) print_json(local::reassignments_json(cluster.rows()));
+    return code;
 }
 
 /// The session checks the plan again, because the question can stay open for any time.
@@ -137,7 +145,7 @@ int review_and_start_plan(const Invocation& call, BlockingSession& cluster, cons
     if (!checked)
         return report_failure(printable(api::refusal_text(checked.error()).english()) +
                               " Nothing was changed.");
-    if (checked->empty()) return report_done("Nothing to do: the replicas are already in place.");
+    if (checked->empty()) return report_nothing_to_move(call);
 
     const api::ExecutePlan command{*checked, limits};
     std::cerr << printable_lines(plan_text(placement, command.plan, limits));
@@ -316,7 +324,7 @@ Commands reassign_commands() {
          "Run a plan in batches and wait for completion",
          Target::any_cluster,
          reassign_execute,
-         {plan_throttle_option, moves_per_broker_option, plan_no_wait_option, yes_option},
+         {plan_throttle_option, moves_per_broker_option, plan_no_wait_option, yes_option, output_option},
          "FILE comes from 'reassign plan -o json' or from kafka-reassign-partitions.sh; - is standard input. "
          "The plan is checked against the cluster before anything moves. Ctrl+C cancels it. "
          "If the command is killed, a local cluster continues the plan, and on an external one it waits for "
@@ -366,7 +374,7 @@ Commands reassign_commands() {
          "Undo what the last plan has completed",
          Target::any_cluster,
          reassign_revert,
-         {plan_throttle_option, moves_per_broker_option, plan_no_wait_option, yes_option},
+         {plan_throttle_option, moves_per_broker_option, plan_no_wait_option, yes_option, output_option},
          "  ripariumctl reassign revert"},
 
         {"reassign dismiss",
@@ -382,7 +390,7 @@ Commands reassign_commands() {
          "Reassign one partition's replicas and wait for completion",
          Target::any_cluster,
          reassign_partition,
-         {plan_throttle_option},
+         {plan_throttle_option, output_option},
          "Runs a plan with one move. The first broker becomes the leader. Ctrl+C rolls the move back.\n"
          "  ripariumctl reassign orders 0 2,3,1"},
     };

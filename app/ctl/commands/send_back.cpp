@@ -87,9 +87,16 @@ void warn_if_compacted(BlockingSession& cluster, const std::string& topic) {
 
 int run_send_back_plan(const Invocation& call, BlockingSession& cluster, api::SendBackPlan plan) {
     Table table{"ORIGINAL TOPIC", "RECORDS", "ACTION"};
-    for (const auto& [route, records] : plan.routes())
-        table.row({printable(route.topic), std::to_string(records.size()), send_back_action_text(route)});
-    if (!write_stdout(table.text())) return exit_failed;
+    boost::json::array routes;
+    for (const auto& [route, records] : plan.routes()) {
+        const std::string action = send_back_action_text(route);
+        table.row({route.topic, std::to_string(records.size()), action});
+        routes.push_back(boost::json::object{{"topic", route.topic},
+                                             {"records", records.size()},
+                                             {"skipped", route.is_refused()},
+                                             {"action", action}});
+    }
+    if (const int code = call.wants_json() ? print_json(routes) : print(table.text())) return code;
 
     for (const std::string& topic : plan.impact().names) warn_if_compacted(cluster, topic);
     if (plan.tombstones() > 0)
@@ -150,6 +157,7 @@ int send_back(const Invocation& call) {
 
     auto records = read_dead_letters(call, cluster, scan);
     if (!records) return exit_failed;
+    if (records->empty() && call.wants_json()) print_json(boost::json::array());
     if (records->empty()) return report_done("No record is selected, so nothing was sent.");
 
     api::PartitionsByTopic counts;
@@ -174,7 +182,8 @@ Commands send_back_commands() {
           {"--original-topic", "TOPIC", "Select the records that came from this topic"},
           {"--all", "", "Select all records"},
           {"--dry-run", "", "Print the destinations, and send nothing"},
-          yes_option},
+          yes_option,
+          output_option},
          "The dead-letter headers of Spring Kafka, Kafka Connect or Kafka Streams name the destination. "
          "Only they are removed. A script needs --original-topic or --yes. "
          "The records also stay in TOPIC, so a second run sends them again. "

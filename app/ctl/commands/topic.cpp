@@ -433,6 +433,10 @@ int topic_create(const Invocation& call) {
     const auto response = cluster.send_request<api::RejectionsResponse>(command);
     if (!response) return cluster.exit_code();
 
+    std::vector<std::string> names;
+    for (const api::NewTopic& topic : topics) names.push_back(topic.name);
+    print_batch_json(call, names, *response);
+
     int code = 0;
     for (const api::NewTopic& topic : topics) {
         const auto rejection = response->rejected.find(topic.name);
@@ -505,6 +509,8 @@ int topic_delete(const Invocation& call) {
 
     const auto response = cluster.send_request<api::RejectionsResponse>(command);
     if (!response) return cluster.exit_code();
+
+    print_batch_json(call, call.arguments, *response);
 
     int code = 0;
     for (const std::string& name : call.arguments) {
@@ -585,7 +591,8 @@ Commands topic_commands() {
           {"--replication-factor", "N",
            "Replication factor (default: the brokers' default.replication.factor)"},
           {"--config", "KEY=VALUE", "Set a topic config, e.g. cleanup.policy=compact", true},
-          {"--if-not-exists", "", "Do not fail if the topic already exists"}},
+          {"--if-not-exists", "", "Do not fail if the topic already exists"},
+          output_option},
          "NAME can include the partition count and replication factor, e.g. orders:6:3.\n"
          "  ripariumctl topic create orders -p 6 -r 3\n"
          "  ripariumctl topic create orders:6 payments --config retention.ms=3600000"},
@@ -613,7 +620,7 @@ Commands topic_commands() {
          "Delete topics and all their records",
          Target::brokers,
          topic_delete,
-         {{"--if-exists", "", "Do not fail if the topic does not exist"}, yes_option},
+         {{"--if-exists", "", "Do not fail if the topic does not exist"}, yes_option, output_option},
          "  ripariumctl topic rm orders --if-exists -y"},
 
         {"topic delete-records",

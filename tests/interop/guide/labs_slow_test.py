@@ -32,7 +32,7 @@ class Labs(unittest.TestCase):
             self.assertEqual(os.listdir(folder), [])
 
     def test_the_small_labs_measure_what_they_explain(self):
-        names = {json.loads(line)['name'] for line in ripariumctl('lab', 'list', '-o', 'json').splitlines()}
+        names = {lab['name'] for lab in json.loads(ripariumctl('lab', 'list', '-o', 'json'))}
         self.assertLessEqual(set(OUTCOMES), names)
 
         for name in sorted(names - {'retention', 'pipeline'}):

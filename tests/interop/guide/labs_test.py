@@ -84,7 +84,7 @@ class LabTest(unittest.TestCase):
         return ripariumctl(*words, env=self.environment, **options)
 
     def listed(self, *words):
-        return [json.loads(line) for line in self.ctl('lab', 'list', *words, '-o', 'json').splitlines()]
+        return json.loads(self.ctl('lab', 'list', *words, '-o', 'json'))
 
 
 class BuiltIn(LabTest):

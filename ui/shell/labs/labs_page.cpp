@@ -1,5 +1,6 @@
 #include "ui/shell/labs/labs_page.h"
 
+#include "base/json/members.h"
 #include "features/scenarios/api/lab_events.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
@@ -94,8 +95,11 @@ void LabsPage::load(QWidget* list, const QString& file) {
         }
 
         qDeleteAll(list->findChildren<Card*>());
-        for (int number = 1; const QByteArray& line : output.split('\n')) {
-            const auto lab = scenarios::decode_lab_entry(line.toStdString());
+        const auto entries = base::parse_json(output.toStdString());
+        if (!entries || !entries->is_array()) return;
+
+        for (int number = 1; const base::Json& entry : entries->as_array()) {
+            const auto lab = scenarios::decode_lab_entry(base::json_text(entry));
             if (!lab) continue;
 
             const QString title = translated(lab->title);

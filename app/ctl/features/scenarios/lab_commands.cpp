@@ -122,15 +122,15 @@ int lab_list(const Invocation& call) {
 
     const api::Translator translator = lab_translator(call);
     Table table{"NAME", "MINUTES", "PROGRESS", "TITLE", "NEEDS"};
-    std::string lines;
+    std::vector<std::string> objects;
     for (const scenarios::Scenario& scenario : labs) {
         const scenarios::LabEntry entry = scenarios::lab_entry_of(scenario, find_missing_lab_plugin);
         table.row({entry.name, std::to_string(entry.minutes), lab_progress_text(entry),
                    entry.title.translated(translator), lab_needs_text(*scenario.lab, entry)});
-        lines += scenarios::encode_lab_entry(entry) + '\n';
+        objects.push_back(scenarios::encode_lab_entry(entry));
     }
 
-    return print(call.wants_json() ? lines : table.text());
+    return print(call.wants_json() ? fmt::format("[{}]\n", fmt::join(objects, ",")) : table.text());
 }
 
 } // namespace
@@ -146,7 +146,7 @@ Commands lab_commands() {
          "List the labs and your progress",
          Target::no_cluster,
          lab_list,
-         {language, line_output_option},
+         {language, output_option},
          "  ripariumctl lab ls"},
 
         {"lab run",
