@@ -201,6 +201,307 @@
             <numerusform>%n records: %1 duplicated.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>This adds %n ACLs. A DENY, or the first ACL of a resource, can lock clients out.</source>
+        <translation>
+            <numerusform>This adds %n ACL. A DENY, or the first ACL of a resource, can lock clients out.</numerusform>
+            <numerusform>This adds %n ACLs. A DENY, or the first ACL of a resource, can lock clients out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This removes %n ACLs, which can lock clients out or admit others.</source>
+        <translation>
+            <numerusform>This removes %n ACL, which can lock clients out or admit others.</numerusform>
+            <numerusform>This removes %n ACLs, which can lock clients out or admit others.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %n quotas, which can stall clients or overload the brokers.</source>
+        <translation>
+            <numerusform>This changes %n quota, which can stall clients or overload the brokers.</numerusform>
+            <numerusform>This changes %n quotas, which can stall clients or overload the brokers.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes the credentials of %n users. Any earlier password stops working.</source>
+        <translation>
+            <numerusform>This changes the credentials of %n user. Any earlier password stops working.</numerusform>
+            <numerusform>This changes the credentials of %n users. Any earlier password stops working.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %n users, whose clients can no longer log in.</source>
+        <translation>
+            <numerusform>This deletes %n user, whose clients can no longer log in.</numerusform>
+            <numerusform>This deletes %n users, whose clients can no longer log in.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes schemas of %n subjects. Records that use them can become unreadable.</source>
+        <translation>
+            <numerusform>This deletes schemas of %n subject. Records that use them can become unreadable.</numerusform>
+            <numerusform>This deletes schemas of %n subjects. Records that use them can become unreadable.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %n registry settings, which can block producers or admit incompatible schemas.</source>
+        <translation>
+            <numerusform>This changes %n registry setting, which can block producers or admit incompatible schemas.</numerusform>
+            <numerusform>This changes %n registry settings, which can block producers or admit incompatible schemas.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes or deletes %n connectors, so records can be skipped or repeated.</source>
+        <translation>
+            <numerusform>This changes or deletes %n connector, so records can be skipped or repeated.</numerusform>
+            <numerusform>This changes or deletes %n connectors, so records can be skipped or repeated.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This runs %n SQL statements that cannot be undone.</source>
+        <translation>
+            <numerusform>This runs %n SQL statement that cannot be undone.</numerusform>
+            <numerusform>This runs %n SQL statements that cannot be undone.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This applies %n changes that can delete data or lock clients out.</source>
+        <translation>
+            <numerusform>This applies %n change that can delete data or lock clients out.</numerusform>
+            <numerusform>This applies %n changes that can delete data or lock clients out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This copies %n subjects into the schema registry.</source>
+        <translation>
+            <numerusform>This copies %n subject into the schema registry.</numerusform>
+            <numerusform>This copies %n subjects into the schema registry.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This copies %n topics into the cluster, with any selected offsets, ACLs and schemas.</source>
+        <translation>
+            <numerusform>This copies %n topic into the cluster, with any selected offsets, ACLs and schemas.</numerusform>
+            <numerusform>This copies %n topics into the cluster, with any selected offsets, ACLs and schemas.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This creates %n internal topics. Kafka or a service may then keep its state there, with these settings.</source>
+        <translation>
+            <numerusform>This creates %n internal topic. Kafka or a service may then keep its state there, with these settings.</numerusform>
+            <numerusform>This creates %n internal topics. Kafka or a service may then keep its state there, with these settings.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %n topics with all records.</source>
+        <translation>
+            <numerusform>This deletes %n topic with all records.</numerusform>
+            <numerusform>This deletes %n topics with all records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes records of %n partitions.</source>
+        <translation>
+            <numerusform>This deletes records of %n partition.</numerusform>
+            <numerusform>This deletes records of %n partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This grows the topic to %n partitions. Keys move to other partitions, and it cannot be undone.</source>
+        <translation>
+            <numerusform>This grows the topic to %n partition. Keys move to other partitions, and it cannot be undone.</numerusform>
+            <numerusform>This grows the topic to %n partitions. Keys move to other partitions, and it cannot be undone.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This reassigns %n partitions. Replicas that are not in the new assignment are deleted.</source>
+        <translation>
+            <numerusform>This reassigns %n partition. Replicas that are not in the new assignment are deleted.</numerusform>
+            <numerusform>This reassigns %n partitions. Replicas that are not in the new assignment are deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This runs an unclean election in %n partitions, which can lose records.</source>
+        <translation>
+            <numerusform>This runs an unclean election in %n partition, which can lose records.</numerusform>
+            <numerusform>This runs an unclean election in %n partitions, which can lose records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %n configs, which can delete records or make clients fail.</source>
+        <translation>
+            <numerusform>This changes %n config, which can delete records or make clients fail.</numerusform>
+            <numerusform>This changes %n configs, which can delete records or make clients fail.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %n groups with all committed offsets.</source>
+        <translation>
+            <numerusform>This deletes %n group with all committed offsets.</numerusform>
+            <numerusform>This deletes %n groups with all committed offsets.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes the committed offsets in %n topics, so the group can skip or repeat records.</source>
+        <translation>
+            <numerusform>This deletes the committed offsets in %n topic, so the group can skip or repeat records.</numerusform>
+            <numerusform>This deletes the committed offsets in %n topics, so the group can skip or repeat records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This replaces %n committed offsets, so the group can skip or repeat records.</source>
+        <translation>
+            <numerusform>This replaces %n committed offset, so the group can skip or repeat records.</numerusform>
+            <numerusform>This replaces %n committed offsets, so the group can skip or repeat records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This joins %n groups and commits offsets, so the other members miss those records.</source>
+        <translation>
+            <numerusform>This joins %n group and commits offsets, so the other members miss those records.</numerusform>
+            <numerusform>This joins %n groups and commits offsets, so the other members miss those records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This writes %n records, which can replace or delete the values of existing keys.</source>
+        <translation>
+            <numerusform>This writes %n record, which can replace or delete the values of existing keys.</numerusform>
+            <numerusform>This writes %n records, which can replace or delete the values of existing keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This starts %n load generators. Consumers of the topic receive the generated records.</source>
+        <translation>
+            <numerusform>This starts %n load generator. Consumers of the topic receive the generated records.</numerusform>
+            <numerusform>This starts %n load generators. Consumers of the topic receive the generated records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This aborts %n transactions, whose records are discarded.</source>
+        <translation>
+            <numerusform>This aborts %n transaction, whose records are discarded.</numerusform>
+            <numerusform>This aborts %n transactions, whose records are discarded.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the lag of group %1 is %2 records and growing</source>
+        <translation>
+            <numerusform>the lag of group %1 is %2 record and growing</numerusform>
+            <numerusform>the lag of group %1 is %2 records and growing</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 internal partitions</source>
+        <translation>
+            <numerusform>%1 internal partition</numerusform>
+            <numerusform>%1 internal partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partitions</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controllers are online and electing a leader</source>
+        <translation>
+            <numerusform>%1 of %2 controller is online and electing a leader</numerusform>
+            <numerusform>%1 of %2 controllers are online and electing a leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controllers are online. Leader elections and topic creation need a majority</source>
+        <translation>
+            <numerusform>%1 of %2 controller is online. Leader elections and topic creation need a majority</numerusform>
+            <numerusform>%1 of %2 controllers are online. Leader elections and topic creation need a majority</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controllers are online</source>
+        <translation>
+            <numerusform>%1 of %2 controller is online</numerusform>
+            <numerusform>%1 of %2 controllers are online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %2 of %3 replicas in sync</source>
+        <translation>
+            <numerusform>%1 has %2 of %3 replica in sync</numerusform>
+            <numerusform>%1 has %2 of %3 replicas in sync</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 have %2 of %3 replicas in sync</source>
+        <translation>
+            <numerusform>%1 have %2 of %3 replica in sync</numerusform>
+            <numerusform>%1 have %2 of %3 replicas in sync</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 records</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The replication factor is %1 in %n topics</source>
+        <translation>
+            <numerusform>The replication factor is %1 in %n topic</numerusform>
+            <numerusform>The replication factor is %1 in %n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Min ISR is not below the replication factor in %n topics</source>
+        <translation>
+            <numerusform>Min ISR is not below the replication factor in %n topic</numerusform>
+            <numerusform>Min ISR is not below the replication factor in %n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>All replicas of a partition are in one AZ in %n topics</source>
+        <translation>
+            <numerusform>All replicas of a partition are in one AZ in %n topic</numerusform>
+            <numerusform>All replicas of a partition are in one AZ in %n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Too many replicas of a partition share an AZ in %n topics</source>
+        <translation>
+            <numerusform>Too many replicas of a partition share an AZ in %n topic</numerusform>
+            <numerusform>Too many replicas of a partition share an AZ in %n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The brokers are in only %n AZs</source>
+        <translation>
+            <numerusform>The brokers are in only %n AZ</numerusform>
+            <numerusform>The brokers are in only %n AZs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Without %1, writes with acks=all fail in %n partitions.</source>
+        <translation>
+            <numerusform>Without %1, writes with acks=all fail in %n partition.</numerusform>
+            <numerusform>Without %1, writes with acks=all fail in %n partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 would have %2 of its %n replicas in AZ %3, which worsens its spread over AZs.</source>
+        <translation>
+            <numerusform>%1 would have %2 of its %n replica in AZ %3, which worsens its spread over AZs.</numerusform>
+            <numerusform>%1 would have %2 of its %n replicas in AZ %3, which worsens its spread over AZs.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failing connectors</source>
+        <translation>
+            <numerusform>%n failing connector</numerusform>
+            <numerusform>%n failing connectors</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::AclsTab</name>
@@ -243,37 +544,6 @@
         <translation>
             <numerusform>None has more than %1 record.</numerusform>
             <numerusform>None has more than %1 records.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::ApplicationText</name>
-    <message numerus="yes">
-        <source>group %1 has stopped, %2 record(s) behind</source>
-        <translation>
-            <numerusform>group %1 has stopped, %2 record behind</numerusform>
-            <numerusform>group %1 has stopped, %2 records behind</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>the lag of group %1 is %2 record(s) and growing</source>
-        <translation>
-            <numerusform>the lag of group %1 is %2 record and growing</numerusform>
-            <numerusform>the lag of group %1 is %2 records and growing</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n group(s) without members, more than a day behind</source>
-        <translation>
-            <numerusform>%n group without members, more than a day behind</numerusform>
-            <numerusform>%n groups without members, more than a day behind</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n group(s) stalled</source>
-        <translation>
-            <numerusform>%n group stalled</numerusform>
-            <numerusform>%n groups stalled</numerusform>
         </translation>
     </message>
 </context>
@@ -553,201 +823,6 @@
         <translation>
             <numerusform>Configure %n topic</numerusform>
             <numerusform>Configure %n topics</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::ConfirmDeletion</name>
-    <message numerus="yes">
-        <source>This creates %Ln internal topic(s). Kafka or a service may then keep its state there, with these settings.</source>
-        <translation>
-            <numerusform>This creates %Ln internal topic. Kafka or a service may then keep its state there, with these settings.</numerusform>
-            <numerusform>This creates %Ln internal topics. Kafka or a service may then keep its state there, with these settings.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes %Ln topic(s) with all records.</source>
-        <translation>
-            <numerusform>This deletes %Ln topic with all records.</numerusform>
-            <numerusform>This deletes %Ln topics with all records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes records of %Ln partition(s).</source>
-        <translation>
-            <numerusform>This deletes records of %Ln partition.</numerusform>
-            <numerusform>This deletes records of %Ln partitions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This grows the topic to %Ln partition(s). Keys move to other partitions, and it cannot be undone.</source>
-        <translation>
-            <numerusform>This grows the topic to %Ln partition. Keys move to other partitions, and it cannot be undone.</numerusform>
-            <numerusform>This grows the topic to %Ln partitions. Keys move to other partitions, and it cannot be undone.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This reassigns %Ln partition(s). Replicas that are not in the new assignment are deleted.</source>
-        <translation>
-            <numerusform>This reassigns %Ln partition. Replicas that are not in the new assignment are deleted.</numerusform>
-            <numerusform>This reassigns %Ln partitions. Replicas that are not in the new assignment are deleted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This runs an unclean election in %Ln partition(s), which can lose records.</source>
-        <translation>
-            <numerusform>This runs an unclean election in %Ln partition, which can lose records.</numerusform>
-            <numerusform>This runs an unclean election in %Ln partitions, which can lose records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes %Ln config(s), which can delete records or make clients fail.</source>
-        <translation>
-            <numerusform>This changes %Ln config, which can delete records or make clients fail.</numerusform>
-            <numerusform>This changes %Ln configs, which can delete records or make clients fail.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes %Ln group(s) with all committed offsets.</source>
-        <translation>
-            <numerusform>This deletes %Ln group with all committed offsets.</numerusform>
-            <numerusform>This deletes %Ln groups with all committed offsets.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This replaces %Ln committed offset(s), so the group can skip or repeat records.</source>
-        <translation>
-            <numerusform>This replaces %Ln committed offset, so the group can skip or repeat records.</numerusform>
-            <numerusform>This replaces %Ln committed offsets, so the group can skip or repeat records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This joins %Ln group(s) and commits offsets, so the other members miss those records.</source>
-        <translation>
-            <numerusform>This joins %Ln group and commits offsets, so the other members miss those records.</numerusform>
-            <numerusform>This joins %Ln groups and commits offsets, so the other members miss those records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This writes %Ln record(s), which can replace or delete the values of existing keys.</source>
-        <translation>
-            <numerusform>This writes %Ln record, which can replace or delete the values of existing keys.</numerusform>
-            <numerusform>This writes %Ln records, which can replace or delete the values of existing keys.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This starts %Ln load generator(s). Consumers of the topic receive the generated records.</source>
-        <translation>
-            <numerusform>This starts %Ln load generator. Consumers of the topic receive the generated records.</numerusform>
-            <numerusform>This starts %Ln load generators. Consumers of the topic receive the generated records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This aborts %Ln transaction(s), whose records are discarded.</source>
-        <translation>
-            <numerusform>This aborts %Ln transaction, whose records are discarded.</numerusform>
-            <numerusform>This aborts %Ln transactions, whose records are discarded.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This adds %Ln ACL(s). A DENY, or the first ACL of a resource, can lock clients out.</source>
-        <translation>
-            <numerusform>This adds %Ln ACL. A DENY, or the first ACL of a resource, can lock clients out.</numerusform>
-            <numerusform>This adds %Ln ACLs. A DENY, or the first ACL of a resource, can lock clients out.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This removes %Ln ACL(s), which can lock clients out or admit others.</source>
-        <translation>
-            <numerusform>This removes %Ln ACL, which can lock clients out or admit others.</numerusform>
-            <numerusform>This removes %Ln ACLs, which can lock clients out or admit others.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes %Ln quota(s), which can stall clients or overload the brokers.</source>
-        <translation>
-            <numerusform>This changes %Ln quota, which can stall clients or overload the brokers.</numerusform>
-            <numerusform>This changes %Ln quotas, which can stall clients or overload the brokers.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes the credentials of %Ln user(s). Any earlier password stops working.</source>
-        <translation>
-            <numerusform>This changes the credentials of %Ln user. Any earlier password stops working.</numerusform>
-            <numerusform>This changes the credentials of %Ln users. Any earlier password stops working.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes %Ln user(s), whose clients can no longer log in.</source>
-        <translation>
-            <numerusform>This deletes %Ln user, whose clients can no longer log in.</numerusform>
-            <numerusform>This deletes %Ln users, whose clients can no longer log in.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes schemas of %Ln subject(s). Records that use them can become unreadable.</source>
-        <translation>
-            <numerusform>This deletes schemas of %Ln subject. Records that use them can become unreadable.</numerusform>
-            <numerusform>This deletes schemas of %Ln subjects. Records that use them can become unreadable.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes %Ln registry setting(s), which can block producers or admit incompatible schemas.</source>
-        <translation>
-            <numerusform>This changes %Ln registry setting, which can block producers or admit incompatible schemas.</numerusform>
-            <numerusform>This changes %Ln registry settings, which can block producers or admit incompatible schemas.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes or deletes %Ln connector(s), so records can be skipped or repeated.</source>
-        <translation>
-            <numerusform>This changes or deletes %Ln connector, so records can be skipped or repeated.</numerusform>
-            <numerusform>This changes or deletes %Ln connectors, so records can be skipped or repeated.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This runs %Ln SQL statement(s) that cannot be undone.</source>
-        <translation>
-            <numerusform>This runs %Ln SQL statement that cannot be undone.</numerusform>
-            <numerusform>This runs %Ln SQL statements that cannot be undone.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This applies %Ln change(s) that can delete data or lock clients out.</source>
-        <translation>
-            <numerusform>This applies %Ln change that can delete data or lock clients out.</numerusform>
-            <numerusform>This applies %Ln changes that can delete data or lock clients out.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This copies %Ln subject(s) into the schema registry.</source>
-        <translation>
-            <numerusform>This copies %Ln subject into the schema registry.</numerusform>
-            <numerusform>This copies %Ln subjects into the schema registry.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This copies %Ln topic(s) into the cluster, with any selected offsets, ACLs and schemas.</source>
-        <translation>
-            <numerusform>This copies %Ln topic into the cluster, with any selected offsets, ACLs and schemas.</numerusform>
-            <numerusform>This copies %Ln topics into the cluster, with any selected offsets, ACLs and schemas.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes the committed offsets in %Ln topic(s), so the group can skip or repeat records.</source>
-        <translation>
-            <numerusform>This deletes the committed offsets in %Ln topic, so the group can skip or repeat records.</numerusform>
-            <numerusform>This deletes the committed offsets in %Ln topics, so the group can skip or repeat records.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::ConnectorsPage</name>
-    <message numerus="yes">
-        <source>%n failing connector(s)</source>
-        <translation>
-            <numerusform>%n failing connector</numerusform>
-            <numerusform>%n failing connectors</numerusform>
         </translation>
     </message>
 </context>
@@ -1121,23 +1196,6 @@
     </message>
 </context>
 <context>
-    <name>ui::PartitionText</name>
-    <message numerus="yes">
-        <source>%1 internal partition(s)</source>
-        <translation>
-            <numerusform>%1 internal partition</numerusform>
-            <numerusform>%1 internal partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 partition(s)</source>
-        <translation>
-            <numerusform>%1 partition</numerusform>
-            <numerusform>%1 partitions</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::PartitionsModel</name>
     <message numerus="yes">
         <source>%1 byte(s) on the leader, %2 in the remote store</source>
@@ -1304,24 +1362,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 would have %2 of its %n replica(s) in AZ %3. It needs a broker in another AZ.</source>
-        <translation>
-            <numerusform>%1 would have %2 of its %n replica in AZ %3. It needs a broker in another AZ.</numerusform>
-            <numerusform>%1 would have %2 of its %n replicas in AZ %3. It needs a broker in another AZ.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln partition(s) left out. %1</source>
         <translation>
             <numerusform>%Ln partition left out. %1</numerusform>
             <numerusform>%Ln partitions left out. %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Without %1, writes with acks=all fail in %Ln partition(s).</source>
-        <translation>
-            <numerusform>Without %1, writes with acks=all fail in %Ln partition.</numerusform>
-            <numerusform>Without %1, writes with acks=all fail in %Ln partitions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1366,92 +1410,15 @@
 <context>
     <name>ui::Practices</name>
     <message numerus="yes">
-        <source>The replication factor is %1 in %n topic(s)</source>
-        <translation>
-            <numerusform>The replication factor is %1 in %n topic</numerusform>
-            <numerusform>The replication factor is %1 in %n topics</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Min ISR is not below the replication factor in %n topic(s)</source>
-        <translation>
-            <numerusform>Min ISR is not below the replication factor in %n topic</numerusform>
-            <numerusform>Min ISR is not below the replication factor in %n topics</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>All replicas of a partition are in one AZ in %n topic(s)</source>
-        <translation>
-            <numerusform>All replicas of a partition are in one AZ in %n topic</numerusform>
-            <numerusform>All replicas of a partition are in one AZ in %n topics</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The brokers are in only %n AZ(s)</source>
-        <translation>
-            <numerusform>The brokers are in only %n AZ</numerusform>
-            <numerusform>The brokers are in only %n AZs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Plan %n more broker(s)</source>
         <translation>
             <numerusform>Plan %n more broker</numerusform>
             <numerusform>Plan %n more brokers</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Too many replicas of a partition share an AZ in %n topic(s)</source>
-        <translation>
-            <numerusform>Too many replicas of a partition share an AZ in %n topic</numerusform>
-            <numerusform>Too many replicas of a partition share an AZ in %n topics</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ui::Problems</name>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s) are online and electing a leader</source>
-        <translation>
-            <numerusform>%1 of %2 controller is online and electing a leader</numerusform>
-            <numerusform>%1 of %2 controllers are online and electing a leader</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s) are online. Leader elections and topic creation need a majority</source>
-        <translation>
-            <numerusform>%1 of %2 controller is online. Leader elections and topic creation need a majority</numerusform>
-            <numerusform>%1 of %2 controllers are online. Leader elections and topic creation need a majority</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s) are online</source>
-        <translation>
-            <numerusform>%1 of %2 controller is online</numerusform>
-            <numerusform>%1 of %2 controllers are online</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has %2 of %3 replica(s) in sync</source>
-        <translation>
-            <numerusform>%1 has %2 of %3 replica in sync</numerusform>
-            <numerusform>%1 has %2 of %3 replicas in sync</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 have %2 of %3 replica(s) in sync</source>
-        <translation>
-            <numerusform>%1 have %2 of %3 replica in sync</numerusform>
-            <numerusform>%1 have %2 of %3 replicas in sync</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s)</source>
-        <translation>
-            <numerusform>%1 record</numerusform>
-            <numerusform>%1 records</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%1 controller(s) left, %2 needed</source>
         <translation>
@@ -1525,16 +1492,6 @@
         <translation>
             <numerusform>waiting for %n offline partition</numerusform>
             <numerusform>waiting for %n offline partitions</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::ReassignmentProblems</name>
-    <message numerus="yes">
-        <source>%Ln reassignment(s) are stuck</source>
-        <translation>
-            <numerusform>%Ln reassignment is stuck</numerusform>
-            <numerusform>%Ln reassignments are stuck</numerusform>
         </translation>
     </message>
 </context>

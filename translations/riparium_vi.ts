@@ -426,54 +426,6 @@
         <translation>Đĩa của %1 nhanh trở lại</translation>
     </message>
     <message>
-        <source>cut</source>
-        <translation>bị cắt</translation>
-    </message>
-    <message>
-        <source>+%1 ms</source>
-        <translation>+%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 % loss</source>
-        <translation>mất %1 %</translation>
-    </message>
-    <message>
-        <source>Controller %1</source>
-        <translation>Controller %1</translation>
-    </message>
-    <message>
-        <source>%1 was killed</source>
-        <translation>%1 đã bị giết</translation>
-    </message>
-    <message>
-        <source>%1 was stopped</source>
-        <translation>%1 đã bị dừng</translation>
-    </message>
-    <message>
-        <source>%1 is frozen</source>
-        <translation>%1 bị đóng băng</translation>
-    </message>
-    <message>
-        <source>AZ %1 is cut off</source>
-        <translation>AZ %1 bị cắt rời</translation>
-    </message>
-    <message>
-        <source>Link AZ %1 → AZ %2: %3</source>
-        <translation>Liên kết AZ %1 → AZ %2: %3</translation>
-    </message>
-    <message>
-        <source>Disk of %1 is slow: +%2 ms</source>
-        <translation>Đĩa của %1 chậm: +%2 ms</translation>
-    </message>
-    <message>
-        <source>Disk of %1 is full</source>
-        <translation>Đĩa của %1 đã đầy</translation>
-    </message>
-    <message>
-        <source>%1 lost power</source>
-        <translation>%1 mất điện</translation>
-    </message>
-    <message>
         <source>Start %1</source>
         <translation>Khởi động %1</translation>
     </message>
@@ -520,26 +472,6 @@
     <message>
         <source>unclean election</source>
         <translation>bầu chọn không sạch</translation>
-    </message>
-    <message>
-        <source>its session expired after %1</source>
-        <translation>phiên của nó hết hạn sau %1</translation>
-    </message>
-    <message>
-        <source>its session expired</source>
-        <translation>phiên của nó hết hạn</translation>
-    </message>
-    <message>
-        <source>its connection was lost</source>
-        <translation>nó mất kết nối</translation>
-    </message>
-    <message>
-        <source>it has caught up with the metadata</source>
-        <translation>nó đã bắt kịp siêu dữ liệu</translation>
-    </message>
-    <message>
-        <source>its disk is full</source>
-        <translation>đĩa của nó đã đầy</translation>
     </message>
     <message>
         <source>Broker %1 is fenced: it cannot write, or its heartbeats do not reach the controller</source>
@@ -667,10 +599,6 @@
         <source>a broker restarted after an unclean shutdown</source>
         <translation>một broker khởi động lại sau khi tắt không sạch</translation>
     </message>
-    <message>
-        <source>it is shutting down</source>
-        <translation>nó đang tắt</translation>
-    </message>
     <message numerus="yes">
         <source>Broker %1 is no longer in the cluster file but holds %n replica(s), so it was kept. Remove it here to reassign them first.</source>
         <translation>
@@ -710,14 +638,6 @@
         <translation>Kho từ xa đã khả dụng trở lại</translation>
     </message>
     <message>
-        <source>The remote store is slow: +%1 ms</source>
-        <translation>Kho từ xa chậm: +%1 ms</translation>
-    </message>
-    <message>
-        <source>The remote store is unavailable</source>
-        <translation>Kho từ xa không khả dụng</translation>
-    </message>
-    <message>
         <source>Restore the remote store</source>
         <translation>Khôi phục kho từ xa</translation>
     </message>
@@ -740,10 +660,6 @@
     <message>
         <source>Automatic recovery: broker %1 did not start, and is tried again after %2: %3</source>
         <translation>Tự động phục hồi: broker %1 không khởi động được, sẽ thử lại sau %2: %3</translation>
-    </message>
-    <message>
-        <source>%1 lost its volume</source>
-        <translation>%1 đã mất ổ đĩa</translation>
     </message>
     <message>
         <source>an unknown number of records</source>
@@ -6424,6 +6340,1864 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <source>It also asks for the topic %1, which does not exist. If it waits for that, name it with --dead-letter-topic or --output-topic, or declare it in --file.</source>
         <translation>Ứng dụng còn hỏi về topic %1 vốn không tồn tại. Nếu nó đang chờ topic này, hãy nêu tên bằng --dead-letter-topic hoặc --output-topic, hoặc khai báo trong --file.</translation>
     </message>
+    <message>
+        <source>This can delete data or lock clients out.</source>
+        <translation>Thao tác này có thể xóa dữ liệu hoặc chặn client truy cập.</translation>
+    </message>
+    <message>
+        <source>This continues the plan. Replicas that are not in its new assignments are deleted.</source>
+        <translation>Thao tác này tiếp tục kế hoạch. Các replica không thuộc cách gán mới sẽ bị xóa.</translation>
+    </message>
+    <message>
+        <source>This runs an unclean election in every offline partition, which can lose records.</source>
+        <translation>Thao tác này bầu leader không sạch cho mọi partition ngoại tuyến, có thể làm mất bản ghi.</translation>
+    </message>
+    <message>
+        <source>This writes all records of the input, which can replace or delete the values of existing keys.</source>
+        <translation>Thao tác này ghi mọi bản ghi của đầu vào, có thể thay hoặc xóa giá trị của các khóa hiện có.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This adds %n ACLs. A DENY, or the first ACL of a resource, can lock clients out.</source>
+        <translation>
+            <numerusform>Thao tác này thêm %n ACL. Một ACL DENY, hoặc ACL đầu tiên của tài nguyên, có thể chặn client truy cập.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This removes %n ACLs, which can lock clients out or admit others.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %n ACL, có thể chặn client hoặc cho phép client khác truy cập.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %n quotas, which can stall clients or overload the brokers.</source>
+        <translation>
+            <numerusform>Thao tác này đổi %n hạn mức, có thể làm client đình trệ hoặc broker quá tải.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes the credentials of %n users. Any earlier password stops working.</source>
+        <translation>
+            <numerusform>Thao tác này đổi thông tin xác thực của %n người dùng. Mật khẩu cũ sẽ hết hiệu lực.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %n users, whose clients can no longer log in.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %n người dùng, nên client của họ không thể đăng nhập nữa.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes schemas of %n subjects. Records that use them can become unreadable.</source>
+        <translation>
+            <numerusform>Thao tác này xóa schema của %n subject. Các bản ghi dùng chúng có thể không đọc được nữa.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %n registry settings, which can block producers or admit incompatible schemas.</source>
+        <translation>
+            <numerusform>Thao tác này đổi %n thiết lập registry, có thể chặn producer hoặc chấp nhận schema không tương thích.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes or deletes %n connectors, so records can be skipped or repeated.</source>
+        <translation>
+            <numerusform>Thao tác này đổi hoặc xóa %n connector, nên bản ghi có thể bị bỏ qua hoặc lặp lại.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This runs %n SQL statements that cannot be undone.</source>
+        <translation>
+            <numerusform>Thao tác này chạy %n câu lệnh SQL không thể hoàn tác.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This applies %n changes that can delete data or lock clients out.</source>
+        <translation>
+            <numerusform>Thao tác này áp dụng %n thay đổi có thể xóa dữ liệu hoặc chặn client truy cập.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This copies %n subjects into the schema registry.</source>
+        <translation>
+            <numerusform>Thao tác này sao chép %n subject vào schema registry.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This copies %n topics into the cluster, with any selected offsets, ACLs and schemas.</source>
+        <translation>
+            <numerusform>Thao tác này sao chép %n topic vào cluster, cùng các offset, ACL và schema đã chọn.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This creates %n internal topics. Kafka or a service may then keep its state there, with these settings.</source>
+        <translation>
+            <numerusform>Thao tác này tạo %n topic nội bộ. Kafka hoặc một dịch vụ có thể lưu trạng thái ở đó với các thiết lập này.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %n topics with all records.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %n topic cùng mọi bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes records of %n partitions.</source>
+        <translation>
+            <numerusform>Thao tác này xóa bản ghi của %n partition.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This grows the topic to %n partitions. Keys move to other partitions, and it cannot be undone.</source>
+        <translation>
+            <numerusform>Thao tác này tăng topic lên %n partition. Các khóa chuyển sang partition khác, và không thể hoàn tác.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This reassigns %n partitions. Replicas that are not in the new assignment are deleted.</source>
+        <translation>
+            <numerusform>Thao tác này gán lại %n partition. Các replica không có trong phép gán mới sẽ bị xóa.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This runs an unclean election in %n partitions, which can lose records.</source>
+        <translation>
+            <numerusform>Thao tác này bầu leader không sạch cho %n partition, có thể làm mất bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %n configs, which can delete records or make clients fail.</source>
+        <translation>
+            <numerusform>Thao tác này đổi %n cấu hình, có thể xóa bản ghi hoặc làm client gặp lỗi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %n groups with all committed offsets.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %n group cùng mọi offset đã commit.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes the committed offsets in %n topics, so the group can skip or repeat records.</source>
+        <translation>
+            <numerusform>Thao tác này xóa các offset đã commit trong %n topic, nên group có thể bỏ sót hoặc đọc lại bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This replaces %n committed offsets, so the group can skip or repeat records.</source>
+        <translation>
+            <numerusform>Thao tác này thay %n offset đã commit, nên group có thể bỏ qua hoặc đọc lại bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This joins %n groups and commits offsets, so the other members miss those records.</source>
+        <translation>
+            <numerusform>Thao tác này tham gia %n group và commit offset, nên các thành viên khác sẽ bỏ lỡ những bản ghi đó.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This writes %n records, which can replace or delete the values of existing keys.</source>
+        <translation>
+            <numerusform>Thao tác này ghi %n bản ghi, có thể thay hoặc xóa giá trị của các khóa hiện có.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This starts %n load generators. Consumers of the topic receive the generated records.</source>
+        <translation>
+            <numerusform>Thao tác này khởi động %n bộ tạo tải. Các consumer của topic sẽ nhận bản ghi được tạo ra.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This aborts %n transactions, whose records are discarded.</source>
+        <translation>
+            <numerusform>Thao tác này hủy %n giao dịch và loại bỏ các bản ghi của chúng.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>there is no leader to copy from</source>
+        <translation>không có leader để sao chép</translation>
+    </message>
+    <message>
+        <source>broker %1 is offline</source>
+        <translation>broker %1 đang ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>broker %1 cannot reach the leader</source>
+        <translation>broker %1 không kết nối được tới leader</translation>
+    </message>
+    <message>
+        <source>the disk of broker %1 is full</source>
+        <translation>đĩa của broker %1 đã đầy</translation>
+    </message>
+    <message>
+        <source>producers write faster than the throttle lets broker %1 copy</source>
+        <translation>producer ghi nhanh hơn tốc độ mà broker %1 được phép sao chép</translation>
+    </message>
+    <message>
+        <source>broker %1 is not catching up</source>
+        <translation>broker %1 không bắt kịp</translation>
+    </message>
+    <message>
+        <source>Start a broker that has an in-sync replica.</source>
+        <translation>Hãy khởi động một broker có replica đồng bộ.</translation>
+    </message>
+    <message>
+        <source>Start that broker, or cancel the reassignment.</source>
+        <translation>Hãy khởi động broker đó, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>Restore the network, or cancel the reassignment.</source>
+        <translation>Hãy khôi phục mạng, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>Free or add storage, or cancel the reassignment.</source>
+        <translation>Hãy giải phóng hoặc thêm dung lượng, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>Raise the throttle.</source>
+        <translation>Hãy nâng giới hạn băng thông.</translation>
+    </message>
+    <message>
+        <source>Raise the replication throttle above the producers&apos; rate, or cancel the reassignment.</source>
+        <translation>Hãy nâng giới hạn băng thông sao chép lên trên tốc độ của producer, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>This machine</source>
+        <translation>Máy này</translation>
+    </message>
+    <message>
+        <source>This machine and its containers</source>
+        <translation>Máy này và các container của nó</translation>
+    </message>
+    <message>
+        <source>The network</source>
+        <translation>Mạng</translation>
+    </message>
+    <message>
+        <source>Blocked by the firewall</source>
+        <translation>Bị tường lửa chặn</translation>
+    </message>
+    <message>
+        <source>Blocked by the security groups</source>
+        <translation>Bị các security group chặn</translation>
+    </message>
+    <message>
+        <source>firewall: %1</source>
+        <translation>tường lửa: %1</translation>
+    </message>
+    <message>
+        <source>security groups: %1</source>
+        <translation>security group: %1</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Không có</translation>
+    </message>
+    <message>
+        <source>Any unsigned token</source>
+        <translation>Token không có chữ ký bất kỳ</translation>
+    </message>
+    <message>
+        <source>SASL login</source>
+        <translation>Đăng nhập SASL</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mật khẩu</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Chứng chỉ client</translation>
+    </message>
+    <message>
+        <source>AWS credentials</source>
+        <translation>Thông tin xác thực AWS</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Owner only</source>
+        <translation>Chỉ chủ sở hữu</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
+    </message>
+    <message>
+        <source>As the ACLs allow</source>
+        <translation>Theo ACL</translation>
+    </message>
+    <message>
+        <source>As the ACLs allow, and resources without ACLs</source>
+        <translation>Theo ACL, và tài nguyên không có ACL</translation>
+    </message>
+    <message>
+        <source>All, including ACLs and passwords</source>
+        <translation>Tất cả, kể cả ACL và mật khẩu</translation>
+    </message>
+    <message>
+        <source>As the IAM policies allow</source>
+        <translation>Theo chính sách IAM</translation>
+    </message>
+    <message>
+        <source>Read and change schemas</source>
+        <translation>Đọc và thay đổi schema</translation>
+    </message>
+    <message>
+        <source>Read metrics</source>
+        <translation>Đọc chỉ số</translation>
+    </message>
+    <message>
+        <source>All, including running code</source>
+        <translation>Tất cả, kể cả chạy mã</translation>
+    </message>
+    <message>
+        <source>Authentication can be bypassed through %1</source>
+        <translation>Có thể bỏ qua xác thực thông qua %1</translation>
+    </message>
+    <message>
+        <source>Disable the listeners without authentication.</source>
+        <translation>Hãy tắt các listener không có xác thực.</translation>
+    </message>
+    <message>
+        <source>OAUTHBEARER accepts unsigned tokens</source>
+        <translation>OAUTHBEARER chấp nhận token không có chữ ký</translation>
+    </message>
+    <message>
+        <source>Any client can log in as any user. Set sasl.oauthbearer.jwks.endpoint.url.</source>
+        <translation>Mọi client đều có thể đăng nhập dưới tên bất kỳ. Hãy đặt sasl.oauthbearer.jwks.endpoint.url.</translation>
+    </message>
+    <message>
+        <source>The brokers advertise addresses that are not their own</source>
+        <translation>Các broker quảng bá địa chỉ không phải của mình</translation>
+    </message>
+    <message>
+        <source>Clients send their records to %1, which may be another cluster. Check the advertised listeners.</source>
+        <translation>Client gửi bản ghi đến %1, nơi có thể là một cluster khác. Hãy kiểm tra các listener được quảng bá.</translation>
+    </message>
+    <message>
+        <source>Access may be wider than in the previous run</source>
+        <translation>Quyền truy cập có thể rộng hơn lần chạy trước</translation>
+    </message>
+    <message>
+        <source>Check these changed settings: %1.</source>
+        <translation>Hãy kiểm tra các thiết lập đã thay đổi: %1.</translation>
+    </message>
+    <message>
+        <source>The security groups block no client</source>
+        <translation>Các security group không chặn client nào</translation>
+    </message>
+    <message>
+        <source>These groups do not exist: %1. Use groups created in EC2.</source>
+        <translation>Các group này không tồn tại: %1. Hãy dùng group được tạo trong EC2.</translation>
+    </message>
+    <message>
+        <source>The settings of the previous run are lost</source>
+        <translation>Thiết lập của lần chạy trước đã mất</translation>
+    </message>
+    <message>
+        <source>Check the listeners, the network rules and the default of ACLs.</source>
+        <translation>Hãy kiểm tra listener, quy tắc mạng và mặc định của ACL.</translation>
+    </message>
+    <message>
+        <source>Missing topic</source>
+        <translation>Thiếu topic</translation>
+    </message>
+    <message>
+        <source>topic %1 does not exist</source>
+        <translation>topic %1 không tồn tại</translation>
+    </message>
+    <message>
+        <source>The client does not ask for automatic creation. Create the topic, or correct its name.</source>
+        <translation>Client không yêu cầu tạo tự động. Hãy tạo topic hoặc sửa tên.</translation>
+    </message>
+    <message>
+        <source>Automatic creation is off (auto.create.topics.enable). Create the topic, or correct its name.</source>
+        <translation>Tạo tự động đang tắt (auto.create.topics.enable). Hãy tạo topic hoặc sửa tên.</translation>
+    </message>
+    <message>
+        <source>Denied</source>
+        <translation>Bị từ chối</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Lỗi</translation>
+    </message>
+    <message>
+        <source>requests for topic %1 fail with %2</source>
+        <translation>yêu cầu tới topic %1 thất bại với %2</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>Không phản hồi</translation>
+    </message>
+    <message>
+        <source>its requests go to broker %1, which is unreachable</source>
+        <translation>yêu cầu của nó được gửi tới broker %1, vốn không liên lạc được</translation>
+    </message>
+    <message>
+        <source>its requests go to broker %1, whose AZ %2 is cut off</source>
+        <translation>yêu cầu của nó được gửi tới broker %1, thuộc AZ %2 đang bị cắt rời</translation>
+    </message>
+    <message>
+        <source>It finds the new leaders when its requests time out. To shorten that, lower socket.timeout.ms in librdkafka, or request.timeout.ms in Java.</source>
+        <translation>Nó sẽ tìm thấy leader mới khi các yêu cầu hết thời gian chờ. Để rút ngắn, hãy giảm socket.timeout.ms trong librdkafka, hoặc request.timeout.ms trong Java.</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond, because AZ %2 is cut off</source>
+        <translation>topic %1 không phản hồi, vì AZ %2 bị cắt rời</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond, because broker %2 is unreachable</source>
+        <translation>topic %1 không phản hồi, vì không liên lạc được với broker %2</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond</source>
+        <translation>topic %1 không phản hồi</translation>
+    </message>
+    <message>
+        <source>Requests to %1 time out until their brokers return or other replicas take over.</source>
+        <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc replica khác tiếp quản.</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>Đang trễ</translation>
+    </message>
+    <message>
+        <source>Add consumers, up to one per partition, or process records faster.</source>
+        <translation>Hãy thêm consumer, tối đa một cho mỗi partition, hoặc xử lý bản ghi nhanh hơn.</translation>
+    </message>
+    <message>
+        <source>Retrying</source>
+        <translation>Đang thử lại</translation>
+    </message>
+    <message>
+        <source>its requests keep reaching brokers that are not the leader</source>
+        <translation>yêu cầu của nó liên tục đến các broker không phải leader</translation>
+    </message>
+    <message>
+        <source>Look for repeated leader changes in the Timeline.</source>
+        <translation>Hãy tìm các lần đổi leader lặp lại trong Dòng thời gian.</translation>
+    </message>
+    <message>
+        <source>Throttled</source>
+        <translation>Bị hãm</translation>
+    </message>
+    <message>
+        <source>a quota delays its requests by %1</source>
+        <translation>quota làm yêu cầu của nó chậm %1</translation>
+    </message>
+    <message>
+        <source>Raise the quota, or lower the client&apos;s rate.</source>
+        <translation>Hãy tăng quota, hoặc giảm tốc độ của client.</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Khỏe mạnh</translation>
+    </message>
+    <message>
+        <source>Disconnected</source>
+        <translation>Đã ngắt kết nối</translation>
+    </message>
+    <message>
+        <source>(no client.id)</source>
+        <translation>(không có client.id)</translation>
+    </message>
+    <message>
+        <source>%1 (PID %2)</source>
+        <translation>%1 (PID %2)</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1 tại %2</translation>
+    </message>
+    <message>
+        <source>stalled</source>
+        <translation>bị đình trệ</translation>
+    </message>
+    <message>
+        <source>Its next record has waited for over a minute. Check whether the consumer is paused, or fails on that record.</source>
+        <translation>Bản ghi kế tiếp đã chờ hơn một phút. Hãy kiểm tra xem consumer có đang tạm dừng hoặc gặp lỗi ở bản ghi đó không.</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>đã dừng</translation>
+    </message>
+    <message>
+        <source>It has no members, and records are waiting. Start its consumer, or delete the group.</source>
+        <translation>Group không có thành viên và có bản ghi đang chờ. Hãy khởi động consumer, hoặc xóa group.</translation>
+    </message>
+    <message>
+        <source>Records have waited for over a day. Delete the groups that are no longer used.</source>
+        <translation>Bản ghi đã chờ hơn một ngày. Hãy xóa các group không còn dùng.</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>chưa được kiểm tra</translation>
+    </message>
+    <message>
+        <source>It does not advance, and its next record could not be read. Check the permission Read on the topic.</source>
+        <translation>Group không tiến lên, và không đọc được bản ghi kế tiếp. Hãy kiểm tra quyền Read trên topic.</translation>
+    </message>
+    <message numerus="yes">
+        <source>the lag of group %1 is %2 records and growing</source>
+        <translation>
+            <numerusform>độ trễ của group %1 là %2 bản ghi và đang tăng</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 + %2 internal</source>
+        <translation>%1 + %2 nội bộ</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>bị giết</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>đóng băng</translation>
+    </message>
+    <message>
+        <source>without power</source>
+        <translation>mất điện</translation>
+    </message>
+    <message>
+        <source>on a lost volume</source>
+        <translation>trên ổ đĩa đã mất</translation>
+    </message>
+    <message>
+        <source>isolated with its AZ</source>
+        <translation>bị cô lập cùng AZ</translation>
+    </message>
+    <message>
+        <source>on a full disk</source>
+        <translation>trên đĩa đầy</translation>
+    </message>
+    <message>
+        <source>fenced</source>
+        <translation>bị cách ly</translation>
+    </message>
+    <message>
+        <source>offline</source>
+        <translation>ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>down for maintenance</source>
+        <translation>ngừng để bảo trì</translation>
+    </message>
+    <message>
+        <source>catching up</source>
+        <translation>đang đuổi theo</translation>
+    </message>
+    <message>
+        <source>cut off from its leader</source>
+        <translation>bị cắt khỏi leader</translation>
+    </message>
+    <message>
+        <source>its session expired after %1</source>
+        <translation>phiên của nó hết hạn sau %1</translation>
+    </message>
+    <message>
+        <source>its session expired</source>
+        <translation>phiên của nó hết hạn</translation>
+    </message>
+    <message>
+        <source>its connection was lost</source>
+        <translation>nó mất kết nối</translation>
+    </message>
+    <message>
+        <source>it is shutting down</source>
+        <translation>nó đang tắt</translation>
+    </message>
+    <message>
+        <source>it has caught up with the metadata</source>
+        <translation>nó đã bắt kịp siêu dữ liệu</translation>
+    </message>
+    <message>
+        <source>its disk is full</source>
+        <translation>đĩa của nó đã đầy</translation>
+    </message>
+    <message>
+        <source>%1 was killed</source>
+        <translation>%1 đã bị giết</translation>
+    </message>
+    <message>
+        <source>%1 was stopped</source>
+        <translation>%1 đã bị dừng</translation>
+    </message>
+    <message>
+        <source>Link AZ %1 → AZ %2: %3</source>
+        <translation>Liên kết AZ %1 → AZ %2: %3</translation>
+    </message>
+    <message>
+        <source>Disk of %1 is slow: +%2 ms</source>
+        <translation>Đĩa của %1 chậm: +%2 ms</translation>
+    </message>
+    <message>
+        <source>Disk of %1 is full</source>
+        <translation>Đĩa của %1 đã đầy</translation>
+    </message>
+    <message>
+        <source>The remote store is slow: +%1 ms</source>
+        <translation>Kho từ xa chậm: +%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 lost power</source>
+        <translation>%1 mất điện</translation>
+    </message>
+    <message>
+        <source>%1 lost its volume</source>
+        <translation>%1 đã mất ổ đĩa</translation>
+    </message>
+    <message>
+        <source>Not running</source>
+        <translation>Không chạy</translation>
+    </message>
+    <message>
+        <source>Maintenance</source>
+        <translation>Bảo trì</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>Có rủi ro</translation>
+    </message>
+    <message>
+        <source>Records lost</source>
+        <translation>Mất bản ghi</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
+    </message>
+    <message>
+        <source>No controller</source>
+        <translation>Không có controller</translation>
+    </message>
+    <message>
+        <source>Writes refused</source>
+        <translation>Từ chối ghi</translation>
+    </message>
+    <message>
+        <source>Partitions offline</source>
+        <translation>Partition ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <translation>bị cắt</translation>
+    </message>
+    <message>
+        <source>+%1 ms</source>
+        <translation>+%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 % loss</source>
+        <translation>mất %1 %</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Đã dừng</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Suy giảm</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Bị kẹt</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Đang lỗi</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 và %2 mục khác</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 internal partitions</source>
+        <translation>
+            <numerusform>%1 partition nội bộ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 partitions</source>
+        <translation>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every topic</source>
+        <translation>mọi topic</translation>
+    </message>
+    <message>
+        <source>every group</source>
+        <translation>mọi group</translation>
+    </message>
+    <message>
+        <source>every transactional id</source>
+        <translation>mọi transactional id</translation>
+    </message>
+    <message>
+        <source>every token</source>
+        <translation>mọi token</translation>
+    </message>
+    <message>
+        <source>every user</source>
+        <translation>mọi người dùng</translation>
+    </message>
+    <message>
+        <source>the cluster</source>
+        <translation>cluster</translation>
+    </message>
+    <message>
+        <source>topics with prefix %1</source>
+        <translation>topic có tiền tố %1</translation>
+    </message>
+    <message>
+        <source>groups with prefix %1</source>
+        <translation>group có tiền tố %1</translation>
+    </message>
+    <message>
+        <source>transactional ids with prefix %1</source>
+        <translation>ID giao dịch có tiền tố %1</translation>
+    </message>
+    <message>
+        <source>tokens with prefix %1</source>
+        <translation>token có tiền tố %1</translation>
+    </message>
+    <message>
+        <source>users with prefix %1</source>
+        <translation>người dùng có tiền tố %1</translation>
+    </message>
+    <message>
+        <source>topic %1</source>
+        <translation>topic %1</translation>
+    </message>
+    <message>
+        <source>group %1</source>
+        <translation>group %1</translation>
+    </message>
+    <message>
+        <source>transactional id %1</source>
+        <translation>transactional id %1</translation>
+    </message>
+    <message>
+        <source>token %1</source>
+        <translation>token %1</translation>
+    </message>
+    <message>
+        <source>user %1</source>
+        <translation>người dùng %1</translation>
+    </message>
+    <message>
+        <source>send %1</source>
+        <translation>gửi %1</translation>
+    </message>
+    <message>
+        <source>Riparium reserves this name for one of its services, so no ACL can allow it. Use another name.</source>
+        <translation>Riparium dành riêng tên này cho một dịch vụ của mình, nên không ACL nào cho phép được. Hãy dùng tên khác.</translation>
+    </message>
+    <message>
+        <source>Remove that ACL. A Deny ACL overrides every Allow.</source>
+        <translation>Hãy xóa ACL đó. ACL Deny thắng mọi Allow.</translation>
+    </message>
+    <message>
+        <source>%1 presented no certificate, but the TLS listener requires one</source>
+        <translation>%1 không trình chứng chỉ, nhưng listener TLS yêu cầu phải có</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 was signed by a CA that this cluster does not trust</source>
+        <translation>Chứng chỉ của %1 do một CA mà cluster này không tin cậy ký</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 has expired</source>
+        <translation>Chứng chỉ của %1 đã hết hạn</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is not valid yet: the client&apos;s or broker&apos;s clock is wrong</source>
+        <translation>Chứng chỉ của %1 chưa có hiệu lực: đồng hồ của client hoặc broker sai</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 was revoked</source>
+        <translation>Chứng chỉ của %1 đã bị thu hồi</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 cannot be used</source>
+        <translation>Chứng chỉ của %1 không dùng được</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 cannot be used: %2</source>
+        <translation>Chứng chỉ của %1 không dùng được: %2</translation>
+    </message>
+    <message>
+        <source>Add a network rule for %1.</source>
+        <translation>Hãy thêm quy tắc mạng cho %1.</translation>
+    </message>
+    <message>
+        <source>Add the rule with “aws ec2 authorize-security-group-ingress”, or start the client with RIPARIUM_SECURITY_GROUPS set to a group that a rule allows.</source>
+        <translation>Hãy thêm quy tắc bằng “aws ec2 authorize-security-group-ingress”, hoặc chạy client với RIPARIUM_SECURITY_GROUPS là một group được quy tắc cho phép.</translation>
+    </message>
+    <message>
+        <source>Close some connections, or raise the limit.</source>
+        <translation>Hãy đóng bớt kết nối hoặc tăng giới hạn.</translation>
+    </message>
+    <message>
+        <source>Something other than a Kafka client holds the connection open, or its machine is overloaded.</source>
+        <translation>Một thứ không phải client Kafka đang giữ kết nối, hoặc máy của nó quá tải.</translation>
+    </message>
+    <message>
+        <source>Use the bootstrap servers shown in Client configuration.</source>
+        <translation>Hãy dùng các bootstrap server trong Cấu hình client.</translation>
+    </message>
+    <message>
+        <source>Set security.protocol to SSL or SASL_SSL in the client, or use the plaintext port.</source>
+        <translation>Hãy đặt security.protocol là SSL hoặc SASL_SSL trong client, hoặc dùng cổng không mã hóa.</translation>
+    </message>
+    <message>
+        <source>Use the bootstrap servers of the TLS listener, which has its own port.</source>
+        <translation>Hãy dùng bootstrap server của listener TLS, vốn có cổng riêng.</translation>
+    </message>
+    <message>
+        <source>Upgrade to a client library that supports TLS 1.2 or 1.3.</source>
+        <translation>Hãy nâng cấp lên thư viện hỗ trợ TLS 1.2 hoặc 1.3.</translation>
+    </message>
+    <message>
+        <source>Issue a client certificate and configure the client to use it.</source>
+        <translation>Hãy cấp chứng chỉ client và cấu hình client dùng nó.</translation>
+    </message>
+    <message>
+        <source>Issue a certificate here. Only this cluster&apos;s CA is trusted.</source>
+        <translation>Hãy cấp chứng chỉ tại đây. Chỉ CA của cluster này được tin cậy.</translation>
+    </message>
+    <message>
+        <source>Issue a new certificate.</source>
+        <translation>Hãy cấp chứng chỉ mới.</translation>
+    </message>
+    <message>
+        <source>Set the clock of the client&apos;s machine.</source>
+        <translation>Hãy chỉnh đồng hồ trên máy của client.</translation>
+    </message>
+    <message>
+        <source>The client does not trust the issuer. Give it the CA certificate (ca.pem or the truststore).</source>
+        <translation>Client không tin cậy bên cấp. Hãy cung cấp chứng chỉ CA (ca.pem hoặc truststore).</translation>
+    </message>
+    <message>
+        <source>Renew the CA, or the certificate that was imported for this broker.</source>
+        <translation>Hãy gia hạn CA hoặc chứng chỉ đã nhập cho broker này.</translation>
+    </message>
+    <message>
+        <source>Import a certificate that includes the broker&apos;s address, or renew it to have the cluster issue one.</source>
+        <translation>Hãy nhập chứng chỉ có địa chỉ của broker, hoặc gia hạn để cluster tự cấp.</translation>
+    </message>
+    <message>
+        <source>Use the addresses shown in Client configuration, which match the certificate.</source>
+        <translation>Hãy dùng các địa chỉ trong Cấu hình client, vốn khớp với chứng chỉ.</translation>
+    </message>
+    <message>
+        <source>The client probably does not trust the cluster&apos;s CA. Give it ca.pem.</source>
+        <translation>Có thể client không tin cậy CA của cluster. Hãy cung cấp ca.pem.</translation>
+    </message>
+    <message>
+        <source>%1 may not connect: blocked by the network rules</source>
+        <translation>%1 không được kết nối: bị quy tắc mạng chặn</translation>
+    </message>
+    <message>
+        <source>%1 has too many connections (%2)</source>
+        <translation>%1 có quá nhiều kết nối (%2)</translation>
+    </message>
+    <message>
+        <source>%1 connected but did not authenticate in time</source>
+        <translation>%1 đã kết nối nhưng không xác thực kịp</translation>
+    </message>
+    <message>
+        <source>%1 connected to the internal listener</source>
+        <translation>%1 đã kết nối vào listener nội bộ</translation>
+    </message>
+    <message>
+        <source>%1 does not use the Kafka protocol</source>
+        <translation>%1 không dùng giao thức Kafka</translation>
+    </message>
+    <message>
+        <source>%1 sent plaintext to a TLS listener</source>
+        <translation>%1 gửi dữ liệu không mã hóa tới listener TLS</translation>
+    </message>
+    <message>
+        <source>%1 sent TLS to a plaintext listener</source>
+        <translation>%1 gửi TLS tới listener không mã hóa</translation>
+    </message>
+    <message>
+        <source>%1 offers no TLS version or cipher suite that the broker supports</source>
+        <translation>%1 không có phiên bản TLS hay bộ mã nào mà broker hỗ trợ</translation>
+    </message>
+    <message>
+        <source>%1 does not accept the certificate of broker %2</source>
+        <translation>%1 không chấp nhận chứng chỉ của broker %2</translation>
+    </message>
+    <message>
+        <source>%1 connected to broker %2 with a host name that is not in its certificate</source>
+        <translation>%1 kết nối tới broker %2 bằng tên host không có trong chứng chỉ</translation>
+    </message>
+    <message>
+        <source>%1 does not accept the certificate of broker %2: it has expired</source>
+        <translation>%1 không chấp nhận chứng chỉ của broker %2: đã hết hạn</translation>
+    </message>
+    <message>
+        <source>%1 does not accept the certificate of broker %2: it was issued for another address</source>
+        <translation>%1 không chấp nhận chứng chỉ của broker %2: chứng chỉ được cấp cho địa chỉ khác</translation>
+    </message>
+    <message>
+        <source>%1 aborted the TLS handshake without an alert</source>
+        <translation>%1 hủy bắt tay TLS mà không báo lý do</translation>
+    </message>
+    <message>
+        <source>%1 aborted the TLS handshake: %2</source>
+        <translation>%1 hủy bắt tay TLS: %2</translation>
+    </message>
+    <message>
+        <source>%1 did not authenticate, but this listener requires SASL</source>
+        <translation>%1 không xác thực, nhưng listener này yêu cầu SASL</translation>
+    </message>
+    <message>
+        <source>%1 requested SASL mechanism %2, which is not enabled</source>
+        <translation>%1 yêu cầu cơ chế SASL %2 chưa được bật</translation>
+    </message>
+    <message>
+        <source>User %1 does not exist</source>
+        <translation>Người dùng %1 không tồn tại</translation>
+    </message>
+    <message>
+        <source>%1 has credentials only for %2</source>
+        <translation>%1 chỉ có thông tin xác thực cho %2</translation>
+    </message>
+    <message>
+        <source>The password of %1 is wrong</source>
+        <translation>Mật khẩu của %1 sai</translation>
+    </message>
+    <message>
+        <source>The token of %1 is not accepted: %2</source>
+        <translation>Token của %1 không được chấp nhận: %2</translation>
+    </message>
+    <message>
+        <source>IAM authentication failed for %1: %2</source>
+        <translation>Xác thực IAM thất bại cho %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 did not re-authenticate in time</source>
+        <translation>%1 không xác thực lại kịp</translation>
+    </message>
+    <message>
+        <source>%1 sent an invalid SASL message</source>
+        <translation>%1 gửi thông điệp SASL không hợp lệ</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>all</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>đọc</translation>
+    </message>
+    <message>
+        <source>write</source>
+        <translation>ghi</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <translation>tạo</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation>xóa</translation>
+    </message>
+    <message>
+        <source>alter</source>
+        <translation>sửa</translation>
+    </message>
+    <message>
+        <source>describe</source>
+        <translation>xem mô tả</translation>
+    </message>
+    <message>
+        <source>cluster action</source>
+        <translation>thao tác cluster</translation>
+    </message>
+    <message>
+        <source>describe configs</source>
+        <translation>xem cấu hình</translation>
+    </message>
+    <message>
+        <source>alter configs</source>
+        <translation>sửa cấu hình</translation>
+    </message>
+    <message>
+        <source>write idempotently</source>
+        <translation>ghi kiểu idempotent</translation>
+    </message>
+    <message>
+        <source>create tokens</source>
+        <translation>tạo token</translation>
+    </message>
+    <message>
+        <source>describe tokens</source>
+        <translation>xem token</translation>
+    </message>
+    <message>
+        <source>perform any operation on %1</source>
+        <translation>thực hiện mọi thao tác trên %1</translation>
+    </message>
+    <message>
+        <source>read as %1</source>
+        <translation>đọc với tư cách %1</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>đã đọc %1</translation>
+    </message>
+    <message>
+        <source>write to %1</source>
+        <translation>ghi vào %1</translation>
+    </message>
+    <message>
+        <source>write with %1</source>
+        <translation>ghi bằng %1</translation>
+    </message>
+    <message>
+        <source>create topics</source>
+        <translation>tạo topic</translation>
+    </message>
+    <message>
+        <source>create %1</source>
+        <translation>tạo %1</translation>
+    </message>
+    <message>
+        <source>delete %1</source>
+        <translation>xóa %1</translation>
+    </message>
+    <message>
+        <source>alter %1</source>
+        <translation>sửa %1</translation>
+    </message>
+    <message>
+        <source>describe %1</source>
+        <translation>xem mô tả của %1</translation>
+    </message>
+    <message>
+        <source>describe the configs of %1</source>
+        <translation>xem cấu hình của %1</translation>
+    </message>
+    <message>
+        <source>alter the configs of %1</source>
+        <translation>sửa cấu hình của %1</translation>
+    </message>
+    <message>
+        <source>any user</source>
+        <translation>mọi người dùng</translation>
+    </message>
+    <message>
+        <source>anonymous</source>
+        <translation>ẩn danh</translation>
+    </message>
+    <message>
+        <source>%1 may %2</source>
+        <translation>%1 được %2</translation>
+    </message>
+    <message>
+        <source>%1 may not %2</source>
+        <translation>%1 không được %2</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1 từ %2</translation>
+    </message>
+    <message>
+        <source>%1 may not %2: no ACL allows it</source>
+        <translation>%1 không được %2: không ACL nào cho phép</translation>
+    </message>
+    <message>
+        <source>%1: denied by the ACL “%2”</source>
+        <translation>%1: bị ACL “%2” từ chối</translation>
+    </message>
+    <message>
+        <source>%1 may not %2: no policy allows %3</source>
+        <translation>%1 không được %2: không chính sách nào cho phép %3</translation>
+    </message>
+    <message>
+        <source>%1 may not %2: explicit deny: %3</source>
+        <translation>%1 không được %2: từ chối tường minh: %3</translation>
+    </message>
+    <message>
+        <source>%1 may not connect: %2</source>
+        <translation>%1 không được kết nối: %2</translation>
+    </message>
+    <message>
+        <source>Set security.protocol to SASL_SSL in the client, with a user and a password.</source>
+        <translation>Hãy đặt security.protocol của client thành SASL_SSL, với người dùng và mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Set sasl.mechanism to %1 in the client.</source>
+        <translation>Hãy đặt sasl.mechanism là %1 ở client.</translation>
+    </message>
+    <message>
+        <source>Add the user, or correct the name in the client.</source>
+        <translation>Hãy thêm người dùng, hoặc sửa tên ở client.</translation>
+    </message>
+    <message>
+        <source>Correct the password in the client, or set a new one.</source>
+        <translation>Hãy sửa mật khẩu trong client hoặc đặt mật khẩu mới.</translation>
+    </message>
+    <message>
+        <source>Let the client fetch a new token.</source>
+        <translation>Hãy để client lấy token mới.</translation>
+    </message>
+    <message>
+        <source>Use a client library that supports re-authentication (KIP-368).</source>
+        <translation>Hãy dùng thư viện hỗ trợ xác thực lại (KIP-368).</translation>
+    </message>
+    <message>
+        <source>Compare the client&apos;s security.protocol and sasl.mechanism with Client configuration.</source>
+        <translation>Hãy so security.protocol và sasl.mechanism của client với Cấu hình client.</translation>
+    </message>
+    <message>
+        <source>Compare the client&apos;s AWS_REGION with the cluster&apos;s, and its credentials and policies with those under IAM.</source>
+        <translation>Hãy so AWS_REGION của client với của cluster, và so thông tin xác thực, chính sách với trang IAM.</translation>
+    </message>
+    <message>
+        <source>Allow that action in one of the principal&apos;s policies, under IAM. No action implies another.</source>
+        <translation>Hãy cho phép hành động đó trong một chính sách của principal, ở trang IAM. Không hành động nào bao hàm hành động khác.</translation>
+    </message>
+    <message>
+        <source>An explicit Deny statement overrides every Allow.</source>
+        <translation>Câu lệnh Deny tường minh thắng mọi Allow.</translation>
+    </message>
+    <message>
+        <source>Add an ACL that allows it.</source>
+        <translation>Hãy thêm ACL cho phép thao tác này.</translation>
+    </message>
+    <message>
+        <source>Add an ACL that allows it. If it needs the denied operation, also remove that ACL.</source>
+        <translation>Hãy thêm một ACL cho phép. Nếu client cần thao tác bị từ chối, hãy xóa cả ACL đó.</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>bây giờ</translation>
+    </message>
+    <message>
+        <source>%1 s ago</source>
+        <translation>%1 giây trước</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>%1 phút trước</translation>
+    </message>
+    <message>
+        <source>%1 h ago</source>
+        <translation>%1 giờ trước</translation>
+    </message>
+    <message>
+        <source>%1 d ago</source>
+        <translation>%1 ngày trước</translation>
+    </message>
+    <message>
+        <source>broker %1 %2</source>
+        <translation>broker %1 %2</translation>
+    </message>
+    <message>
+        <source>%1 is fenced</source>
+        <translation>%1 bị cách ly</translation>
+    </message>
+    <message>
+        <source>%1 is down for maintenance</source>
+        <translation>%1 ngừng để bảo trì</translation>
+    </message>
+    <message>
+        <source>%1 is offline</source>
+        <translation>%1 ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>unreachable from other AZs and from clients</source>
+        <translation>không truy cập được từ các AZ khác và từ client</translation>
+    </message>
+    <message>
+        <source>injected %1</source>
+        <translation>được gây ra %1</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full</source>
+        <translation>Đĩa của %1 đã đầy</translation>
+    </message>
+    <message>
+        <source>it rejects new records</source>
+        <translation>nó từ chối bản ghi mới</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is slow</source>
+        <translation>Đĩa của %1 chậm</translation>
+    </message>
+    <message>
+        <source>its disk is too slow</source>
+        <translation>đĩa của nó quá chậm</translation>
+    </message>
+    <message>
+        <source>its metadata log has failed; see the Timeline for the cause</source>
+        <translation>log metadata của nó bị lỗi; xem nguyên nhân ở Dòng thời gian</translation>
+    </message>
+    <message>
+        <source>it cannot write, or its heartbeats do not reach the controller</source>
+        <translation>nó không ghi được, hoặc heartbeat không đến được controller</translation>
+    </message>
+    <message>
+        <source>injected</source>
+        <translation>do bạn gây ra</translation>
+    </message>
+    <message>
+        <source>The volume of %1 is full</source>
+        <translation>Ổ đĩa của %1 đã đầy</translation>
+    </message>
+    <message>
+        <source>it refuses writes until its storage grows or retention frees space</source>
+        <translation>broker từ chối ghi cho đến khi được tăng dung lượng hoặc dữ liệu hết hạn giữ được xóa</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is nearly full or over capacity</source>
+        <translation>Đĩa của %1 gần đầy hoặc vượt dung lượng</translation>
+    </message>
+    <message>
+        <source>increase storage or reduce retention before the broker refuses writes</source>
+        <translation>hãy tăng dung lượng hoặc giảm thời hạn giữ trước khi broker từ chối ghi</translation>
+    </message>
+    <message>
+        <source>increase storage or reduce retention; unlike MSK, the broker keeps accepting records</source>
+        <translation>hãy tăng dung lượng hoặc giảm thời gian lưu giữ; khác với MSK, broker vẫn nhận bản ghi</translation>
+    </message>
+    <message>
+        <source>copies and reads of remote segments take longer</source>
+        <translation>việc sao chép và đọc segment từ xa mất nhiều thời gian hơn</translation>
+    </message>
+    <message>
+        <source>A remote segment is missing or corrupt in %1</source>
+        <translation>Một segment từ xa bị thiếu hoặc hỏng trong %1</translation>
+    </message>
+    <message>
+        <source>consumers are blocked there until you restore it or delete its records</source>
+        <translation>consumer bị chặn tại đó cho đến khi bạn khôi phục segment hoặc xóa các bản ghi của nó</translation>
+    </message>
+    <message>
+        <source>The remote store is failing for %1</source>
+        <translation>Kho từ xa đang lỗi với %1</translation>
+    </message>
+    <message>
+        <source>writes continue and uncopied segments stay on the brokers, but remote reads can fail</source>
+        <translation>vẫn ghi được và segment chưa sao chép vẫn ở trên broker, nhưng đọc từ xa có thể thất bại</translation>
+    </message>
+    <message>
+        <source>No controller is active</source>
+        <translation>Không có controller nào hoạt động</translation>
+    </message>
+    <message>
+        <source>Losing one more controller would break the quorum</source>
+        <translation>Mất thêm một controller sẽ mất quorum</translation>
+    </message>
+    <message>
+        <source>%1 are offline</source>
+        <translation>%1 ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>cannot be written or read</source>
+        <translation>không thể ghi hay đọc</translation>
+    </message>
+    <message>
+        <source>%1 refuses writes</source>
+        <translation>%1 từ chối ghi</translation>
+    </message>
+    <message>
+        <source>%1 refuse writes</source>
+        <translation>%1 từ chối ghi</translation>
+    </message>
+    <message>
+        <source>a disk or a volume is full</source>
+        <translation>một ổ đĩa đã đầy</translation>
+    </message>
+    <message>
+        <source>min.insync.replicas is %1, %2 in sync</source>
+        <translation>min.insync.replicas là %1, %2 đồng bộ</translation>
+    </message>
+    <message>
+        <source>fewer replicas are in sync than min.insync.replicas</source>
+        <translation>số replica đồng bộ ít hơn min.insync.replicas</translation>
+    </message>
+    <message>
+        <source>%1 has stalled writes</source>
+        <translation>%1 bị nghẽn ghi</translation>
+    </message>
+    <message>
+        <source>%1 have stalled writes</source>
+        <translation>%1 bị nghẽn ghi</translation>
+    </message>
+    <message>
+        <source>acks=all waits for every replica in the ISR, and one has stopped fetching</source>
+        <translation>acks=all chờ mọi replica trong ISR, và một replica đã ngừng fetch</translation>
+    </message>
+    <message>
+        <source>%1 may refuse writes</source>
+        <translation>%1 có thể từ chối ghi</translation>
+    </message>
+    <message>
+        <source>min.insync.replicas has not been read</source>
+        <translation>chưa đọc được min.insync.replicas</translation>
+    </message>
+    <message>
+        <source>%1 are under-replicated</source>
+        <translation>%1 thiếu replica</translation>
+    </message>
+    <message>
+        <source>writes still accepted: min.insync.replicas is %1</source>
+        <translation>vẫn nhận ghi: min.insync.replicas là %1</translation>
+    </message>
+    <message>
+        <source>writes still accepted</source>
+        <translation>vẫn nhận ghi</translation>
+    </message>
+    <message>
+        <source>Losing one more broker would block writes</source>
+        <translation>Mất thêm một broker sẽ không ghi được</translation>
+    </message>
+    <message>
+        <source>%1 is at min ISR</source>
+        <translation>%1 ở mức ISR tối thiểu</translation>
+    </message>
+    <message>
+        <source>%1 are at min ISR</source>
+        <translation>%1 ở mức ISR tối thiểu</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 cluster khác</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>ở %1</translation>
+    </message>
+    <message>
+        <source>%1 was lost after acknowledgement</source>
+        <translation>%1 bị mất sau khi đã xác nhận</translation>
+    </message>
+    <message>
+        <source>%1 were lost after acknowledgement</source>
+        <translation>%1 bị mất sau khi đã xác nhận</translation>
+    </message>
+    <message>
+        <source>the new leader never had them, or lost them in a power failure</source>
+        <translation>leader mới chưa từng có chúng, hoặc đã mất chúng khi mất điện</translation>
+    </message>
+    <message>
+        <source>%1 was truncated from a replica</source>
+        <translation>%1 bị cắt khỏi một replica</translation>
+    </message>
+    <message>
+        <source>%1 were truncated from replicas</source>
+        <translation>%1 bị cắt khỏi các replica</translation>
+    </message>
+    <message>
+        <source>the leader changed before they were replicated; they were not acknowledged to acks=all producers</source>
+        <translation>leader đổi trước khi chúng được sao chép; chúng chưa được xác nhận cho producer dùng acks=all</translation>
+    </message>
+    <message>
+        <source>The certificate of broker %1</source>
+        <translation>Chứng chỉ của broker %1</translation>
+    </message>
+    <message>
+        <source>The CA certificate</source>
+        <translation>Chứng chỉ CA</translation>
+    </message>
+    <message>
+        <source>%1 was issued for another address</source>
+        <translation>%1 được cấp cho địa chỉ khác</translation>
+    </message>
+    <message>
+        <source>clients that verify host names reject this broker</source>
+        <translation>client có kiểm tra tên host sẽ từ chối broker này</translation>
+    </message>
+    <message>
+        <source>%1 has expired</source>
+        <translation>%1 đã hết hạn</translation>
+    </message>
+    <message>
+        <source>%1 expires soon</source>
+        <translation>%1 sắp hết hạn</translation>
+    </message>
+    <message>
+        <source>new TLS connections fail from %1</source>
+        <translation>kết nối TLS mới sẽ lỗi từ %1</translation>
+    </message>
+    <message>
+        <source>The log of %1 is corrupt</source>
+        <translation>Log của %1 bị hỏng</translation>
+    </message>
+    <message>
+        <source>The logs of %1 are corrupt</source>
+        <translation>Log của %1 bị hỏng</translation>
+    </message>
+    <message>
+        <source>consumers are blocked at the corrupt batch until an intact replica becomes leader; see the Log for the file name</source>
+        <translation>consumer bị chặn ở lô hỏng cho đến khi một replica nguyên vẹn làm leader; xem tên tệp trong Log</translation>
+    </message>
+    <message>
+        <source>its groups or transactions are unavailable until an intact replica becomes leader</source>
+        <translation>các group hoặc giao dịch của nó không dùng được cho đến khi một replica nguyên vẹn làm leader</translation>
+    </message>
+    <message>
+        <source>More unhealthy clients: %1</source>
+        <translation>Client không ổn khác: %1</translation>
+    </message>
+    <message>
+        <source>Client %1 has exited: %2</source>
+        <translation>Client %1 đã thoát: %2</translation>
+    </message>
+    <message>
+        <source>Client %1 is failing: %2</source>
+        <translation>Client %1 đang lỗi: %2</translation>
+    </message>
+    <message>
+        <source>Client %1 is degraded: %2</source>
+        <translation>Client %1 bị suy giảm: %2</translation>
+    </message>
+    <message>
+        <source>Group %1 is %2, with a lag of %3 in %4</source>
+        <translation>Group %1 %2, với lag %3 ở %4</translation>
+    </message>
+    <message>
+        <source>Groups %1 are %2</source>
+        <translation>Các group %1 %2</translation>
+    </message>
+    <message>
+        <source>The plan cannot be cancelled yet</source>
+        <translation>Chưa thể hủy kế hoạch</translation>
+    </message>
+    <message>
+        <source>The plan is waiting</source>
+        <translation>Kế hoạch đang chờ</translation>
+    </message>
+    <message>
+        <source>The plan was interrupted</source>
+        <translation>Kế hoạch đã bị gián đoạn</translation>
+    </message>
+    <message>
+        <source>No further move starts, and its throttle stays on the cluster</source>
+        <translation>Không có lượt di chuyển mới nào bắt đầu, và giới hạn tốc độ vẫn còn trên cluster</translation>
+    </message>
+    <message>
+        <source>The last plan failed</source>
+        <translation>Kế hoạch gần nhất đã thất bại</translation>
+    </message>
+    <message>
+        <source>The reassignment of %1 is stuck</source>
+        <translation>Việc gán lại %1 đang bị kẹt</translation>
+    </message>
+    <message>
+        <source>goes offline</source>
+        <translation>ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>refuses writes</source>
+        <translation>từ chối ghi</translation>
+    </message>
+    <message>
+        <source>writes stall</source>
+        <translation>ghi bị đứng lại</translation>
+    </message>
+    <message>
+        <source>may refuse writes</source>
+        <translation>có thể từ chối ghi</translation>
+    </message>
+    <message>
+        <source>safe, leader moves</source>
+        <translation>an toàn, đổi leader</translation>
+    </message>
+    <message>
+        <source>safe, one replica fewer</source>
+        <translation>an toàn, bớt một replica</translation>
+    </message>
+    <message>
+        <source>unaffected</source>
+        <translation>không bị ảnh hưởng</translation>
+    </message>
+    <message>
+        <source>Hanging transaction in %1</source>
+        <translation>Giao dịch treo trong %1</translation>
+    </message>
+    <message>
+        <source>no coordinator tracks it, and read_committed consumers are blocked until you abort it</source>
+        <translation>không coordinator nào theo dõi nó, và consumer read_committed bị chặn cho đến khi bạn hủy nó</translation>
+    </message>
+    <message>
+        <source>A listener or configuration change is incomplete</source>
+        <translation>Một thay đổi listener hoặc cấu hình chưa hoàn tất</translation>
+    </message>
+    <message>
+        <source>restart pending: %1</source>
+        <translation>chờ khởi động lại: %1</translation>
+    </message>
+    <message>
+        <source>The machine is overloaded</source>
+        <translation>Máy đang quá tải</translation>
+    </message>
+    <message>
+        <source>nodes waited for the CPU or the disk %1 % of the time, so requests and failure detection are slower. Stop other programs or reduce the load.</source>
+        <translation>các node phải chờ CPU hoặc đĩa %1 % thời gian, nên yêu cầu và việc phát hiện sự cố chậm hơn. Hãy dừng chương trình khác hoặc giảm tải.</translation>
+    </message>
+    <message>
+        <source>Key %1 is disabled</source>
+        <translation>Khóa %1 đã bị vô hiệu</translation>
+    </message>
+    <message>
+        <source>nodes with files encrypted by this key cannot restart</source>
+        <translation>node có tệp mã hóa bằng khóa này không thể khởi động lại</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controllers are online and electing a leader</source>
+        <translation>
+            <numerusform>%1 trên %2 controller trực tuyến và đang bầu leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controllers are online. Leader elections and topic creation need a majority</source>
+        <translation>
+            <numerusform>%1 trên %2 controller trực tuyến. Bầu leader và tạo topic cần đa số</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controllers are online</source>
+        <translation>
+            <numerusform>%1 trên %2 controller trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %2 of %3 replicas in sync</source>
+        <translation>
+            <numerusform>%1 có %2/%3 replica đồng bộ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 have %2 of %3 replicas in sync</source>
+        <translation>
+            <numerusform>%1 có %2/%3 replica đồng bộ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 records</source>
+        <translation>
+            <numerusform>%1 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The keys in this topic are not where the partitioner %1 puts them. Order and compaction apply only within a partition.</source>
+        <translation>Các key trong topic này không nằm ở nơi partitioner %1 đặt chúng. Thứ tự và compaction chỉ áp dụng trong một partition.</translation>
+    </message>
+    <message>
+        <source>They fit the partitioner %1.</source>
+        <translation>Chúng khớp với partitioner %1.</translation>
+    </message>
+    <message>
+        <source>The newest keys in this topic have a schema, and this one has none.</source>
+        <translation>Các key mới nhất trong topic này có schema, còn key này thì không.</translation>
+    </message>
+    <message>
+        <source>The newest keys in this topic have no schema, and this one has one.</source>
+        <translation>Các key mới nhất trong topic này không có schema, còn key này thì có.</translation>
+    </message>
+    <message>
+        <source>The newest values in this topic have a schema, and this one has none.</source>
+        <translation>Các giá trị mới nhất trong topic này có schema, còn giá trị này thì không.</translation>
+    </message>
+    <message>
+        <source>The newest values in this topic are plain JSON objects, and this one is not.</source>
+        <translation>Các giá trị mới nhất trong topic này là đối tượng JSON thuần, còn giá trị này thì không.</translation>
+    </message>
+    <message>
+        <source>Broker %1 has %2, and another has %3. Internal topics are not counted.</source>
+        <translation>Broker %1 có %2, còn một broker khác có %3. Không tính topic nội bộ.</translation>
+    </message>
+    <message>
+        <source>Partitions go offline whenever a broker restarts.</source>
+        <translation>Partition ngoại tuyến mỗi khi một broker khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Only one copy is left while a broker restarts.</source>
+        <translation>Chỉ còn một bản khi một broker khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Writes with acks=all fail whenever a broker restarts.</source>
+        <translation>Ghi với acks=all thất bại mỗi khi một broker khởi động lại.</translation>
+    </message>
+    <message>
+        <source>The partition goes offline with that AZ.</source>
+        <translation>Partition sẽ ngoại tuyến cùng AZ đó.</translation>
+    </message>
+    <message>
+        <source>Writes with acks=all fail without that AZ.</source>
+        <translation>Thao tác ghi với acks=all sẽ thất bại khi mất AZ đó.</translation>
+    </message>
+    <message>
+        <source>Use three AZs. On Amazon MSK, that needs a new cluster.</source>
+        <translation>Hãy dùng ba AZ. Trên Amazon MSK, việc này cần một cluster mới.</translation>
+    </message>
+    <message>
+        <source>Broker %1 has too many partitions for its size</source>
+        <translation>Broker %1 có quá nhiều partition so với kích cỡ</translation>
+    </message>
+    <message>
+        <source>It has %1, including followers, and MSK recommends at most %2. Spread them over more brokers, or use larger ones.</source>
+        <translation>Broker có %1, kể cả follower, còn MSK khuyến nghị tối đa %2. Hãy chia cho nhiều broker hơn hoặc dùng broker lớn hơn.</translation>
+    </message>
+    <message>
+        <source>Replicas are skewed</source>
+        <translation>Replica phân bố lệch</translation>
+    </message>
+    <message>
+        <source>Preferred leaders are skewed</source>
+        <translation>Leader ưu tiên phân bố lệch</translation>
+    </message>
+    <message>
+        <source>Disk usage is skewed</source>
+        <translation>Mức dùng đĩa bị lệch</translation>
+    </message>
+    <message>
+        <source>This production cluster accepts plaintext connections</source>
+        <translation>Cluster production này nhận kết nối không mã hóa</translation>
+    </message>
+    <message>
+        <source>Enable TLS, and use it for this connection.</source>
+        <translation>Hãy bật TLS và dùng cho kết nối này.</translation>
+    </message>
+    <message>
+        <source>min ISR (not read for every topic)</source>
+        <translation>min ISR (chưa đọc được cho mọi topic)</translation>
+    </message>
+    <message>
+        <source>spread over AZs (a rack is unknown)</source>
+        <translation>phân bố theo AZ (chưa biết một rack)</translation>
+    </message>
+    <message>
+        <source>partitions per broker (the broker size is unknown)</source>
+        <translation>số partition mỗi broker (chưa biết kích cỡ broker)</translation>
+    </message>
+    <message>
+        <source>disk space (not reported)</source>
+        <translation>dung lượng đĩa (không được báo cáo)</translation>
+    </message>
+    <message>
+        <source>skew of disk usage (a size is unknown)</source>
+        <translation>độ lệch mức dùng đĩa (chưa biết một kích thước)</translation>
+    </message>
+    <message>
+        <source>skew (a broker is down, or replicas are moving)</source>
+        <translation>độ lệch (một broker ngừng hoạt động hoặc replica đang di chuyển)</translation>
+    </message>
+    <message>
+        <source>The cluster does not report enough to tell.</source>
+        <translation>Cluster không báo đủ thông tin để kết luận.</translation>
+    </message>
+    <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>AZ %1</source>
+        <translation>AZ %1</translation>
+    </message>
+    <message>
+        <source>Without %1, the controllers lose their quorum.</source>
+        <translation>Nếu mất %1, các controller mất quorum.</translation>
+    </message>
+    <message>
+        <source>Producers write faster than this throttle, so the copy would never finish.</source>
+        <translation>Producer ghi nhanh hơn giới hạn này, nên việc sao chép sẽ không bao giờ xong.</translation>
+    </message>
+    <message>
+        <source>A broker does not report its free disk space. Check that the replicas fit.</source>
+        <translation>Có broker không báo dung lượng đĩa còn trống. Hãy kiểm tra xem các replica có vừa không.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The replication factor is %1 in %n topics</source>
+        <translation>
+            <numerusform>Hệ số sao chép là %1 ở %n topic</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Min ISR is not below the replication factor in %n topics</source>
+        <translation>
+            <numerusform>Min ISR không nhỏ hơn hệ số sao chép ở %n topic</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>All replicas of a partition are in one AZ in %n topics</source>
+        <translation>
+            <numerusform>Mọi replica của một partition nằm trong một AZ ở %n topic</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Too many replicas of a partition share an AZ in %n topics</source>
+        <translation>
+            <numerusform>Quá nhiều replica của một partition nằm cùng một AZ trong %n topic</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The brokers are in only %n AZs</source>
+        <translation>
+            <numerusform>Các broker chỉ nằm trong %n AZ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Without %1, writes with acks=all fail in %n partitions.</source>
+        <translation>
+            <numerusform>Nếu mất %1, việc ghi với acks=all thất bại ở %n partition.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is offline, so it cannot be copied. Start its brokers first, or delete the topic.</source>
+        <translation>%1 đang ngoại tuyến nên không thể sao chép. Hãy khởi động các broker của nó trước, hoặc xóa topic.</translation>
+    </message>
+    <message>
+        <source>%1 is already being reassigned. Wait for that, or cancel it.</source>
+        <translation>%1 đang được gán lại. Hãy chờ hoặc hủy việc đó.</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, which is offline. Start it, or plan again without it.</source>
+        <translation>%1 không thể dùng broker %2 đang ngoại tuyến. Hãy khởi động nó, hoặc lập lại kế hoạch không có nó.</translation>
+    </message>
+    <message>
+        <source>%1 has a replica on broker %2, which is offline. Start or drain that broker first.</source>
+        <translation>%1 có replica trên broker %2 đang ngoại tuyến. Hãy khởi động hoặc dọn trống broker đó trước.</translation>
+    </message>
+    <message>
+        <source>%1 fits on broker %2 only after this plan has freed space there. Balance again when it has completed.</source>
+        <translation>%1 chỉ vừa với broker %2 sau khi kế hoạch này giải phóng chỗ ở đó. Hãy cân bằng lại khi kế hoạch hoàn tất.</translation>
+    </message>
+    <message>
+        <source>Broker %1 cannot lead %2, because it is not in sync. Wait until it has caught up.</source>
+        <translation>Broker %1 không thể làm leader của %2 vì chưa đồng bộ. Hãy chờ đến khi nó bắt kịp.</translation>
+    </message>
+    <message>
+        <source>%1 may not fit on broker %2, because its leader has not reported its size. Try again shortly.</source>
+        <translation>%1 có thể không vừa với broker %2 vì leader chưa báo kích thước. Hãy thử lại sau giây lát.</translation>
+    </message>
+    <message>
+        <source>%1 cannot lose replicas while its min.insync.replicas is unknown. Check that you have the DescribeConfigs permission on the topic.</source>
+        <translation>%1 không thể bớt replica khi chưa biết min.insync.replicas. Hãy kiểm tra quyền DescribeConfigs trên topic.</translation>
+    </message>
+    <message>
+        <source>Use or add a broker in the AZ that would lose a replica.</source>
+        <translation>Hãy dùng hoặc thêm một broker trong AZ sẽ mất replica.</translation>
+    </message>
+    <message>
+        <source>Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, stop its brokers and then drain them.</source>
+        <translation>Hãy thêm broker vào AZ của broker %1 hoặc vào AZ mới. Để bỏ AZ đó, hãy dừng rồi dọn trống các broker của nó.</translation>
+    </message>
+    <message>
+        <source>Topic %1 does not exist. Check its name.</source>
+        <translation>Topic %1 không tồn tại. Hãy kiểm tra tên.</translation>
+    </message>
+    <message>
+        <source>Partition %1 does not exist. Check the topic and the number, or make a new plan.</source>
+        <translation>Partition %1 không tồn tại. Hãy kiểm tra topic và số, hoặc lập kế hoạch mới.</translation>
+    </message>
+    <message>
+        <source>Broker %1 is not part of this cluster. Check its ID.</source>
+        <translation>Broker %1 không thuộc cluster này. Hãy kiểm tra ID.</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, which is not part of this cluster. Check its ID.</source>
+        <translation>%1 không thể dùng broker %2 vì nó không thuộc cluster này. Hãy kiểm tra ID.</translation>
+    </message>
+    <message>
+        <source>%1 is listed twice. Keep one of its entries.</source>
+        <translation>%1 được liệt kê hai lần. Hãy giữ lại một mục.</translation>
+    </message>
+    <message>
+        <source>%1 would have two replicas on broker %2. Choose another broker.</source>
+        <translation>%1 sẽ có hai replica trên broker %2. Hãy chọn broker khác.</translation>
+    </message>
+    <message>
+        <source>The replication factor must be at least 1.</source>
+        <translation>Hệ số sao chép phải ít nhất là 1.</translation>
+    </message>
+    <message>
+        <source>%1 would have no replicas. List at least one broker.</source>
+        <translation>%1 sẽ không có replica nào. Hãy liệt kê ít nhất một broker.</translation>
+    </message>
+    <message>
+        <source>%1 has no replica on broker %2. Choose one of its replicas.</source>
+        <translation>%1 không có replica trên broker %2. Hãy chọn một trong các replica của nó.</translation>
+    </message>
+    <message>
+        <source>The plan is stale: the topic of %1 was created again, or this is another cluster. Make a new plan.</source>
+        <translation>Kế hoạch đã cũ: topic của %1 đã được tạo lại, hoặc đây là cluster khác. Hãy lập kế hoạch mới.</translation>
+    </message>
+    <message>
+        <source>The plan is stale: the replicas of %1 have changed since it was made. Make a new plan.</source>
+        <translation>Kế hoạch đã cũ: các replica của %1 đã thay đổi. Hãy lập kế hoạch mới.</translation>
+    </message>
+    <message>
+        <source>The plan is stale: it adds broker %1, which exists already. Make a new plan.</source>
+        <translation>Kế hoạch đã cũ: nó thêm broker %1 vốn đã tồn tại. Hãy lập kế hoạch mới.</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, which this plan drains. Choose another broker.</source>
+        <translation>%1 không thể dùng broker %2 mà kế hoạch này dọn trống. Hãy chọn broker khác.</translation>
+    </message>
+    <message>
+        <source>%1 has too few brokers: it needs %2, and %3 can be used. Add or start a broker, or use a lower replication factor.</source>
+        <translation>%1 thiếu broker: cần %2, chỉ dùng được %3. Hãy thêm hoặc khởi động broker, hoặc giảm replication factor.</translation>
+    </message>
+    <message>
+        <source>%1 would have a replication factor of %2, below its min.insync.replicas of %3. Lower min.insync.replicas first.</source>
+        <translation>%1 sẽ có replication factor %2, thấp hơn min.insync.replicas là %3. Hãy giảm min.insync.replicas trước.</translation>
+    </message>
+    <message>
+        <source>%1 would fill the disk of broker %2 to %3 %, and the limit is %4 %. Add storage or brokers, or delete data first.</source>
+        <translation>%1 sẽ làm đĩa của broker %2 đầy đến %3 %, trong khi giới hạn là %4 %. Hãy thêm dung lượng hoặc broker, hoặc xóa dữ liệu trước.</translation>
+    </message>
+    <message>
+        <source>%1 would drop a healthy replica and keep the one on broker %2, which is offline or out of sync. Drop that one instead.</source>
+        <translation>%1 sẽ bỏ một replica tốt và giữ replica trên broker %2 đang ngoại tuyến hoặc chưa đồng bộ. Hãy bỏ replica đó.</translation>
+    </message>
+    <message>
+        <source>Only a local cluster can add and remove brokers. Make a plan that only moves replicas.</source>
+        <translation>Chỉ cluster cục bộ mới thêm và gỡ được broker. Hãy lập kế hoạch chỉ di chuyển replica.</translation>
+    </message>
+    <message>
+        <source>Broker %1 cannot be removed, because it would still have a replica of %2. Drain it first.</source>
+        <translation>Không thể gỡ broker %1 vì nó vẫn còn replica của %2. Hãy dọn trống nó trước.</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the only broker in AZ %2, and this cluster needs one there. Add another broker there first.</source>
+        <translation>Broker %1 là broker duy nhất trong AZ %2, và cluster này cần một broker ở đó. Hãy thêm broker khác vào đó trước.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 would have %2 of its %n replicas in AZ %3, which worsens its spread over AZs.</source>
+        <translation>
+            <numerusform>%1 sẽ có %2 trong %n replica ở AZ %3, làm phân bố theo AZ kém đi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Kafka Connect is unavailable</source>
+        <translation>Kafka Connect không khả dụng</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failing connectors</source>
+        <translation>
+            <numerusform>%n connector đang lỗi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Streaming SQL is unavailable</source>
+        <translation>Streaming SQL không khả dụng</translation>
+    </message>
+    <message>
+        <source>Failing SQL queries: %1</source>
+        <translation>Truy vấn SQL bị lỗi: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -6613,149 +8387,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Enter a principal and a resource to test access.</source>
         <translation>Nhập principal và tài nguyên để kiểm tra quyền.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::AccessText</name>
-    <message>
-        <source>This machine</source>
-        <translation>Máy này</translation>
-    </message>
-    <message>
-        <source>This machine and its containers</source>
-        <translation>Máy này và các container của nó</translation>
-    </message>
-    <message>
-        <source>The network</source>
-        <translation>Mạng</translation>
-    </message>
-    <message>
-        <source>Blocked by the firewall</source>
-        <translation>Bị tường lửa chặn</translation>
-    </message>
-    <message>
-        <source>Blocked by the security groups</source>
-        <translation>Bị các security group chặn</translation>
-    </message>
-    <message>
-        <source>firewall: %1</source>
-        <translation>tường lửa: %1</translation>
-    </message>
-    <message>
-        <source>security groups: %1</source>
-        <translation>security group: %1</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>Không có</translation>
-    </message>
-    <message>
-        <source>Any unsigned token</source>
-        <translation>Token không có chữ ký bất kỳ</translation>
-    </message>
-    <message>
-        <source>SASL login</source>
-        <translation>Đăng nhập SASL</translation>
-    </message>
-    <message>
-        <source>Password</source>
-        <translation>Mật khẩu</translation>
-    </message>
-    <message>
-        <source>Client certificate</source>
-        <translation>Chứng chỉ client</translation>
-    </message>
-    <message>
-        <source>AWS credentials</source>
-        <translation>Thông tin xác thực AWS</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
-    <message>
-        <source>Owner only</source>
-        <translation>Chỉ chủ sở hữu</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Không rõ</translation>
-    </message>
-    <message>
-        <source>As the ACLs allow</source>
-        <translation>Theo ACL</translation>
-    </message>
-    <message>
-        <source>As the ACLs allow, and resources without ACLs</source>
-        <translation>Theo ACL, và tài nguyên không có ACL</translation>
-    </message>
-    <message>
-        <source>All, including ACLs and passwords</source>
-        <translation>Tất cả, kể cả ACL và mật khẩu</translation>
-    </message>
-    <message>
-        <source>As the IAM policies allow</source>
-        <translation>Theo chính sách IAM</translation>
-    </message>
-    <message>
-        <source>Read and change schemas</source>
-        <translation>Đọc và thay đổi schema</translation>
-    </message>
-    <message>
-        <source>Read metrics</source>
-        <translation>Đọc chỉ số</translation>
-    </message>
-    <message>
-        <source>All, including running code</source>
-        <translation>Tất cả, kể cả chạy mã</translation>
-    </message>
-    <message>
-        <source>Authentication can be bypassed through %1</source>
-        <translation>Có thể bỏ qua xác thực thông qua %1</translation>
-    </message>
-    <message>
-        <source>Disable the listeners without authentication.</source>
-        <translation>Hãy tắt các listener không có xác thực.</translation>
-    </message>
-    <message>
-        <source>OAUTHBEARER accepts unsigned tokens</source>
-        <translation>OAUTHBEARER chấp nhận token không có chữ ký</translation>
-    </message>
-    <message>
-        <source>Any client can log in as any user. Set sasl.oauthbearer.jwks.endpoint.url.</source>
-        <translation>Mọi client đều có thể đăng nhập dưới tên bất kỳ. Hãy đặt sasl.oauthbearer.jwks.endpoint.url.</translation>
-    </message>
-    <message>
-        <source>The brokers advertise addresses that are not their own</source>
-        <translation>Các broker quảng bá địa chỉ không phải của mình</translation>
-    </message>
-    <message>
-        <source>Clients send their records to %1, which may be another cluster. Check the advertised listeners.</source>
-        <translation>Client gửi bản ghi đến %1, nơi có thể là một cluster khác. Hãy kiểm tra các listener được quảng bá.</translation>
-    </message>
-    <message>
-        <source>Access may be wider than in the previous run</source>
-        <translation>Quyền truy cập có thể rộng hơn lần chạy trước</translation>
-    </message>
-    <message>
-        <source>Check these changed settings: %1.</source>
-        <translation>Hãy kiểm tra các thiết lập đã thay đổi: %1.</translation>
-    </message>
-    <message>
-        <source>The security groups block no client</source>
-        <translation>Các security group không chặn client nào</translation>
-    </message>
-    <message>
-        <source>These groups do not exist: %1. Use groups created in EC2.</source>
-        <translation>Các group này không tồn tại: %1. Hãy dùng group được tạo trong EC2.</translation>
-    </message>
-    <message>
-        <source>The settings of the previous run are lost</source>
-        <translation>Thiết lập của lần chạy trước đã mất</translation>
-    </message>
-    <message>
-        <source>Check the listeners, the network rules and the default of ACLs.</source>
-        <translation>Hãy kiểm tra listener, quy tắc mạng và mặc định của ACL.</translation>
     </message>
 </context>
 <context>
@@ -7317,6 +8948,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Enter a name.</source>
         <translation>Hãy nhập tên.</translation>
     </message>
+    <message>
+        <source>The denied request does not show whether this client reads or writes.</source>
+        <translation>Yêu cầu bị từ chối không cho biết client này đọc hay ghi.</translation>
+    </message>
+    <message>
+        <source>Choose a role</source>
+        <translation>Chọn vai trò</translation>
+    </message>
 </context>
 <context>
     <name>ui::AnalysisReport</name>
@@ -7552,209 +9191,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Analyze this topic</source>
         <translation>Phân tích topic này</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ApplicationText</name>
-    <message>
-        <source>Missing topic</source>
-        <translation>Thiếu topic</translation>
-    </message>
-    <message>
-        <source>topic %1 does not exist</source>
-        <translation>topic %1 không tồn tại</translation>
-    </message>
-    <message>
-        <source>The client does not ask for automatic creation. Create the topic, or correct its name.</source>
-        <translation>Client không yêu cầu tạo tự động. Hãy tạo topic hoặc sửa tên.</translation>
-    </message>
-    <message>
-        <source>Automatic creation is off (auto.create.topics.enable). Create the topic, or correct its name.</source>
-        <translation>Tạo tự động đang tắt (auto.create.topics.enable). Hãy tạo topic hoặc sửa tên.</translation>
-    </message>
-    <message>
-        <source>(no client.id)</source>
-        <translation>(không có client.id)</translation>
-    </message>
-    <message>
-        <source>Denied</source>
-        <translation>Bị từ chối</translation>
-    </message>
-    <message>
-        <source>Errors</source>
-        <translation>Lỗi</translation>
-    </message>
-    <message>
-        <source>requests for topic %1 fail with %2</source>
-        <translation>yêu cầu tới topic %1 thất bại với %2</translation>
-    </message>
-    <message>
-        <source>No response</source>
-        <translation>Không phản hồi</translation>
-    </message>
-    <message>
-        <source>its requests go to broker %1, which is unreachable</source>
-        <translation>yêu cầu của nó được gửi tới broker %1, vốn không liên lạc được</translation>
-    </message>
-    <message>
-        <source>its requests go to broker %1, whose AZ %2 is cut off</source>
-        <translation>yêu cầu của nó được gửi tới broker %1, thuộc AZ %2 đang bị cắt rời</translation>
-    </message>
-    <message>
-        <source>It finds the new leaders when its requests time out. To shorten that, lower socket.timeout.ms in librdkafka, or request.timeout.ms in Java.</source>
-        <translation>Nó sẽ tìm thấy leader mới khi các yêu cầu hết thời gian chờ. Để rút ngắn, hãy giảm socket.timeout.ms trong librdkafka, hoặc request.timeout.ms trong Java.</translation>
-    </message>
-    <message>
-        <source>topic %1 does not respond, because AZ %2 is cut off</source>
-        <translation>topic %1 không phản hồi, vì AZ %2 bị cắt rời</translation>
-    </message>
-    <message>
-        <source>topic %1 does not respond, because broker %2 is unreachable</source>
-        <translation>topic %1 không phản hồi, vì không liên lạc được với broker %2</translation>
-    </message>
-    <message>
-        <source>topic %1 does not respond</source>
-        <translation>topic %1 không phản hồi</translation>
-    </message>
-    <message>
-        <source>Requests to %1 time out until their brokers return or other replicas take over.</source>
-        <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc replica khác tiếp quản.</translation>
-    </message>
-    <message>
-        <source>Stalled</source>
-        <translation>Bị kẹt</translation>
-    </message>
-    <message numerus="yes">
-        <source>group %1 has stopped, %2 record(s) behind</source>
-        <translation>
-            <numerusform>group %1 đã dừng, còn trễ %2 bản ghi</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It commits nothing. Check whether the consumer is paused or blocked.</source>
-        <translation>Nó không commit gì. Hãy kiểm tra consumer có bị tạm dừng hoặc bị chặn không.</translation>
-    </message>
-    <message>
-        <source>Lagging</source>
-        <translation>Đang trễ</translation>
-    </message>
-    <message numerus="yes">
-        <source>the lag of group %1 is %2 record(s) and growing</source>
-        <translation>
-            <numerusform>độ trễ của group %1 là %2 bản ghi và đang tăng</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Add consumers, up to one per partition, or process records faster.</source>
-        <translation>Hãy thêm consumer, tối đa một cho mỗi partition, hoặc xử lý bản ghi nhanh hơn.</translation>
-    </message>
-    <message>
-        <source>Retrying</source>
-        <translation>Đang thử lại</translation>
-    </message>
-    <message>
-        <source>its requests keep reaching brokers that are not the leader</source>
-        <translation>yêu cầu của nó liên tục đến các broker không phải leader</translation>
-    </message>
-    <message>
-        <source>Look for repeated leader changes in the Timeline.</source>
-        <translation>Hãy tìm các lần đổi leader lặp lại trong Dòng thời gian.</translation>
-    </message>
-    <message>
-        <source>Throttled</source>
-        <translation>Bị hãm</translation>
-    </message>
-    <message>
-        <source>a quota delays its requests by %1</source>
-        <translation>quota làm yêu cầu của nó chậm %1</translation>
-    </message>
-    <message>
-        <source>Raise the quota, or lower the client&apos;s rate.</source>
-        <translation>Hãy tăng quota, hoặc giảm tốc độ của client.</translation>
-    </message>
-    <message>
-        <source>Healthy</source>
-        <translation>Khỏe mạnh</translation>
-    </message>
-    <message>
-        <source>Disconnected</source>
-        <translation>Đã ngắt kết nối</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation>%1 tại %2</translation>
-    </message>
-    <message>
-        <source>Client %1 has exited: %2</source>
-        <translation>Client %1 đã thoát: %2</translation>
-    </message>
-    <message>
-        <source>Client %1 is failing: %2</source>
-        <translation>Client %1 đang lỗi: %2</translation>
-    </message>
-    <message>
-        <source>Client %1 is degraded: %2</source>
-        <translation>Client %1 bị suy giảm: %2</translation>
-    </message>
-    <message>
-        <source>More unhealthy clients: %1</source>
-        <translation>Client không ổn khác: %1</translation>
-    </message>
-    <message>
-        <source>Create topic…</source>
-        <translation>Tạo topic…</translation>
-    </message>
-    <message>
-        <source>Show client</source>
-        <translation>Xem client</translation>
-    </message>
-    <message>
-        <source>Show denied requests</source>
-        <translation>Hiện yêu cầu bị từ chối</translation>
-    </message>
-    <message>
-        <source>Show group</source>
-        <translation>Xem group</translation>
-    </message>
-    <message>
-        <source>Show groups</source>
-        <translation>Xem các group</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n group(s) without members, more than a day behind</source>
-        <translation>
-            <numerusform>%n group không có thành viên, chậm hơn một ngày</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 · Delete the groups that are no longer used.</source>
-        <translation>%1 · Hãy xóa các group không còn dùng.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n group(s) stalled</source>
-        <translation>
-            <numerusform>%n group bị đình trệ</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Group %1 has stalled, with a lag of %2</source>
-        <translation>Group %1 bị đình trệ, với độ trễ %2</translation>
-    </message>
-    <message>
-        <source>It has no members, and records keep arriving. Start its consumer, or delete the group.</source>
-        <translation>Group không có thành viên và bản ghi vẫn tiếp tục đến. Hãy chạy consumer hoặc xóa group.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 và %2 mục khác</translation>
-    </message>
-    <message>
-        <source>Group %1 has stalled in %2, with a lag of %3</source>
-        <translation>Group %1 bị đình trệ ở %2, với độ trễ %3</translation>
-    </message>
-    <message>
-        <source>It commits in its other partitions. Check whether the consumer fails on the next record.</source>
-        <translation>Group vẫn commit ở các partition khác. Hãy kiểm tra xem consumer có gặp lỗi ở bản ghi kế tiếp không.</translation>
     </message>
 </context>
 <context>
@@ -9817,6 +11253,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>(nodes only)</source>
         <translation>(chỉ node)</translation>
     </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
 </context>
 <context>
     <name>ui::CodeEdit</name>
@@ -10675,168 +12115,6 @@ Bảng cho biết những việc còn lại.</translation>
         <source>%1 is a production cluster. Type “%2” to confirm:</source>
         <translation>%1 là cluster production. Hãy gõ “%2” để xác nhận:</translation>
     </message>
-    <message numerus="yes">
-        <source>This creates %Ln internal topic(s). Kafka or a service may then keep its state there, with these settings.</source>
-        <translation>
-            <numerusform>Thao tác này tạo %Ln topic nội bộ. Kafka hoặc một dịch vụ có thể lưu trạng thái ở đó với các thiết lập này.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes %Ln topic(s) with all records.</source>
-        <translation>
-            <numerusform>Thao tác này xóa %Ln topic cùng mọi bản ghi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes records of %Ln partition(s).</source>
-        <translation>
-            <numerusform>Thao tác này xóa bản ghi của %Ln partition.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This grows the topic to %Ln partition(s). Keys move to other partitions, and it cannot be undone.</source>
-        <translation>
-            <numerusform>Thao tác này tăng topic lên %Ln partition. Các khóa chuyển sang partition khác, và không thể hoàn tác.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This reassigns %Ln partition(s). Replicas that are not in the new assignment are deleted.</source>
-        <translation>
-            <numerusform>Thao tác này gán lại %Ln partition. Các replica không có trong phép gán mới sẽ bị xóa.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This runs an unclean election in every offline partition, which can lose records.</source>
-        <translation>Thao tác này bầu leader không sạch cho mọi partition ngoại tuyến, có thể làm mất bản ghi.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This runs an unclean election in %Ln partition(s), which can lose records.</source>
-        <translation>
-            <numerusform>Thao tác này bầu leader không sạch cho %Ln partition, có thể làm mất bản ghi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes %Ln config(s), which can delete records or make clients fail.</source>
-        <translation>
-            <numerusform>Thao tác này đổi %Ln cấu hình, có thể xóa bản ghi hoặc làm client gặp lỗi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes %Ln group(s) with all committed offsets.</source>
-        <translation>
-            <numerusform>Thao tác này xóa %Ln group cùng mọi offset đã commit.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This replaces %Ln committed offset(s), so the group can skip or repeat records.</source>
-        <translation>
-            <numerusform>Thao tác này thay %Ln offset đã commit, nên group có thể bỏ qua hoặc đọc lại bản ghi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This joins %Ln group(s) and commits offsets, so the other members miss those records.</source>
-        <translation>
-            <numerusform>Thao tác này tham gia %Ln group và commit offset, nên các thành viên khác sẽ bỏ lỡ những bản ghi đó.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This writes all records of the input, which can replace or delete the values of existing keys.</source>
-        <translation>Thao tác này ghi mọi bản ghi của đầu vào, có thể thay hoặc xóa giá trị của các khóa hiện có.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This writes %Ln record(s), which can replace or delete the values of existing keys.</source>
-        <translation>
-            <numerusform>Thao tác này ghi %Ln bản ghi, có thể thay hoặc xóa giá trị của các khóa hiện có.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This starts %Ln load generator(s). Consumers of the topic receive the generated records.</source>
-        <translation>
-            <numerusform>Thao tác này khởi động %Ln bộ tạo tải. Các consumer của topic sẽ nhận bản ghi được tạo ra.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This aborts %Ln transaction(s), whose records are discarded.</source>
-        <translation>
-            <numerusform>Thao tác này hủy %Ln giao dịch và loại bỏ các bản ghi của chúng.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This adds %Ln ACL(s). A DENY, or the first ACL of a resource, can lock clients out.</source>
-        <translation>
-            <numerusform>Thao tác này thêm %Ln ACL. Một ACL DENY, hoặc ACL đầu tiên của tài nguyên, có thể chặn client truy cập.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This removes %Ln ACL(s), which can lock clients out or admit others.</source>
-        <translation>
-            <numerusform>Thao tác này xóa %Ln ACL, có thể chặn client hoặc cho phép client khác truy cập.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes %Ln quota(s), which can stall clients or overload the brokers.</source>
-        <translation>
-            <numerusform>Thao tác này đổi %Ln hạn mức, có thể làm client đình trệ hoặc broker quá tải.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes the credentials of %Ln user(s). Any earlier password stops working.</source>
-        <translation>
-            <numerusform>Thao tác này đổi thông tin xác thực của %Ln người dùng. Mật khẩu cũ sẽ hết hiệu lực.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes %Ln user(s), whose clients can no longer log in.</source>
-        <translation>
-            <numerusform>Thao tác này xóa %Ln người dùng, nên client của họ không thể đăng nhập nữa.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes schemas of %Ln subject(s). Records that use them can become unreadable.</source>
-        <translation>
-            <numerusform>Thao tác này xóa schema của %Ln subject. Các bản ghi dùng chúng có thể không đọc được nữa.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes %Ln registry setting(s), which can block producers or admit incompatible schemas.</source>
-        <translation>
-            <numerusform>Thao tác này đổi %Ln thiết lập registry, có thể chặn producer hoặc chấp nhận schema không tương thích.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This changes or deletes %Ln connector(s), so records can be skipped or repeated.</source>
-        <translation>
-            <numerusform>Thao tác này đổi hoặc xóa %Ln connector, nên bản ghi có thể bị bỏ qua hoặc lặp lại.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This runs %Ln SQL statement(s) that cannot be undone.</source>
-        <translation>
-            <numerusform>Thao tác này chạy %Ln câu lệnh SQL không thể hoàn tác.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This applies %Ln change(s) that can delete data or lock clients out.</source>
-        <translation>
-            <numerusform>Thao tác này áp dụng %Ln thay đổi có thể xóa dữ liệu hoặc chặn client truy cập.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This copies %Ln subject(s) into the schema registry.</source>
-        <translation>
-            <numerusform>Thao tác này sao chép %Ln subject vào schema registry.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This copies %Ln topic(s) into the cluster, with any selected offsets, ACLs and schemas.</source>
-        <translation>
-            <numerusform>Thao tác này sao chép %Ln topic vào cluster, cùng các offset, ACL và schema đã chọn.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This can delete data or lock clients out.</source>
-        <translation>Thao tác này có thể xóa dữ liệu hoặc chặn client truy cập.</translation>
-    </message>
     <message>
         <source>Change the production cluster %1?</source>
         <translation>Thay đổi cluster production %1?</translation>
@@ -10844,16 +12122,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Confirm</source>
         <translation>Xác nhận</translation>
-    </message>
-    <message>
-        <source>This continues the plan. Replicas that are not in its new assignments are deleted.</source>
-        <translation>Thao tác này tiếp tục kế hoạch. Các replica không thuộc cách gán mới sẽ bị xóa.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This deletes the committed offsets in %Ln topic(s), so the group can skip or repeat records.</source>
-        <translation>
-            <numerusform>Thao tác này xóa các offset đã commit trong %Ln topic, nên group có thể bỏ sót hoặc đọc lại bản ghi.</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -11599,16 +12867,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page.</source>
         <translation>Chạy một worker trên cổng 8083. Cần Java 17 trở lên và tải về ở trang Connector.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n failing connector(s)</source>
-        <translation>
-            <numerusform>%n connector đang lỗi</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Kafka Connect is unavailable</source>
-        <translation>Kafka Connect không khả dụng</translation>
     </message>
     <message>
         <source>Connectors</source>
@@ -15739,14 +16997,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>chậm %1 bản ghi</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, stalled</source>
-        <translation>%1, bị kẹt</translation>
-    </message>
-    <message>
-        <source>Records are waiting, but the group does not commit them. See Problems.</source>
-        <translation>Có bản ghi đang chờ, nhưng group không commit chúng. Xem Vấn đề.</translation>
     </message>
 </context>
 <context>
@@ -20313,44 +21563,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mọi replica đều đồng bộ.</translation>
     </message>
     <message>
-        <source>killed</source>
-        <translation>bị giết</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>đã dừng</translation>
-    </message>
-    <message>
-        <source>frozen</source>
-        <translation>đóng băng</translation>
-    </message>
-    <message>
-        <source>without power</source>
-        <translation>mất điện</translation>
-    </message>
-    <message>
-        <source>on a full disk</source>
-        <translation>trên đĩa đầy</translation>
-    </message>
-    <message>
-        <source>fenced</source>
-        <translation>bị cách ly</translation>
-    </message>
-    <message>
-        <source>catching up</source>
-        <translation>đang đuổi theo</translation>
-    </message>
-    <message>
         <source>its leader, broker %1, is %2</source>
         <translation>leader của nó, broker %1, %2</translation>
-    </message>
-    <message>
-        <source>down for maintenance</source>
-        <translation>ngừng để bảo trì</translation>
-    </message>
-    <message>
-        <source>cut off from its leader</source>
-        <translation>bị cắt khỏi leader</translation>
     </message>
     <message>
         <source>writes stalled</source>
@@ -20389,10 +21603,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Partition không có leader truy cập được nên không thể ghi hay đọc.</translation>
     </message>
     <message>
-        <source>isolated with its AZ</source>
-        <translation>bị cô lập cùng AZ</translation>
-    </message>
-    <message>
         <source>volume full</source>
         <translation>ổ đĩa đầy</translation>
     </message>
@@ -20405,32 +21615,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Ghi bị từ chối: một replica đồng bộ nằm trên ổ đĩa đã đầy. Vẫn đọc được.</translation>
     </message>
     <message>
-        <source>on a lost volume</source>
-        <translation>trên ổ đĩa đã mất</translation>
-    </message>
-    <message>
         <source>min ISR unknown</source>
         <translation>chưa rõ ISR tối thiểu</translation>
     </message>
     <message>
         <source>Writes may be refused: some replicas are out of sync, and min.insync.replicas has not been read.</source>
         <translation>Việc ghi có thể bị từ chối: một số replica không đồng bộ, và chưa đọc được min.insync.replicas.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 internal partition(s)</source>
-        <translation>
-            <numerusform>%1 partition nội bộ</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 partition(s)</source>
-        <translation>
-            <numerusform>%1 partition</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 + %2 internal</source>
-        <translation>%1 + %2 nội bộ</translation>
     </message>
 </context>
 <context>
@@ -21701,124 +22891,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đang gỡ broker</translation>
     </message>
     <message>
-        <source>Topic %1 does not exist.</source>
-        <translation>Topic %1 không tồn tại.</translation>
-    </message>
-    <message>
-        <source>Partition %1 does not exist.</source>
-        <translation>Partition %1 không tồn tại.</translation>
-    </message>
-    <message>
-        <source>Broker %1 does not exist.</source>
-        <translation>Broker %1 không tồn tại.</translation>
-    </message>
-    <message>
-        <source>%1 cannot use broker %2, which does not exist.</source>
-        <translation>%1 không dùng được broker %2 vì broker này không tồn tại.</translation>
-    </message>
-    <message>
-        <source>The plan lists %1 twice. Remove one of the entries.</source>
-        <translation>Kế hoạch liệt kê %1 hai lần. Hãy bỏ một mục.</translation>
-    </message>
-    <message>
-        <source>%1 already has a replica on broker %2.</source>
-        <translation>%1 đã có replica trên broker %2.</translation>
-    </message>
-    <message>
-        <source>The replication factor must be at least 1.</source>
-        <translation>Hệ số sao chép phải ít nhất là 1.</translation>
-    </message>
-    <message>
-        <source>%1 needs at least one replica.</source>
-        <translation>%1 cần ít nhất một replica.</translation>
-    </message>
-    <message>
-        <source>%1 has no replica on broker %2.</source>
-        <translation>%1 không có replica trên broker %2.</translation>
-    </message>
-    <message>
-        <source>The plan is stale: the topic of %1 was re-created. Make a new plan.</source>
-        <translation>Kế hoạch đã cũ: topic của %1 đã được tạo lại. Hãy lập kế hoạch mới.</translation>
-    </message>
-    <message>
-        <source>The plan is stale: %1 has other replicas now. Make a new plan.</source>
-        <translation>Kế hoạch đã cũ: %1 hiện có các replica khác. Hãy lập kế hoạch mới.</translation>
-    </message>
-    <message>
-        <source>The plan is stale: broker %1 already exists. Make a new plan.</source>
-        <translation>Kế hoạch đã cũ: broker %1 đã tồn tại. Hãy lập kế hoạch mới.</translation>
-    </message>
-    <message>
-        <source>%1 has no leader to copy from. Start one of its brokers first.</source>
-        <translation>%1 không có leader để chép dữ liệu. Hãy khởi động một broker của nó trước.</translation>
-    </message>
-    <message>
-        <source>%1 is already moving. Wait for that move, or cancel it.</source>
-        <translation>%1 đang được chuyển. Hãy chờ hoặc hủy lượt chuyển đó.</translation>
-    </message>
-    <message>
-        <source>%1 cannot use broker %2, which is offline.</source>
-        <translation>%1 không dùng được broker %2 vì broker này đang ngoại tuyến.</translation>
-    </message>
-    <message>
-        <source>%1 has a replica on the offline broker %2. Start or drain that broker.</source>
-        <translation>%1 có replica trên broker %2 đang ngoại tuyến. Hãy khởi động hoặc dọn trống broker đó.</translation>
-    </message>
-    <message>
-        <source>Broker %1 cannot lead %2 until its replica is in sync.</source>
-        <translation>Broker %1 chưa thể làm leader của %2 khi replica của nó chưa đồng bộ.</translation>
-    </message>
-    <message>
-        <source>The size of %1 has not been read, so it may not fit on broker %2.</source>
-        <translation>Chưa đọc được kích thước của %1, nên nó có thể không vừa broker %2.</translation>
-    </message>
-    <message>
-        <source>%1 cannot lose a replica until its min.insync.replicas has been read.</source>
-        <translation>%1 chưa thể bớt replica khi chưa đọc được min.insync.replicas của nó.</translation>
-    </message>
-    <message>
-        <source>%1 cannot use broker %2, which the plan drains.</source>
-        <translation>%1 không dùng được broker %2 vì kế hoạch dọn trống broker này.</translation>
-    </message>
-    <message>
-        <source>Too few brokers for %1: it needs %2, and %3 can be used. Add a broker first.</source>
-        <translation>Không đủ broker cho %1: cần %2, nhưng chỉ dùng được %3. Hãy thêm broker trước.</translation>
-    </message>
-    <message>
-        <source>%1 would have a replication factor of %2. Lower its min.insync.replicas of %3 first.</source>
-        <translation>%1 sẽ có hệ số sao chép %2. Hãy giảm min.insync.replicas (hiện là %3) trước.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 would have %2 of its %n replica(s) in AZ %3. It needs a broker in another AZ.</source>
-        <translation>
-            <numerusform>%1 sẽ có %2 trong %n replica ở AZ %3. Nó cần một broker ở AZ khác.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 would fill broker %2 to %3 %, and the limit is %4 %. Grow its storage first.</source>
-        <translation>%1 sẽ làm broker %2 đầy %3 %, mà giới hạn là %4 %. Hãy tăng dung lượng trước.</translation>
-    </message>
-    <message>
-        <source>%1 would lose a healthy replica. Move the failing one on broker %2 first.</source>
-        <translation>%1 sẽ mất một replica tốt. Hãy chuyển replica lỗi trên broker %2 trước.</translation>
-    </message>
-    <message>
-        <source>Only a local cluster can add and remove brokers.</source>
-        <translation>Chỉ cluster cục bộ mới thêm và gỡ được broker.</translation>
-    </message>
-    <message>
-        <source>Broker %1 cannot be removed while it has a replica of %2.</source>
-        <translation>Không gỡ được broker %1 khi nó còn replica của %2.</translation>
-    </message>
-    <message>
-        <source>Broker %1 is the last one in AZ %2. Add a broker there first.</source>
-        <translation>Broker %1 là broker cuối cùng ở AZ %2. Hãy thêm một broker vào đó trước.</translation>
-    </message>
-    <message>
-        <source>The cluster cannot have this layout: %1</source>
-        <translation>Cluster không thể có bố cục này: %1</translation>
-    </message>
-    <message>
         <source>Broker %1</source>
         <translation>Broker %1</translation>
     </message>
@@ -21878,40 +22950,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The cluster has changed, so the moves were planned again.</source>
         <translation>Cluster đã thay đổi, nên các lượt chuyển đã được tính lại.</translation>
     </message>
-    <message>
-        <source>Producers write faster than this throttle, so the copy would never finish.</source>
-        <translation>Producer ghi nhanh hơn giới hạn này, nên việc sao chép sẽ không bao giờ xong.</translation>
-    </message>
-    <message>
-        <source>A broker does not report its free disk space. Check that the replicas fit.</source>
-        <translation>Có broker không báo dung lượng đĩa còn trống. Hãy kiểm tra xem các replica có vừa không.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln partition(s) left out. %1</source>
         <translation>
             <numerusform>%Ln partition bị bỏ qua. %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The cluster does not report enough to tell.</source>
-        <translation>Cluster không báo đủ thông tin để kết luận.</translation>
-    </message>
-    <message>
-        <source>broker %1</source>
-        <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>AZ %1</source>
-        <translation>AZ %1</translation>
-    </message>
-    <message>
-        <source>Without %1, the controllers lose their quorum.</source>
-        <translation>Nếu mất %1, các controller mất quorum.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Without %1, writes with acks=all fail in %Ln partition(s).</source>
-        <translation>
-            <numerusform>Nếu mất %1, việc ghi với acks=all thất bại ở %Ln partition.</numerusform>
         </translation>
     </message>
     <message>
@@ -21983,14 +23025,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>Gỡ broker %1.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 fits on broker %2 only after this plan has freed space there. Balance again then.</source>
-        <translation>%1 chỉ vừa với broker %2 sau khi kế hoạch này giải phóng dung lượng ở đó. Khi đó hãy cân bằng lần nữa.</translation>
-    </message>
-    <message>
-        <source>%1 would lose the AZ of broker %2. Add a broker there first. To give up that AZ, stop its brokers and then drain them.</source>
-        <translation>%1 sẽ mất AZ của broker %2. Hãy thêm broker ở đó trước. Để bỏ AZ đó, hãy dừng các broker của nó rồi dọn trống chúng.</translation>
     </message>
 </context>
 <context>
@@ -22412,82 +23446,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::Practices</name>
     <message>
-        <source>Broker %1 has %2, and another has %3. Internal topics are not counted.</source>
-        <translation>Broker %1 có %2, còn một broker khác có %3. Không tính topic nội bộ.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The replication factor is %1 in %n topic(s)</source>
-        <translation>
-            <numerusform>Hệ số sao chép là %1 ở %n topic</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Partitions go offline whenever a broker restarts.</source>
-        <translation>Partition ngoại tuyến mỗi khi một broker khởi động lại.</translation>
-    </message>
-    <message>
-        <source>Only one copy is left while a broker restarts.</source>
-        <translation>Chỉ còn một bản khi một broker khởi động lại.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Min ISR is not below the replication factor in %n topic(s)</source>
-        <translation>
-            <numerusform>Min ISR không nhỏ hơn hệ số sao chép ở %n topic</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Writes with acks=all fail whenever a broker restarts.</source>
-        <translation>Ghi với acks=all thất bại mỗi khi một broker khởi động lại.</translation>
-    </message>
-    <message numerus="yes">
-        <source>All replicas of a partition are in one AZ in %n topic(s)</source>
-        <translation>
-            <numerusform>Mọi replica của một partition nằm trong một AZ ở %n topic</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The partition goes offline with that AZ.</source>
-        <translation>Partition sẽ ngoại tuyến cùng AZ đó.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The brokers are in only %n AZ(s)</source>
-        <translation>
-            <numerusform>Các broker chỉ nằm trong %n AZ</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Use three AZs. On Amazon MSK, that needs a new cluster.</source>
-        <translation>Hãy dùng ba AZ. Trên Amazon MSK, việc này cần một cluster mới.</translation>
-    </message>
-    <message>
-        <source>Broker %1 has too many partitions for its size</source>
-        <translation>Broker %1 có quá nhiều partition so với kích cỡ</translation>
-    </message>
-    <message>
-        <source>It has %1, including followers, and MSK recommends at most %2. Spread them over more brokers, or use larger ones.</source>
-        <translation>Broker có %1, kể cả follower, còn MSK khuyến nghị tối đa %2. Hãy chia cho nhiều broker hơn hoặc dùng broker lớn hơn.</translation>
-    </message>
-    <message>
-        <source>Replicas are skewed</source>
-        <translation>Replica phân bố lệch</translation>
-    </message>
-    <message>
-        <source>Preferred leaders are skewed</source>
-        <translation>Leader ưu tiên phân bố lệch</translation>
-    </message>
-    <message>
-        <source>Disk usage is skewed</source>
-        <translation>Mức dùng đĩa bị lệch</translation>
-    </message>
-    <message>
-        <source>This production cluster accepts plaintext connections</source>
-        <translation>Cluster production này nhận kết nối không mã hóa</translation>
-    </message>
-    <message>
-        <source>Enable TLS, and use it for this connection.</source>
-        <translation>Hãy bật TLS và dùng cho kết nối này.</translation>
-    </message>
-    <message>
         <source>Plan replication factor %1</source>
         <translation>Lập kế hoạch hệ số sao chép %1</translation>
     </message>
@@ -22510,42 +23468,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Sửa kết nối…</translation>
     </message>
     <message>
-        <source>min ISR (not read for every topic)</source>
-        <translation>min ISR (chưa đọc được cho mọi topic)</translation>
-    </message>
-    <message>
-        <source>spread over AZs (a rack is unknown)</source>
-        <translation>phân bố theo AZ (chưa biết một rack)</translation>
-    </message>
-    <message>
-        <source>partitions per broker (the broker size is unknown)</source>
-        <translation>số partition mỗi broker (chưa biết kích cỡ broker)</translation>
-    </message>
-    <message>
-        <source>disk space (not reported)</source>
-        <translation>dung lượng đĩa (không được báo cáo)</translation>
-    </message>
-    <message>
-        <source>skew of disk usage (a size is unknown)</source>
-        <translation>độ lệch mức dùng đĩa (chưa biết một kích thước)</translation>
-    </message>
-    <message>
-        <source>skew (a broker is down, or replicas are moving)</source>
-        <translation>độ lệch (một broker ngừng hoạt động hoặc replica đang di chuyển)</translation>
-    </message>
-    <message>
         <source>Best practices not checked: %1</source>
         <translation>Khuyến nghị chưa kiểm tra: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Too many replicas of a partition share an AZ in %n topic(s)</source>
-        <translation>
-            <numerusform>Quá nhiều replica của một partition nằm cùng một AZ trong %n topic</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Writes with acks=all fail without that AZ.</source>
-        <translation>Thao tác ghi với acks=all sẽ thất bại khi mất AZ đó.</translation>
     </message>
 </context>
 <context>
@@ -22679,84 +23603,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Xem các partition</translation>
     </message>
     <message>
-        <source>%1 was killed</source>
-        <translation>%1 đã bị giết</translation>
-    </message>
-    <message>
-        <source>%1 was stopped</source>
-        <translation>%1 đã bị dừng</translation>
-    </message>
-    <message>
-        <source>%1 is frozen</source>
-        <translation>%1 bị đóng băng</translation>
-    </message>
-    <message>
-        <source>%1 lost power</source>
-        <translation>%1 mất điện</translation>
-    </message>
-    <message>
-        <source>%1 is fenced</source>
-        <translation>%1 bị cách ly</translation>
-    </message>
-    <message>
-        <source>%1 is offline</source>
-        <translation>%1 ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>AZ %1 is cut off</source>
-        <translation>AZ %1 bị cắt rời</translation>
-    </message>
-    <message>
-        <source>The disk of %1 is full</source>
-        <translation>Đĩa của %1 đã đầy</translation>
-    </message>
-    <message>
-        <source>The disk of %1 is slow</source>
-        <translation>Đĩa của %1 chậm</translation>
-    </message>
-    <message>
-        <source>No controller is active</source>
-        <translation>Không có controller nào hoạt động</translation>
-    </message>
-    <message>
-        <source>%1 are offline</source>
-        <translation>%1 ngoại tuyến</translation>
-    </message>
-    <message>
         <source>%1 refuses writes</source>
         <translation>%1 từ chối ghi</translation>
     </message>
     <message>
         <source>%1 refuse writes</source>
         <translation>%1 từ chối ghi</translation>
-    </message>
-    <message>
-        <source>min.insync.replicas is %1, %2 in sync</source>
-        <translation>min.insync.replicas là %1, %2 đồng bộ</translation>
-    </message>
-    <message>
-        <source>fewer replicas are in sync than min.insync.replicas</source>
-        <translation>số replica đồng bộ ít hơn min.insync.replicas</translation>
-    </message>
-    <message>
-        <source>writes still accepted: min.insync.replicas is %1</source>
-        <translation>vẫn nhận ghi: min.insync.replicas là %1</translation>
-    </message>
-    <message>
-        <source>writes still accepted</source>
-        <translation>vẫn nhận ghi</translation>
-    </message>
-    <message>
-        <source>%1 is at min ISR</source>
-        <translation>%1 ở mức ISR tối thiểu</translation>
-    </message>
-    <message>
-        <source>%1 are at min ISR</source>
-        <translation>%1 ở mức ISR tối thiểu</translation>
-    </message>
-    <message>
-        <source>broker %1 %2</source>
-        <translation>broker %1 %2</translation>
     </message>
     <message>
         <source> (%1 already)</source>
@@ -22775,64 +23627,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Quorum siêu dữ liệu còn đủ: %1</translation>
     </message>
     <message>
-        <source>goes offline</source>
-        <translation>ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>refuses writes</source>
-        <translation>từ chối ghi</translation>
-    </message>
-    <message>
-        <source>writes stall</source>
-        <translation>ghi bị đứng lại</translation>
-    </message>
-    <message>
-        <source>safe, leader moves</source>
-        <translation>an toàn, đổi leader</translation>
-    </message>
-    <message>
-        <source>safe, one replica fewer</source>
-        <translation>an toàn, bớt một replica</translation>
-    </message>
-    <message>
         <source>broker %1 leads; %2 in sync, %3 needed</source>
         <translation>broker %1 làm leader; %2 đồng bộ, cần %3</translation>
-    </message>
-    <message>
-        <source>%1 is down for maintenance</source>
-        <translation>%1 ngừng để bảo trì</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <translation>%1 nữa</translation>
-    </message>
-    <message>
-        <source>in %1</source>
-        <translation>ở %1</translation>
     </message>
     <message>
         <source>Dismiss</source>
         <translation>Bỏ qua</translation>
     </message>
     <message>
-        <source>Key %1 is disabled</source>
-        <translation>Khóa %1 đã bị vô hiệu</translation>
-    </message>
-    <message>
         <source>Show keys</source>
         <translation>Xem các khóa</translation>
-    </message>
-    <message>
-        <source>The certificate of broker %1</source>
-        <translation>Chứng chỉ của broker %1</translation>
-    </message>
-    <message>
-        <source>%1 has expired</source>
-        <translation>%1 đã hết hạn</translation>
-    </message>
-    <message>
-        <source>%1 expires soon</source>
-        <translation>%1 sắp hết hạn</translation>
     </message>
     <message>
         <source>Show certificates</source>
@@ -22843,160 +23647,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Xem giao dịch</translation>
     </message>
     <message>
-        <source>The machine is overloaded</source>
-        <translation>Máy đang quá tải</translation>
-    </message>
-    <message>
-        <source>nodes waited for the CPU or the disk %1 % of the time, so requests and failure detection are slower. Stop other programs or reduce the load.</source>
-        <translation>các node phải chờ CPU hoặc đĩa %1 % thời gian, nên yêu cầu và việc phát hiện sự cố chậm hơn. Hãy dừng chương trình khác hoặc giảm tải.</translation>
-    </message>
-    <message>
-        <source>unreachable from other AZs and from clients</source>
-        <translation>không truy cập được từ các AZ khác và từ client</translation>
-    </message>
-    <message>
-        <source>injected %1</source>
-        <translation>được gây ra %1</translation>
-    </message>
-    <message>
-        <source>it rejects new records</source>
-        <translation>nó từ chối bản ghi mới</translation>
-    </message>
-    <message>
-        <source>The disk of %1 is nearly full or over capacity</source>
-        <translation>Đĩa của %1 gần đầy hoặc vượt dung lượng</translation>
-    </message>
-    <message>
-        <source>increase storage or reduce retention; unlike MSK, the broker keeps accepting records</source>
-        <translation>hãy tăng dung lượng hoặc giảm thời gian lưu giữ; khác với MSK, broker vẫn nhận bản ghi</translation>
-    </message>
-    <message>
-        <source>its disk is too slow</source>
-        <translation>đĩa của nó quá chậm</translation>
-    </message>
-    <message>
-        <source>its metadata log has failed; see the Timeline for the cause</source>
-        <translation>log metadata của nó bị lỗi; xem nguyên nhân ở Dòng thời gian</translation>
-    </message>
-    <message>
-        <source>it cannot write, or its heartbeats do not reach the controller</source>
-        <translation>nó không ghi được, hoặc heartbeat không đến được controller</translation>
-    </message>
-    <message>
-        <source>injected</source>
-        <translation>do bạn gây ra</translation>
-    </message>
-    <message>
-        <source>Losing one more controller would break the quorum</source>
-        <translation>Mất thêm một controller sẽ mất quorum</translation>
-    </message>
-    <message>
-        <source>cannot be written or read</source>
-        <translation>không thể ghi hay đọc</translation>
-    </message>
-    <message>
-        <source>%1 has stalled writes</source>
-        <translation>%1 bị nghẽn ghi</translation>
-    </message>
-    <message>
-        <source>%1 have stalled writes</source>
-        <translation>%1 bị nghẽn ghi</translation>
-    </message>
-    <message>
-        <source>acks=all waits for every replica in the ISR, and one has stopped fetching</source>
-        <translation>acks=all chờ mọi replica trong ISR, và một replica đã ngừng fetch</translation>
-    </message>
-    <message>
-        <source>%1 are under-replicated</source>
-        <translation>%1 thiếu replica</translation>
-    </message>
-    <message>
-        <source>Losing one more broker would block writes</source>
-        <translation>Mất thêm một broker sẽ không ghi được</translation>
-    </message>
-    <message>
         <source>What if broker %1 fails?</source>
         <translation>Nếu broker %1 hỏng thì sao?</translation>
     </message>
     <message>
-        <source>%1 was lost after acknowledgement</source>
-        <translation>%1 bị mất sau khi đã xác nhận</translation>
-    </message>
-    <message>
-        <source>%1 were lost after acknowledgement</source>
-        <translation>%1 bị mất sau khi đã xác nhận</translation>
-    </message>
-    <message>
-        <source>the new leader never had them, or lost them in a power failure</source>
-        <translation>leader mới chưa từng có chúng, hoặc đã mất chúng khi mất điện</translation>
-    </message>
-    <message>
-        <source>%1 was truncated from a replica</source>
-        <translation>%1 bị cắt khỏi một replica</translation>
-    </message>
-    <message>
-        <source>%1 were truncated from replicas</source>
-        <translation>%1 bị cắt khỏi các replica</translation>
-    </message>
-    <message>
-        <source>the leader changed before they were replicated; they were not acknowledged to acks=all producers</source>
-        <translation>leader đổi trước khi chúng được sao chép; chúng chưa được xác nhận cho producer dùng acks=all</translation>
-    </message>
-    <message>
-        <source>The CA certificate</source>
-        <translation>Chứng chỉ CA</translation>
-    </message>
-    <message>
-        <source>%1 was issued for another address</source>
-        <translation>%1 được cấp cho địa chỉ khác</translation>
-    </message>
-    <message>
-        <source>clients that verify host names reject this broker</source>
-        <translation>client có kiểm tra tên host sẽ từ chối broker này</translation>
-    </message>
-    <message>
-        <source>new TLS connections fail from %1</source>
-        <translation>kết nối TLS mới sẽ lỗi từ %1</translation>
-    </message>
-    <message>
-        <source>The log of %1 is corrupt</source>
-        <translation>Log của %1 bị hỏng</translation>
-    </message>
-    <message>
-        <source>The logs of %1 are corrupt</source>
-        <translation>Log của %1 bị hỏng</translation>
-    </message>
-    <message>
-        <source>consumers are blocked at the corrupt batch until an intact replica becomes leader; see the Log for the file name</source>
-        <translation>consumer bị chặn ở lô hỏng cho đến khi một replica nguyên vẹn làm leader; xem tên tệp trong Log</translation>
-    </message>
-    <message>
-        <source>its groups or transactions are unavailable until an intact replica becomes leader</source>
-        <translation>các group hoặc giao dịch của nó không dùng được cho đến khi một replica nguyên vẹn làm leader</translation>
-    </message>
-    <message>
-        <source>Hanging transaction in %1</source>
-        <translation>Giao dịch treo trong %1</translation>
-    </message>
-    <message>
-        <source>no coordinator tracks it, and read_committed consumers are blocked until you abort it</source>
-        <translation>không coordinator nào theo dõi nó, và consumer read_committed bị chặn cho đến khi bạn hủy nó</translation>
-    </message>
-    <message>
-        <source>A listener or configuration change is incomplete</source>
-        <translation>Một thay đổi listener hoặc cấu hình chưa hoàn tất</translation>
-    </message>
-    <message>
-        <source>restart pending: %1</source>
-        <translation>chờ khởi động lại: %1</translation>
-    </message>
-    <message>
         <source>Restart</source>
         <translation>Khởi động lại</translation>
-    </message>
-    <message>
-        <source>nodes with files encrypted by this key cannot restart</source>
-        <translation>node có tệp mã hóa bằng khóa này không thể khởi động lại</translation>
     </message>
     <message>
         <source>the cluster fails</source>
@@ -23035,10 +23691,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mất quorum metadata nên không thể bầu chọn: %1</translation>
     </message>
     <message>
-        <source>unaffected</source>
-        <translation>không bị ảnh hưởng</translation>
-    </message>
-    <message>
         <source>its leader is down, and no controller can elect another</source>
         <translation>leader đã ngừng và không controller nào bầu được leader khác</translation>
     </message>
@@ -23059,48 +23711,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Hoàn tác sự cố sẽ có điện lại, nhưng không lấy lại dữ liệu chưa flush. Mọi replica đồng bộ của %1 đều mất điện. Broker flush mỗi %2 ms; bản ghi sau đó mất vĩnh viễn, dù đã xác nhận với acks=all.</translation>
     </message>
     <message>
-        <source>The volume of %1 is full</source>
-        <translation>Ổ đĩa của %1 đã đầy</translation>
-    </message>
-    <message>
-        <source>it refuses writes until its storage grows or retention frees space</source>
-        <translation>broker từ chối ghi cho đến khi được tăng dung lượng hoặc dữ liệu hết hạn giữ được xóa</translation>
-    </message>
-    <message>
-        <source>increase storage or reduce retention before the broker refuses writes</source>
-        <translation>hãy tăng dung lượng hoặc giảm thời hạn giữ trước khi broker từ chối ghi</translation>
-    </message>
-    <message>
         <source>Grow storage…</source>
         <translation>Tăng dung lượng…</translation>
     </message>
     <message>
         <source>Show storage</source>
         <translation>Xem lưu trữ</translation>
-    </message>
-    <message>
-        <source>copies and reads of remote segments take longer</source>
-        <translation>việc sao chép và đọc segment từ xa mất nhiều thời gian hơn</translation>
-    </message>
-    <message>
-        <source>A remote segment is missing or corrupt in %1</source>
-        <translation>Một segment từ xa bị thiếu hoặc hỏng trong %1</translation>
-    </message>
-    <message>
-        <source>consumers are blocked there until you restore it or delete its records</source>
-        <translation>consumer bị chặn tại đó cho đến khi bạn khôi phục segment hoặc xóa các bản ghi của nó</translation>
-    </message>
-    <message>
-        <source>The remote store is failing for %1</source>
-        <translation>Kho từ xa đang lỗi với %1</translation>
-    </message>
-    <message>
-        <source>writes continue and uncopied segments stay on the brokers, but remote reads can fail</source>
-        <translation>vẫn ghi được và segment chưa sao chép vẫn ở trên broker, nhưng đọc từ xa có thể thất bại</translation>
-    </message>
-    <message>
-        <source>a disk or a volume is full</source>
-        <translation>một ổ đĩa đã đầy</translation>
     </message>
     <message>
         <source>%1 goes offline</source>
@@ -23127,10 +23743,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>%1 không bị ảnh hưởng</translation>
     </message>
     <message>
-        <source>%1 lost its volume</source>
-        <translation>%1 đã mất ổ đĩa</translation>
-    </message>
-    <message>
         <source>%1 may refuse writes</source>
         <translation>%1 có thể từ chối ghi</translation>
     </message>
@@ -23150,51 +23762,47 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The metadata quorum may be lost: %1. Without it, no leader is elected and writes stall</source>
         <translation>Có thể mất quorum metadata: %1. Khi đó không thể bầu leader và việc ghi bị treo</translation>
     </message>
-    <message>
-        <source>may refuse writes</source>
-        <translation>có thể từ chối ghi</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s) are online and electing a leader</source>
-        <translation>
-            <numerusform>%1 trên %2 controller trực tuyến và đang bầu leader</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s) are online. Leader elections and topic creation need a majority</source>
-        <translation>
-            <numerusform>%1 trên %2 controller trực tuyến. Bầu leader và tạo topic cần đa số</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s) are online</source>
-        <translation>
-            <numerusform>%1 trên %2 controller trực tuyến</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has %2 of %3 replica(s) in sync</source>
-        <translation>
-            <numerusform>%1 có %2/%3 replica đồng bộ</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 have %2 of %3 replica(s) in sync</source>
-        <translation>
-            <numerusform>%1 có %2/%3 replica đồng bộ</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s)</source>
-        <translation>
-            <numerusform>%1 bản ghi</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%1 controller(s) left, %2 needed</source>
         <translation>
             <numerusform>còn %1 controller, cần %2</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Show groups</source>
+        <translation>Xem các group</translation>
+    </message>
+    <message>
+        <source>Show group</source>
+        <translation>Xem group</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Hoàn tác…</translation>
+    </message>
+    <message>
+        <source>Raise the throttle…</source>
+        <translation>Tăng giới hạn tốc độ…</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Tiếp tục</translation>
+    </message>
+    <message>
+        <source>Cancel the plan…</source>
+        <translation>Hủy kế hoạch…</translation>
+    </message>
+    <message>
+        <source>Show client</source>
+        <translation>Xem client</translation>
+    </message>
+    <message>
+        <source>Show denied requests</source>
+        <translation>Hiện yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Create topic…</source>
+        <translation>Tạo topic…</translation>
     </message>
 </context>
 <context>
@@ -24005,83 +24613,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some records could not be searched</source>
         <translation>Không thể tìm trong một số bản ghi</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ReassignmentProblems</name>
-    <message>
-        <source>The reassignment of %1 is stuck</source>
-        <translation>Việc gán lại %1 đang bị kẹt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln reassignment(s) are stuck</source>
-        <translation>
-            <numerusform>%Ln lượt gán lại đang bị kẹt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Raise the throttle…</source>
-        <translation>Tăng giới hạn tốc độ…</translation>
-    </message>
-    <message>
-        <source>Roll back…</source>
-        <translation>Hoàn tác…</translation>
-    </message>
-    <message>
-        <source>there is no leader to copy from</source>
-        <translation>không có leader để sao chép</translation>
-    </message>
-    <message>
-        <source>broker %1 is offline</source>
-        <translation>broker %1 đang ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>broker %1 cannot reach the leader</source>
-        <translation>broker %1 không kết nối được tới leader</translation>
-    </message>
-    <message>
-        <source>the disk of broker %1 is full</source>
-        <translation>đĩa của broker %1 đã đầy</translation>
-    </message>
-    <message>
-        <source>producers write faster than the throttle lets broker %1 copy</source>
-        <translation>producer ghi nhanh hơn tốc độ mà broker %1 được phép sao chép</translation>
-    </message>
-    <message>
-        <source>broker %1 is not catching up</source>
-        <translation>broker %1 không bắt kịp</translation>
-    </message>
-    <message>
-        <source>Cancel the plan…</source>
-        <translation>Hủy kế hoạch…</translation>
-    </message>
-    <message>
-        <source>The plan cannot be cancelled yet</source>
-        <translation>Chưa thể hủy kế hoạch</translation>
-    </message>
-    <message>
-        <source>The plan is waiting</source>
-        <translation>Kế hoạch đang chờ</translation>
-    </message>
-    <message>
-        <source>The plan was interrupted</source>
-        <translation>Kế hoạch đã bị gián đoạn</translation>
-    </message>
-    <message>
-        <source>No further move starts, and its throttle stays on the cluster</source>
-        <translation>Không có lượt di chuyển mới nào bắt đầu, và giới hạn tốc độ vẫn còn trên cluster</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>Tiếp tục</translation>
-    </message>
-    <message>
-        <source>The last plan failed</source>
-        <translation>Kế hoạch gần nhất đã thất bại</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>Bỏ qua</translation>
     </message>
 </context>
 <context>
@@ -25825,10 +26356,6 @@ phút vừa qua</translation>
         <translation>Không có group nào khác đã commit offset.</translation>
     </message>
     <message>
-        <source>The group&apos;s topics no longer exist.</source>
-        <translation>Các topic của group không còn tồn tại.</translation>
-    </message>
-    <message>
         <source>Select all</source>
         <translation>Chọn tất cả</translation>
     </message>
@@ -25843,10 +26370,6 @@ phút vừa qua</translation>
     <message>
         <source>Select at least one partition.</source>
         <translation>Hãy chọn ít nhất một partition.</translation>
-    </message>
-    <message>
-        <source>The offsets of %1 are unknown. Try again when its leader responds.</source>
-        <translation>Chưa rõ các offset của %1. Hãy thử lại khi leader của nó phản hồi.</translation>
     </message>
 </context>
 <context>
@@ -27806,82 +28329,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::SecurityText</name>
     <message>
-        <source>every topic</source>
-        <translation>mọi topic</translation>
-    </message>
-    <message>
-        <source>every group</source>
-        <translation>mọi group</translation>
-    </message>
-    <message>
-        <source>every transactional id</source>
-        <translation>mọi transactional id</translation>
-    </message>
-    <message>
-        <source>every token</source>
-        <translation>mọi token</translation>
-    </message>
-    <message>
-        <source>every user</source>
-        <translation>mọi người dùng</translation>
-    </message>
-    <message>
-        <source>the cluster</source>
-        <translation>cluster</translation>
-    </message>
-    <message>
-        <source>topic %1</source>
-        <translation>topic %1</translation>
-    </message>
-    <message>
-        <source>group %1</source>
-        <translation>group %1</translation>
-    </message>
-    <message>
-        <source>transactional id %1</source>
-        <translation>transactional id %1</translation>
-    </message>
-    <message>
-        <source>token %1</source>
-        <translation>token %1</translation>
-    </message>
-    <message>
-        <source>user %1</source>
-        <translation>người dùng %1</translation>
-    </message>
-    <message>
-        <source>send %1</source>
-        <translation>gửi %1</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 has expired</source>
-        <translation>Chứng chỉ của %1 đã hết hạn</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 was revoked</source>
-        <translation>Chứng chỉ của %1 đã bị thu hồi</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 cannot be used</source>
-        <translation>Chứng chỉ của %1 không dùng được</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 cannot be used: %2</source>
-        <translation>Chứng chỉ của %1 không dùng được: %2</translation>
-    </message>
-    <message>
-        <source>%1 has too many connections (%2)</source>
-        <translation>%1 có quá nhiều kết nối (%2)</translation>
-    </message>
-    <message>
-        <source>The password of %1 is wrong</source>
-        <translation>Mật khẩu của %1 sai</translation>
-    </message>
-    <message>
-        <source>The token of %1 is not accepted: %2</source>
-        <translation>Token của %1 không được chấp nhận: %2</translation>
-    </message>
-    <message>
         <source>Plaintext</source>
         <translation>Plaintext</translation>
     </message>
@@ -27908,234 +28355,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>User</source>
         <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>đọc</translation>
-    </message>
-    <message>
-        <source>write</source>
-        <translation>ghi</translation>
-    </message>
-    <message>
-        <source>create</source>
-        <translation>tạo</translation>
-    </message>
-    <message>
-        <source>delete</source>
-        <translation>xóa</translation>
-    </message>
-    <message>
-        <source>alter</source>
-        <translation>sửa</translation>
-    </message>
-    <message>
-        <source>describe</source>
-        <translation>xem mô tả</translation>
-    </message>
-    <message>
-        <source>write idempotently</source>
-        <translation>ghi kiểu idempotent</translation>
-    </message>
-    <message>
-        <source>create tokens</source>
-        <translation>tạo token</translation>
-    </message>
-    <message>
-        <source>read as %1</source>
-        <translation>đọc với tư cách %1</translation>
-    </message>
-    <message>
-        <source>read %1</source>
-        <translation>đọc %1</translation>
-    </message>
-    <message>
-        <source>write to %1</source>
-        <translation>ghi vào %1</translation>
-    </message>
-    <message>
-        <source>write with %1</source>
-        <translation>ghi bằng %1</translation>
-    </message>
-    <message>
-        <source>create topics</source>
-        <translation>tạo topic</translation>
-    </message>
-    <message>
-        <source>create %1</source>
-        <translation>tạo %1</translation>
-    </message>
-    <message>
-        <source>delete %1</source>
-        <translation>xóa %1</translation>
-    </message>
-    <message>
-        <source>alter %1</source>
-        <translation>sửa %1</translation>
-    </message>
-    <message>
-        <source>describe %1</source>
-        <translation>xem mô tả của %1</translation>
-    </message>
-    <message>
-        <source>%1 may %2</source>
-        <translation>%1 được %2</translation>
-    </message>
-    <message>
-        <source>%1 may not %2</source>
-        <translation>%1 không được %2</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>%1 từ %2</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation>%1 tại %2</translation>
-    </message>
-    <message>
-        <source>Something other than a Kafka client holds the connection open, or its machine is overloaded.</source>
-        <translation>Một thứ không phải client Kafka đang giữ kết nối, hoặc máy của nó quá tải.</translation>
-    </message>
-    <message>
-        <source>Set the clock of the client&apos;s machine.</source>
-        <translation>Hãy chỉnh đồng hồ trên máy của client.</translation>
-    </message>
-    <message>
-        <source>Set security.protocol to SASL_SSL in the client, with a user and a password.</source>
-        <translation>Hãy đặt security.protocol của client thành SASL_SSL, với người dùng và mật khẩu.</translation>
-    </message>
-    <message>
-        <source>Let the client fetch a new token.</source>
-        <translation>Hãy để client lấy token mới.</translation>
-    </message>
-    <message>
-        <source>Add a network rule for %1.</source>
-        <translation>Hãy thêm quy tắc mạng cho %1.</translation>
-    </message>
-    <message>
-        <source>%1 does not accept the certificate of broker %2</source>
-        <translation>%1 không chấp nhận chứng chỉ của broker %2</translation>
-    </message>
-    <message>
-        <source>Add the user, or correct the name in the client.</source>
-        <translation>Hãy thêm người dùng, hoặc sửa tên ở client.</translation>
-    </message>
-    <message>
-        <source>Set sasl.mechanism to %1 in the client.</source>
-        <translation>Hãy đặt sasl.mechanism là %1 ở client.</translation>
-    </message>
-    <message>
-        <source>%1 does not accept the certificate of broker %2: it has expired</source>
-        <translation>%1 không chấp nhận chứng chỉ của broker %2: đã hết hạn</translation>
-    </message>
-    <message>
-        <source>%1 may not %2: no policy allows %3</source>
-        <translation>%1 không được %2: không chính sách nào cho phép %3</translation>
-    </message>
-    <message>
-        <source>topics with prefix %1</source>
-        <translation>topic có tiền tố %1</translation>
-    </message>
-    <message>
-        <source>groups with prefix %1</source>
-        <translation>group có tiền tố %1</translation>
-    </message>
-    <message>
-        <source>transactional ids with prefix %1</source>
-        <translation>ID giao dịch có tiền tố %1</translation>
-    </message>
-    <message>
-        <source>tokens with prefix %1</source>
-        <translation>token có tiền tố %1</translation>
-    </message>
-    <message>
-        <source>users with prefix %1</source>
-        <translation>người dùng có tiền tố %1</translation>
-    </message>
-    <message>
-        <source>%1 presented no certificate, but the TLS listener requires one</source>
-        <translation>%1 không trình chứng chỉ, nhưng listener TLS yêu cầu phải có</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 was signed by a CA that this cluster does not trust</source>
-        <translation>Chứng chỉ của %1 do một CA mà cluster này không tin cậy ký</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 is not valid yet: the client&apos;s or broker&apos;s clock is wrong</source>
-        <translation>Chứng chỉ của %1 chưa có hiệu lực: đồng hồ của client hoặc broker sai</translation>
-    </message>
-    <message>
-        <source>%1 may not connect: blocked by the network rules</source>
-        <translation>%1 không được kết nối: bị quy tắc mạng chặn</translation>
-    </message>
-    <message>
-        <source>%1 connected but did not authenticate in time</source>
-        <translation>%1 đã kết nối nhưng không xác thực kịp</translation>
-    </message>
-    <message>
-        <source>%1 connected to the internal listener</source>
-        <translation>%1 đã kết nối vào listener nội bộ</translation>
-    </message>
-    <message>
-        <source>%1 does not use the Kafka protocol</source>
-        <translation>%1 không dùng giao thức Kafka</translation>
-    </message>
-    <message>
-        <source>%1 sent plaintext to a TLS listener</source>
-        <translation>%1 gửi dữ liệu không mã hóa tới listener TLS</translation>
-    </message>
-    <message>
-        <source>%1 sent TLS to a plaintext listener</source>
-        <translation>%1 gửi TLS tới listener không mã hóa</translation>
-    </message>
-    <message>
-        <source>%1 offers no TLS version or cipher suite that the broker supports</source>
-        <translation>%1 không có phiên bản TLS hay bộ mã nào mà broker hỗ trợ</translation>
-    </message>
-    <message>
-        <source>%1 connected to broker %2 with a host name that is not in its certificate</source>
-        <translation>%1 kết nối tới broker %2 bằng tên host không có trong chứng chỉ</translation>
-    </message>
-    <message>
-        <source>%1 does not accept the certificate of broker %2: it was issued for another address</source>
-        <translation>%1 không chấp nhận chứng chỉ của broker %2: chứng chỉ được cấp cho địa chỉ khác</translation>
-    </message>
-    <message>
-        <source>%1 aborted the TLS handshake without an alert</source>
-        <translation>%1 hủy bắt tay TLS mà không báo lý do</translation>
-    </message>
-    <message>
-        <source>%1 aborted the TLS handshake: %2</source>
-        <translation>%1 hủy bắt tay TLS: %2</translation>
-    </message>
-    <message>
-        <source>%1 did not authenticate, but this listener requires SASL</source>
-        <translation>%1 không xác thực, nhưng listener này yêu cầu SASL</translation>
-    </message>
-    <message>
-        <source>%1 requested SASL mechanism %2, which is not enabled</source>
-        <translation>%1 yêu cầu cơ chế SASL %2 chưa được bật</translation>
-    </message>
-    <message>
-        <source>User %1 does not exist</source>
-        <translation>Người dùng %1 không tồn tại</translation>
-    </message>
-    <message>
-        <source>%1 has credentials only for %2</source>
-        <translation>%1 chỉ có thông tin xác thực cho %2</translation>
-    </message>
-    <message>
-        <source>IAM authentication failed for %1: %2</source>
-        <translation>Xác thực IAM thất bại cho %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 did not re-authenticate in time</source>
-        <translation>%1 không xác thực lại kịp</translation>
-    </message>
-    <message>
-        <source>%1 sent an invalid SASL message</source>
-        <translation>%1 gửi thông điệp SASL không hợp lệ</translation>
     </message>
     <message>
         <source>SASL_SSL (SCRAM)</source>
@@ -28180,158 +28399,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Transactional ID</source>
         <translation>ID giao dịch</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <translation>all</translation>
-    </message>
-    <message>
-        <source>cluster action</source>
-        <translation>thao tác cluster</translation>
-    </message>
-    <message>
-        <source>describe configs</source>
-        <translation>xem cấu hình</translation>
-    </message>
-    <message>
-        <source>alter configs</source>
-        <translation>sửa cấu hình</translation>
-    </message>
-    <message>
-        <source>describe tokens</source>
-        <translation>xem token</translation>
-    </message>
-    <message>
-        <source>perform any operation on %1</source>
-        <translation>thực hiện mọi thao tác trên %1</translation>
-    </message>
-    <message>
-        <source>describe the configs of %1</source>
-        <translation>xem cấu hình của %1</translation>
-    </message>
-    <message>
-        <source>alter the configs of %1</source>
-        <translation>sửa cấu hình của %1</translation>
-    </message>
-    <message>
-        <source>any user</source>
-        <translation>mọi người dùng</translation>
-    </message>
-    <message>
-        <source>anonymous</source>
-        <translation>ẩn danh</translation>
-    </message>
-    <message>
-        <source>%1 may not %2: no ACL allows it</source>
-        <translation>%1 không được %2: không ACL nào cho phép</translation>
-    </message>
-    <message>
-        <source>%1: denied by the ACL “%2”</source>
-        <translation>%1: bị ACL “%2” từ chối</translation>
-    </message>
-    <message>
-        <source>%1 may not %2: explicit deny: %3</source>
-        <translation>%1 không được %2: từ chối tường minh: %3</translation>
-    </message>
-    <message>
-        <source>Close some connections, or raise the limit.</source>
-        <translation>Hãy đóng bớt kết nối hoặc tăng giới hạn.</translation>
-    </message>
-    <message>
-        <source>Use the bootstrap servers shown in Client configuration.</source>
-        <translation>Hãy dùng các bootstrap server trong Cấu hình client.</translation>
-    </message>
-    <message>
-        <source>Set security.protocol to SSL or SASL_SSL in the client, or use the plaintext port.</source>
-        <translation>Hãy đặt security.protocol là SSL hoặc SASL_SSL trong client, hoặc dùng cổng không mã hóa.</translation>
-    </message>
-    <message>
-        <source>Use the bootstrap servers of the TLS listener, which has its own port.</source>
-        <translation>Hãy dùng bootstrap server của listener TLS, vốn có cổng riêng.</translation>
-    </message>
-    <message>
-        <source>Upgrade to a client library that supports TLS 1.2 or 1.3.</source>
-        <translation>Hãy nâng cấp lên thư viện hỗ trợ TLS 1.2 hoặc 1.3.</translation>
-    </message>
-    <message>
-        <source>Issue a client certificate and configure the client to use it.</source>
-        <translation>Hãy cấp chứng chỉ client và cấu hình client dùng nó.</translation>
-    </message>
-    <message>
-        <source>Issue a certificate here. Only this cluster&apos;s CA is trusted.</source>
-        <translation>Hãy cấp chứng chỉ tại đây. Chỉ CA của cluster này được tin cậy.</translation>
-    </message>
-    <message>
-        <source>Issue a new certificate.</source>
-        <translation>Hãy cấp chứng chỉ mới.</translation>
-    </message>
-    <message>
-        <source>The client does not trust the issuer. Give it the CA certificate (ca.pem or the truststore).</source>
-        <translation>Client không tin cậy bên cấp. Hãy cung cấp chứng chỉ CA (ca.pem hoặc truststore).</translation>
-    </message>
-    <message>
-        <source>Renew the CA, or the certificate that was imported for this broker.</source>
-        <translation>Hãy gia hạn CA hoặc chứng chỉ đã nhập cho broker này.</translation>
-    </message>
-    <message>
-        <source>Import a certificate that includes the broker&apos;s address, or renew it to have the cluster issue one.</source>
-        <translation>Hãy nhập chứng chỉ có địa chỉ của broker, hoặc gia hạn để cluster tự cấp.</translation>
-    </message>
-    <message>
-        <source>Use the addresses shown in Client configuration, which match the certificate.</source>
-        <translation>Hãy dùng các địa chỉ trong Cấu hình client, vốn khớp với chứng chỉ.</translation>
-    </message>
-    <message>
-        <source>The client probably does not trust the cluster&apos;s CA. Give it ca.pem.</source>
-        <translation>Có thể client không tin cậy CA của cluster. Hãy cung cấp ca.pem.</translation>
-    </message>
-    <message>
-        <source>Correct the password in the client, or set a new one.</source>
-        <translation>Hãy sửa mật khẩu trong client hoặc đặt mật khẩu mới.</translation>
-    </message>
-    <message>
-        <source>Use a client library that supports re-authentication (KIP-368).</source>
-        <translation>Hãy dùng thư viện hỗ trợ xác thực lại (KIP-368).</translation>
-    </message>
-    <message>
-        <source>Compare the client&apos;s security.protocol and sasl.mechanism with Client configuration.</source>
-        <translation>Hãy so security.protocol và sasl.mechanism của client với Cấu hình client.</translation>
-    </message>
-    <message>
-        <source>Compare the client&apos;s AWS_REGION with the cluster&apos;s, and its credentials and policies with those under IAM.</source>
-        <translation>Hãy so AWS_REGION của client với của cluster, và so thông tin xác thực, chính sách với trang IAM.</translation>
-    </message>
-    <message>
-        <source>Allow that action in one of the principal&apos;s policies, under IAM. No action implies another.</source>
-        <translation>Hãy cho phép hành động đó trong một chính sách của principal, ở trang IAM. Không hành động nào bao hàm hành động khác.</translation>
-    </message>
-    <message>
-        <source>An explicit Deny statement overrides every Allow.</source>
-        <translation>Câu lệnh Deny tường minh thắng mọi Allow.</translation>
-    </message>
-    <message>
-        <source>Add an ACL that allows it.</source>
-        <translation>Hãy thêm ACL cho phép thao tác này.</translation>
-    </message>
-    <message>
-        <source>Riparium reserves this name for one of its services, so no ACL can allow it. Use another name.</source>
-        <translation>Riparium dành riêng tên này cho một dịch vụ của mình, nên không ACL nào cho phép được. Hãy dùng tên khác.</translation>
-    </message>
-    <message>
-        <source>Remove that ACL. A Deny ACL overrides every Allow.</source>
-        <translation>Hãy xóa ACL đó. ACL Deny thắng mọi Allow.</translation>
-    </message>
-    <message>
-        <source>Add an ACL that allows it. If it needs the denied operation, also remove that ACL.</source>
-        <translation>Hãy thêm một ACL cho phép. Nếu client cần thao tác bị từ chối, hãy xóa cả ACL đó.</translation>
-    </message>
-    <message>
-        <source>Add the rule with “aws ec2 authorize-security-group-ingress”, or start the client with RIPARIUM_SECURITY_GROUPS set to a group that a rule allows.</source>
-        <translation>Hãy thêm quy tắc bằng “aws ec2 authorize-security-group-ingress”, hoặc chạy client với RIPARIUM_SECURITY_GROUPS là một group được quy tắc cho phép.</translation>
-    </message>
-    <message>
-        <source>%1 may not connect: %2</source>
-        <translation>%1 không được kết nối: %2</translation>
     </message>
 </context>
 <context>
@@ -29150,14 +29217,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Runs a SQL server on port 8088. It needs Java 17 or later, and a download from the SQL page.</source>
         <translation>Chạy một máy chủ SQL trên cổng 8088. Cần Java 17 trở lên và tải về ở trang SQL.</translation>
-    </message>
-    <message>
-        <source>Failing SQL queries: %1</source>
-        <translation>Truy vấn SQL bị lỗi: %1</translation>
-    </message>
-    <message>
-        <source>Streaming SQL is unavailable</source>
-        <translation>Streaming SQL không khả dụng</translation>
     </message>
     <message>
         <source>Query a topic with SQL…</source>
@@ -33013,30 +33072,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>trực tuyến</translation>
     </message>
     <message>
-        <source>Not running</source>
-        <translation>Không chạy</translation>
-    </message>
-    <message>
-        <source>Healthy</source>
-        <translation>Khỏe mạnh</translation>
-    </message>
-    <message>
-        <source>At risk</source>
-        <translation>Có rủi ro</translation>
-    </message>
-    <message>
-        <source>Records lost</source>
-        <translation>Mất bản ghi</translation>
-    </message>
-    <message>
-        <source>No controller</source>
-        <translation>Không có controller</translation>
-    </message>
-    <message>
-        <source>Writes refused</source>
-        <translation>Từ chối ghi</translation>
-    </message>
-    <message>
         <source>paused</source>
         <translation>tạm dừng</translation>
     </message>
@@ -33055,22 +33090,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>connecting</source>
         <translation>đang kết nối</translation>
-    </message>
-    <message>
-        <source>Maintenance</source>
-        <translation>Bảo trì</translation>
-    </message>
-    <message>
-        <source>Client failing</source>
-        <translation>Client lỗi</translation>
-    </message>
-    <message>
-        <source>Partitions offline</source>
-        <translation>Partition ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>Health unknown</source>
-        <translation>Chưa rõ tình trạng</translation>
     </message>
 </context>
 <context>

@@ -300,13 +300,15 @@ base::Result<std::string> data_dir_of(const Invocation& call) {
                                         : std::getenv(data_dir_variable) != nullptr;
     if (is_named) return named_data_dir_of(call);
 
-    static const auto only = find_only_running_cluster(accepts_external(call));
+    static base::Result<std::string> only = base::Error();
+    if (!only) only = find_only_running_cluster(accepts_external(call));
     return only;
 }
 
 base::Result<ClusterSelection> select_cluster(const Invocation& call) {
-    // A process has one invocation.
-    static const auto selection = compute_selection(call);
+    // A process has one invocation. A failure is not kept, because `status --wait` waits for a cluster.
+    static base::Result<ClusterSelection> selection = base::Error();
+    if (!selection) selection = compute_selection(call);
     return selection;
 }
 

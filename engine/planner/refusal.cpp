@@ -5,6 +5,41 @@
 namespace api {
 namespace {
 
+Text temporary_refusal_text(PlanRefusal::Reason reason, const Text& partition, std::int32_t broker) {
+    using enum PlanRefusal::Reason;
+    switch (reason) {
+    case partition_offline:
+        return Text("%1 is offline, so it cannot be copied. Start its brokers first, or delete the topic.",
+                    partition);
+    case partition_moving:
+        return Text("%1 is already being reassigned. Wait for that, or cancel it.", partition);
+    case broker_offline:
+        return Text("%1 cannot use broker %2, which is offline. Start it, or plan again without it.",
+                    partition, broker);
+    case replica_offline:
+        return Text("%1 has a replica on broker %2, which is offline. Start or drain that broker first.",
+                    partition, broker);
+    case needs_freed_space:
+        return Text("%1 fits on broker %2 only after this plan has freed space there. Balance again when it "
+                    "has completed.",
+                    partition, broker);
+    case leader_out_of_sync:
+        return Text("Broker %1 cannot lead %2, because it is not in sync. Wait until it has caught up.",
+                    broker, partition);
+    case size_unknown:
+        return Text(
+            "%1 may not fit on broker %2, because its leader has not reported its size. Try again shortly.",
+            partition, broker);
+    case min_isr_unknown:
+        return Text("%1 cannot lose replicas while its min.insync.replicas is unknown. Check that you have "
+                    "the DescribeConfigs permission on the topic.",
+                    partition);
+
+    default:
+        return {};
+    }
+}
+
 Text worse_spread_text(const PlanRefusal& refusal, const Text& partition) {
     const Text cause = Text::plural(
         refusal.limit, "%1 would have %2 of its %n replica in AZ %3, which worsens its spread over AZs.",
@@ -59,33 +94,6 @@ Text refusal_text(const PlanRefusal& refusal) {
     case broker_exists:
         return Text("The plan is stale: it adds broker %1, which exists already. Make a new plan.", broker);
 
-    case partition_offline:
-        return Text("%1 is offline, so it cannot be copied. Start its brokers first, or delete the topic.",
-                    partition);
-    case partition_moving:
-        return Text("%1 is already being reassigned. Wait for that, or cancel it.", partition);
-    case broker_offline:
-        return Text("%1 cannot use broker %2, which is offline. Start it, or plan again without it.",
-                    partition, broker);
-    case replica_offline:
-        return Text("%1 has a replica on broker %2, which is offline. Start or drain that broker first.",
-                    partition, broker);
-    case needs_freed_space:
-        return Text("%1 fits on broker %2 only after this plan has freed space there. Balance again when it "
-                    "has completed.",
-                    partition, broker);
-    case leader_out_of_sync:
-        return Text("Broker %1 cannot lead %2, because it is not in sync. Wait until it has caught up.",
-                    broker, partition);
-    case size_unknown:
-        return Text(
-            "%1 may not fit on broker %2, because its leader has not reported its size. Try again shortly.",
-            partition, broker);
-    case min_isr_unknown:
-        return Text("%1 cannot lose replicas while its min.insync.replicas is unknown. Check that you have "
-                    "the DescribeConfigs permission on the topic.",
-                    partition);
-
     case broker_drained:
         return Text("%1 cannot use broker %2, which this plan drains. Choose another broker.", partition,
                     broker);
@@ -119,9 +127,10 @@ Text refusal_text(const PlanRefusal& refusal) {
                     "broker there first.",
                     broker, refusal.name);
     case invalid_layout:
-        break;
+        return Text::verbatim(refusal.name);
+    default:
+        return temporary_refusal_text(refusal.reason, partition, broker);
     }
-    return Text::verbatim(refusal.name);
 }
 
 } // namespace api

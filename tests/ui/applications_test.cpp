@@ -83,7 +83,7 @@ private slots:
         f.settle();
         const auto topics = f.sent<api::CreateTopics>();
         QCOMPARE(topics.size(), std::size_t{1});
-        QCOMPARE(topics[0].name, std::string("orders"));
+        QCOMPARE(topics[0].topics.at(0).name, std::string("orders"));
 
         f.settle();
         const auto started = f.sent<api::StartLoadGenerators>();

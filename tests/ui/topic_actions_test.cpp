@@ -84,7 +84,7 @@ private slots:
         f.confirm();
         const auto all = f.sent<api::DeleteTopics>();
         QCOMPARE(all.size(), std::size_t{3});
-        QCOMPARE(all.back().second.name, std::string("empty"));
+        QCOMPARE(all.back().second.names.at(0), std::string("empty"));
     }
     void a_topic_that_was_recreated_meanwhile_is_left_alone() {
         SelectedTopics f;
@@ -97,7 +97,7 @@ private slots:
 
         const auto sent = f.sent<api::DeleteTopics>();
         QCOMPARE(sent.size(), std::size_t{1});
-        QCOMPARE(sent[0].second.name, std::string("empty"));
+        QCOMPARE(sent[0].second.names.at(0), std::string("empty"));
     }
     void stopping_sends_no_more_and_reports_a_partly_emptied_topic() {
         SelectedTopics f;

@@ -70,12 +70,12 @@ private slots:
         QTest::keyClick(name, Qt::Key_Return);
         const auto sent = context.sent<api::CreateTopics>();
         QCOMPARE(sent.size(), std::size_t{1});
-        QCOMPARE(sent[0].second.name, std::string("orders-2"));
-        QCOMPARE(sent[0].second.partitions, 12);
+        QCOMPARE(sent[0].second.topics.at(0).name, std::string("orders-2"));
+        QCOMPARE(sent[0].second.topics.at(0).partitions, 12);
 
         // The cluster has not told its default, which could be compact.
         const decltype(api::NewTopic::configs) shownPolicy{{"cleanup.policy", "delete"}};
-        QCOMPARE(sent[0].second.configs, shownPolicy);
+        QCOMPARE(sent[0].second.topics.at(0).configs, shownPolicy);
 
         context.answer(sent[0].first, api::Done{});
         QVERIFY(!dialog.isVisible());
@@ -188,7 +188,7 @@ private slots:
         QVERIFY(remove->isEnabled());
 
         QTest::keyClick(dialog.findChild<QLineEdit*>(), Qt::Key_Return);
-        QCOMPARE(context.sent<api::DeleteTopics>()[0].second.name, std::string("orders"));
+        QCOMPARE(context.sent<api::DeleteTopics>()[0].second.names.at(0), std::string("orders"));
     }
     void a_topic_without_records_is_deleted_without_typing() {
         Context context;
@@ -362,7 +362,8 @@ private slots:
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("60000"));
 
         button(*dialog, QStringLiteral("Create topic"))->click(); // The focus does not move.
-        QCOMPARE(context.sent<api::CreateTopics>().at(0).second.configs.at("segment.ms"), "60000");
+        QCOMPARE(context.sent<api::CreateTopics>().at(0).second.topics.at(0).configs.at("segment.ms"),
+                 "60000");
     }
 
 private:

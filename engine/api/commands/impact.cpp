@@ -12,12 +12,61 @@ bool can_be_typed(const std::string& name) {
     return name.find_first_not_of(' ') != name.npos && std::ranges::none_of(name, is_control);
 }
 
+Text settings_impact_text(Risk risk, std::size_t count) {
+    switch (risk) {
+    case Risk::add_acls:
+        return Text::plural(
+            count, "This adds %n ACL. A DENY, or the first ACL of a resource, can lock clients out.",
+            "This adds %n ACLs. A DENY, or the first ACL of a resource, can lock clients out.");
+    case Risk::remove_acls:
+        return Text::plural(count, "This removes %n ACL, which can lock clients out or admit others.",
+                            "This removes %n ACLs, which can lock clients out or admit others.");
+    case Risk::alter_quotas:
+        return Text::plural(count, "This changes %n quota, which can stall clients or overload the brokers.",
+                            "This changes %n quotas, which can stall clients or overload the brokers.");
+    case Risk::alter_users:
+        return Text::plural(count,
+                            "This changes the credentials of %n user. Any earlier password stops working.",
+                            "This changes the credentials of %n users. Any earlier password stops working.");
+    case Risk::delete_users:
+        return Text::plural(count, "This deletes %n user, whose clients can no longer log in.",
+                            "This deletes %n users, whose clients can no longer log in.");
+    case Risk::delete_schemas:
+        return Text::plural(
+            count, "This deletes schemas of %n subject. Records that use them can become unreadable.",
+            "This deletes schemas of %n subjects. Records that use them can become unreadable.");
+    case Risk::alter_registry_settings:
+        return Text::plural(
+            count,
+            "This changes %n registry setting, which can block producers or admit incompatible schemas.",
+            "This changes %n registry settings, which can block producers or admit incompatible schemas.");
+    case Risk::alter_connectors:
+        return Text::plural(count,
+                            "This changes or deletes %n connector, so records can be skipped or repeated.",
+                            "This changes or deletes %n connectors, so records can be skipped or repeated.");
+    case Risk::run_statements:
+        return Text::plural(count, "This runs %n SQL statement that cannot be undone.",
+                            "This runs %n SQL statements that cannot be undone.");
+    case Risk::apply_changes:
+        return Text::plural(count, "This applies %n change that can delete data or lock clients out.",
+                            "This applies %n changes that can delete data or lock clients out.");
+    case Risk::copy_subjects:
+        return Text::plural(count, "This copies %n subject into the schema registry.",
+                            "This copies %n subjects into the schema registry.");
+    case Risk::copy_topics:
+        return Text::plural(
+            count, "This copies %n topic into the cluster, with any selected offsets, ACLs and schemas.",
+            "This copies %n topics into the cluster, with any selected offsets, ACLs and schemas.");
+    default:
+        return Text("This can delete data or lock clients out.");
+    }
+}
+
 Text counted_impact_text(const Impact& impact) {
     const std::size_t count = impact.count;
 
     switch (impact.risk) {
-    case Risk::unspecified:
-        break;
+
     case Risk::create_internal_topics:
         return Text::plural(count,
                             "This creates %n internal topic. Kafka or a service may then keep its state "
@@ -71,51 +120,9 @@ Text counted_impact_text(const Impact& impact) {
     case Risk::abort_transactions:
         return Text::plural(count, "This aborts %n transaction, whose records are discarded.",
                             "This aborts %n transactions, whose records are discarded.");
-    case Risk::add_acls:
-        return Text::plural(
-            count, "This adds %n ACL. A DENY, or the first ACL of a resource, can lock clients out.",
-            "This adds %n ACLs. A DENY, or the first ACL of a resource, can lock clients out.");
-    case Risk::remove_acls:
-        return Text::plural(count, "This removes %n ACL, which can lock clients out or admit others.",
-                            "This removes %n ACLs, which can lock clients out or admit others.");
-    case Risk::alter_quotas:
-        return Text::plural(count, "This changes %n quota, which can stall clients or overload the brokers.",
-                            "This changes %n quotas, which can stall clients or overload the brokers.");
-    case Risk::alter_users:
-        return Text::plural(count,
-                            "This changes the credentials of %n user. Any earlier password stops working.",
-                            "This changes the credentials of %n users. Any earlier password stops working.");
-    case Risk::delete_users:
-        return Text::plural(count, "This deletes %n user, whose clients can no longer log in.",
-                            "This deletes %n users, whose clients can no longer log in.");
-    case Risk::delete_schemas:
-        return Text::plural(
-            count, "This deletes schemas of %n subject. Records that use them can become unreadable.",
-            "This deletes schemas of %n subjects. Records that use them can become unreadable.");
-    case Risk::alter_registry_settings:
-        return Text::plural(
-            count,
-            "This changes %n registry setting, which can block producers or admit incompatible schemas.",
-            "This changes %n registry settings, which can block producers or admit incompatible schemas.");
-    case Risk::alter_connectors:
-        return Text::plural(count,
-                            "This changes or deletes %n connector, so records can be skipped or repeated.",
-                            "This changes or deletes %n connectors, so records can be skipped or repeated.");
-    case Risk::run_statements:
-        return Text::plural(count, "This runs %n SQL statement that cannot be undone.",
-                            "This runs %n SQL statements that cannot be undone.");
-    case Risk::apply_changes:
-        return Text::plural(count, "This applies %n change that can delete data or lock clients out.",
-                            "This applies %n changes that can delete data or lock clients out.");
-    case Risk::copy_subjects:
-        return Text::plural(count, "This copies %n subject into the schema registry.",
-                            "This copies %n subjects into the schema registry.");
-    case Risk::copy_topics:
-        return Text::plural(
-            count, "This copies %n topic into the cluster, with any selected offsets, ACLs and schemas.",
-            "This copies %n topics into the cluster, with any selected offsets, ACLs and schemas.");
+    default:
+        return settings_impact_text(impact.risk, count);
     }
-    return Text("This can delete data or lock clients out.");
 }
 
 } // namespace

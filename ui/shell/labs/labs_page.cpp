@@ -15,6 +15,7 @@
 #include "ui/shell/main_window.h"
 
 #include <QCoreApplication>
+#include <boost/json/parse.hpp>
 
 namespace ui {
 
@@ -95,10 +96,11 @@ void LabsPage::load(QWidget* list, const QString& file) {
         }
 
         qDeleteAll(list->findChildren<Card*>());
-        const auto entries = base::parse_json(output.toStdString());
-        if (!entries || !entries->is_array()) return;
+        boost::system::error_code malformed;
+        const base::Json entries = boost::json::parse(output.toStdString(), malformed);
+        if (!entries.is_array()) return;
 
-        for (int number = 1; const base::Json& entry : entries->as_array()) {
+        for (int number = 1; const base::Json& entry : entries.as_array()) {
             const auto lab = scenarios::decode_lab_entry(base::json_text(entry));
             if (!lab) continue;
 
