@@ -67,6 +67,7 @@ target_link_libraries(riparium_screenshots PRIVATE riparium_real_window)
 # Qt's offscreen platform cannot drag, so this test uses the X server that tests/run provides.
 set_tests_properties(ui/new_cluster PROPERTIES ENVIRONMENT_MODIFICATION "QT_QPA_PLATFORM=set:xcb")
 
+set_property(TEST ui/front_ends APPEND PROPERTY ENVIRONMENT "RIPARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 riparium_cluster_test(ui/readable_second_font "$<TARGET_FILE:ui_tests>" readable)
 set_tests_properties(ui/readable_second_font PROPERTIES LABELS slow TIMEOUT 1200)
 set_property(TEST ui/readable_second_font PROPERTY ENVIRONMENT

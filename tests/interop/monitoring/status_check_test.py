@@ -47,7 +47,7 @@ class StatusCheck(unittest.TestCase):
     def check(self, where):
         result = run_cli('status', '--check', '-o', 'json', *where, code=None)
         status = json.loads(result.stdout)
-        self.assertEqual(result.returncode, 1 if status['check_failures'] else 0)
+        self.assertEqual(result.returncode, 3 if status['check_failures'] else 0)
 
         return status
 
@@ -72,17 +72,27 @@ class StatusCheck(unittest.TestCase):
         until(committed, 'a coordinator')
         consumer.close()
 
-    def test_only_the_group_that_misses_new_records_is_a_problem(self):
+    def test_a_stopped_group_with_waiting_records_is_a_problem_of_the_applications(self):
         self.write('orders', 200_000, 200_000, 900, 900, 0)
         self.write('idle', 900, 900)
-        for place in ('mailer', 'orders', 2), ('console-consumer-7', 'orders', 2), ('forgotten', 'orders', 0), ('job', 'idle', 0):
+        for place in ('mailer', 'orders', 2), ('forgotten', 'orders', 0), ('job', 'idle', 2):
             self.commit(*place)
+
+        # Only an aborted transaction, a marker and an open transaction follow the commit of `job`.
+        producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': 'tx', 'log_level': 0})
+        producer.init_transactions(60)
+        for end in producer.abort_transaction, producer.flush:
+            producer.begin_transaction()
+            for _ in range(20):
+                producer.produce('idle', b'x' * 1000, timestamp=int((time.time() - 900) * 1000))
+            producer.flush(60)
+            end(60)
 
         for where in self.local, self.external:
             until_equal(lambda: [(it['severity'], it['groups']) for it in self.check(where)['application_problems']],
-                        [('bad', ['mailer']), ('info', ['forgotten'])])
+                        [('warning', ['mailer']), ('info', ['forgotten'])])
             self.assertRegex(run_cli('topic', 'list', *where).stdout, r'idle +1 +3 +in sync +job\n')
-        self.assertIn('Group mailer (lag 3) has stalled', run_cli('status', '--check', *self.local, code=1).stdout)
+        self.assertIn('Group mailer is stopped, with a lag of 3', run_cli('status', '--check', *self.local, code=3).stdout)
 
         self.commit('mailer', 'orders', 5)
         for where in self.local, self.external:
@@ -96,7 +106,7 @@ class StatusCheck(unittest.TestCase):
         self.addCleanup(self.enterContext(subprocess.Popen(command, stdin=subprocess.PIPE)).kill)
 
         for where in self.local, self.external:
-            until(lambda: 'mailer (lag 20) has stalled in idle-0' in run_cli('status', '--commit-wait', '1s', *where).stdout, 'the problem')
+            until(lambda: 'stalled, with a lag of 20 in idle-0' in run_cli('status', '--commit-wait', '1s', *where).stdout, 'the problem')
 
     def test_the_printed_commands_fix_the_findings(self):
         environment = {**os.environ, 'PATH': f'{os.path.dirname(CTL)}:{os.environ["PATH"]}'}
@@ -121,7 +131,7 @@ class StatusCheck(unittest.TestCase):
         def states():
             return {it['pid']: it['health']['state'] for it in json.loads(self.server.ctl('client', 'list', '-o', 'json')) if 'pid' in it}
         until_equal(states, expected)
-        until(lambda: 'at 127.0.0.1 cannot connect (tls_on_plaintext' in self.server.ctl('status'), 'the TLS client')
+        until(lambda: '127.0.0.1 sent TLS to a plaintext listener' in self.server.ctl('status'), 'the TLS client')
         self.assertEqual(self.check(self.local)['check_failures'], ['client_unhealthy'])
 
     def test_requests_that_wait_for_the_process_lookup_are_answered_in_order(self):
@@ -140,7 +150,18 @@ class StatusCheck(unittest.TestCase):
     def test_a_cluster_that_cannot_be_read_fails_the_check(self):
         self.server.ctl('cluster', 'stop')
         for where in self.local, self.external:
-            run_cli('status', '--check', *where, code=1)
+            self.assertEqual(json.loads(run_cli('status', '--check', '-o', 'json', *where, code=1).stdout)['health'], 'unknown')
+
+    def test_a_script_waits_for_the_cluster_to_be_healthy(self):
+        self.server.ctl('fault', 'broker', 'stop', 2)
+        self.assertRegex(self.server.ctl('broker', 'list'), r'2 +b +stopped')
+        run_cli('status', '--wait', '--timeout', '3s', *self.local, code=3)
+
+        with subprocess.Popen([CTL, 'status', '--wait', *self.local], stdout=subprocess.DEVNULL) as waiting:
+            self.server.ctl('fault', 'heal')
+        self.assertEqual(waiting.returncode, 0)
+        self.assertIn('ElectLeaders', run_cli('topic', 'elect-leaders', 'orders', '-v', *self.local).stderr)
+        run_cli('topic', 'elect-leaders', 'absent', *self.local, code=1)
 
 
 if __name__ == '__main__':
