@@ -46,18 +46,18 @@ base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocatio
     if (!selection) return selection.error();
     BlockingSession session(*selection, BlockingSession::Rows::without, std::chrono::seconds(10));
 
-    while (const auto request = watch.next_request()) {
-        const auto response = session.request<api::RecordTimesResponse>(*request);
-        if (!response) return response.error();
-        watch.add_response(*request, *response);
-    }
+    for (;;) {
+        while (const auto request = watch.next_request()) {
+            const auto response = session.request<api::RecordTimesResponse>(*request);
+            if (!response) return response.error();
+            watch.add_response(*request, *response);
+        }
+        if (!watch.awaits_commits()) return watch.stalled();
 
-    while (watch.awaits_commits()) {
         std::this_thread::sleep_for(std::chrono::seconds(1));
         if (const auto read = read_commits(session, rows); !read) return read.error();
         watch.observe(rows, clients, base::SystemClock().wall_ms());
     }
-    return watch.stalled();
 }
 
 std::vector<api::Problem> read_all_problems(const Invocation& call, BlockingSession& cluster,

@@ -84,7 +84,9 @@ std::optional<std::int64_t> RecordAges::next_lookup() const {
 
 void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, std::int64_t now_ms) {
     // The time in which this machine slept, or by which its clock was set, was not watched.
-    if (now_ms < now_ms_ || now_ms - now_ms_ > 2 * overdue_age_ms) *this = GroupWatch(commit_wait_ms_);
+    if (now_ms < observed_ms_ || now_ms - observed_ms_ > 2 * overdue_age_ms)
+        *this = GroupWatch(commit_wait_ms_);
+    observed_ms_ = now_ms;
 
     // A poll that fails, as one does whenever a broker dies, neither begins nor ends a stall.
     const DataStatus* poll = group_poll_status(rows.cluster);
@@ -92,8 +94,11 @@ void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, 
     poll_delay_ms_ = poll ? 2 * poll->interval_ms : 0;
     now_ms_ = now_ms;
 
-    // Riparium's own services, such as Firehose, know when they must commit, and report their own stalls.
+    // Connectors and services such as Firehose know when they must commit, and report their own stalls.
     std::set<std::string_view> connected, supervised;
+    const std::vector<ServiceStatus> services = rows.cluster.features.statuses();
+    for (const ServiceStatus& service : services)
+        supervised.insert(service.watched_groups.begin(), service.watched_groups.end());
     for (const Client& client : clients) {
         if (client.connections == 0 || is_browsing_client(client.name.id)) continue;
         (is_internal_client(client.name.id) ? supervised : connected)
@@ -109,7 +114,7 @@ void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, 
         if (supervised.contains(row.id)) continue;
 
         Watched& group = groups_[row.id];
-        group.is_running = row.members > 0 || connected.contains(row.id);
+        set_running(group, row.members > 0 || connected.contains(row.id));
         group.may_commit = group.is_running || rows.cluster.external;
         track(group, row, rows, reach);
 
@@ -126,6 +131,17 @@ void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, 
         ages_[key].update(std::move(offsets), rows.partitions.at(key).high_watermark, now_ms);
 }
 
+/// An application that starts gets time to commit, but only once at an offset, so that a crash loop shows.
+void GroupWatch::set_running(Watched& group, bool is_running) const {
+    if (std::exchange(group.is_running, is_running) || !is_running) return;
+
+    for (auto& [key, position] : group.positions) {
+        if (std::exchange(position.was_restarted, true)) continue;
+        position.since_ms = now_ms_;
+        position.is_initial = false;
+    }
+}
+
 void GroupWatch::track(Watched& group, const GroupRow& row, const RowStore& rows, const Reach& reach) const {
     // A member that crashes on a record keeps losing its assignment.
     if (!row.assigned_topics.empty()) group.topics = row.assigned_topics;
@@ -135,10 +151,9 @@ void GroupWatch::track(Watched& group, const GroupRow& row, const RowStore& rows
 
     for (const auto& [key, commit] : partitions) {
         const PartitionRow& partition = rows.partitions.at(key);
-        if (is_log_end_unknown(partition) || state_of(partition, reach) == PartitionState::offline) {
-            group.positions.erase(key);
-            continue;
-        }
+        const bool is_readable =
+            !is_log_end_unknown(partition) && state_of(partition, reach) != PartitionState::offline;
+        if (!is_readable && !group.positions.contains(key)) continue;
 
         const std::int64_t end = partition.high_watermark;
         const Position first{.committed = commit ? commit->offset : end,
@@ -149,7 +164,7 @@ void GroupWatch::track(Watched& group, const GroupRow& row, const RowStore& rows
         if (commit && commit->offset != position.committed) track_commit(group, partition, commit->offset);
 
         position.offset = std::max(position.committed, partition.log_start_offset);
-        position.lag = lag_between(position.offset, end).value_or(0);
+        position.lag = is_readable ? lag_between(position.offset, end).value_or(0) : 0;
         if (position.lag > 0 && age_of(key, position) != RecordAges::Age::none) continue;
 
         position.since_ms = now_ms_;
@@ -229,6 +244,10 @@ bool GroupWatch::has_waited_too_long(const Position& position) const {
 bool GroupWatch::is_catching_up(const Watched& group, const PartitionKey& key,
                                 const Position& position) const {
     if (!group.committed_ms || now_ms_ - *group.committed_ms >= overdue_age_ms + poll_delay_ms_) return false;
+
+    // A group that stays behind never gets to recent records.
+    constexpr std::int64_t max_turn_ms = 600'000;
+    if (!group.topics.empty() && now_ms_ - position.since_ms >= max_turn_ms) return false;
 
     return std::ranges::none_of(group.current_ms, [&](const auto& entry) {
         const auto& [topic, current_ms] = entry;

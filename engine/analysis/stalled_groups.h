@@ -18,8 +18,8 @@ struct StalledGroup {
     /// The last one that applies to any partition is the group's.
     enum class State {
         unknown,   ///< It does not advance, but its next record cannot be read.
+        abandoned, ///< Like `stopped`, and the record has waited for a day.
         stopped,   ///< It has no members and no connected client.
-        abandoned, ///< Likewise, and a record has waited for a day.
         stalled,
     };
 
@@ -91,6 +91,7 @@ private:
         std::int64_t end_then = 0; ///< The high watermark at that time.
         bool is_initial = false;   ///< It was behind when it was first seen, so `since_ms` is too late.
         std::array<std::int64_t, 2> last_waits_ms{}; ///< How long the last two commits took.
+        bool was_restarted = false;                  ///< The group has been started once at this offset.
     };
     struct Watched {
         bool is_running = false;         ///< It has members or a connected client.
@@ -102,6 +103,7 @@ private:
         std::map<std::string, std::int64_t> current_ms;
     };
 
+    void set_running(Watched& group, bool is_running) const;
     void track(Watched& group, const GroupRow& row, const RowStore& rows, const Reach& reach) const;
     void track_commit(Watched& group, const PartitionRow& partition, std::int64_t offset) const;
     bool has_waited_too_long(const Position& position) const;
@@ -112,7 +114,8 @@ private:
 
     std::int64_t commit_wait_ms_;
     std::int64_t poll_delay_ms_ = 0; ///< For how long a commit on an external cluster can go unseen.
-    std::int64_t now_ms_ = 0;
+    std::int64_t now_ms_ = 0;        ///< It stands still while polls fail.
+    std::int64_t observed_ms_ = 0;
     std::map<std::string, Watched> groups_;
     std::map<PartitionKey, RecordAges> ages_;
 };

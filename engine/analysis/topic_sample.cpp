@@ -49,17 +49,29 @@ bool TopicSample::is_placed_by(base::Partitioner partitioner, std::int32_t parti
 }
 
 Text TopicSample::partition_mismatch(const ProduceRecord& record, std::int32_t partitions) const {
-    if (record.partition || !record.key || partitions < 2 || is_placed_by(record.partitioner, partitions))
-        return {};
+    if (!record.key || partitions < 2) return {};
+
+    std::vector<base::Partitioner> fitting{base::Partitioner::murmur2, base::Partitioner::consistent_random};
+    std::erase_if(fitting, [&](base::Partitioner it) { return !is_placed_by(it, partitions); });
+
+    if (record.partition) {
+        const auto agrees = [&](base::Partitioner it) {
+            return base::keyed_partition(it, record.key, partitions).value_or(*record.partition) ==
+                   record.partition;
+        };
+        if (fitting.empty() || std::ranges::any_of(fitting, agrees)) return {};
+        return Text("A partitioner would not put this key in partition %1. Order and compaction apply only "
+                    "within a partition.",
+                    *record.partition);
+    }
+    if (std::ranges::count(fitting, record.partitioner) > 0) return {};
 
     const Text effect("The keys in this topic are not where the partitioner %1 puts them. Order and "
                       "compaction apply only within a partition.",
                       base::partitioner_name(record.partitioner));
-    for (const auto other : {base::Partitioner::murmur2, base::Partitioner::consistent_random}) {
-        if (is_placed_by(other, partitions))
-            return Text::join({effect, Text("They fit the partitioner %1.", base::partitioner_name(other))});
-    }
-    return effect;
+    if (fitting.empty()) return effect;
+    return Text::join(
+        {effect, Text("They fit the partitioner %1.", base::partitioner_name(fitting.front()))});
 }
 
 Text TopicSample::mismatch(const ProduceRecord& record, std::int32_t partitions) const {

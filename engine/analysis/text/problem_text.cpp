@@ -214,7 +214,6 @@ Description describe_partition_problem(const Problem& problem, std::int64_t now_
                                    "%1 has %2 of %3 replicas in sync", which, *set.in_sync, *set.replicas)
                     : Text::plural(*set.replicas, "%1 have %2 of %3 replica in sync",
                                    "%1 have %2 of %3 replicas in sync", which, *set.in_sync, *set.replicas);
-            return out;
         } else {
             out.title = Text("%1 are under-replicated", which);
         }
@@ -228,6 +227,7 @@ Description describe_partition_problem(const Problem& problem, std::int64_t now_
 
     if (!causes.empty() && problem.kind != ProblemKind::at_min_isr) detail.insert(detail.begin(), causes);
     out.detail = Text::join(detail, " · ");
+    return out;
 }
 
 Text record_count_text(std::int64_t n) {

@@ -29,7 +29,8 @@ struct ServiceStatus {
     std::map<std::string, std::int32_t> counts{}; ///< By their keys in JSON.
     Text unavailable_title{}, failing_title{};    ///< The titles of its two problems.
     std::vector<std::string> failing_jobs{};
-    std::string list_command{}; ///< The command of ripariumctl that lists its jobs.
+    std::string list_command{};                ///< The command of ripariumctl that lists its jobs.
+    std::vector<std::string> watched_groups{}; ///< The consumer groups whose stalls it reports itself.
 };
 
 /// A row is a struct with a static `id`, and a function `ServiceStatus status() const`.

@@ -277,6 +277,7 @@ void ConnectWorkerService::update_row() {
         row.problem = declared_.problem();
     row.connectors = cluster_.row.features.get<api::ConnectRow>().connectors;
     row.failing_connectors = cluster_.row.features.get<api::ConnectRow>().failing_connectors;
+    row.connector_groups = cluster_.row.features.get<api::ConnectRow>().connector_groups;
     cluster_.row.features.edit<api::ConnectRow>() = std::move(row);
 }
 

@@ -101,7 +101,9 @@ struct Config {
     std::shared_ptr<Volumes> volumes = std::make_shared<Volumes>(); ///< Shared by all brokers.
     std::string unreported_client;                                  ///< As in local::EmbeddedOptions.
 
-    bool reports_client(std::string_view id) const { return id.empty() || id != unreported_client; }
+    bool reports_client(std::string_view client_id) const {
+        return client_id.empty() || client_id != unreported_client;
+    }
 };
 
 /// Services that the nodes of a cluster share. They outlive the nodes.

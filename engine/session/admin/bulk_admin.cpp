@@ -46,13 +46,8 @@ BulkResult create_many_topics(client::ClusterClient& client, api::CreateTopics c
     for (const client::NewTopic& topic : topics)
         if (!rejections->contains(topic.name)) created.push_back(topic.name);
 
-    base::Result<> ready;
-    if (!created.empty()) ready = co_await client::await_topics(client, created);
-    if (!ready) {
-        co_return base::Error(ready.error(),
-                              "The topics were created, but are not ready yet: " + ready.error().detail);
-    }
-
+    // The topics exist whatever comes of the wait, which needs the further permission Describe.
+    if (!created.empty()) co_await client::await_topics(client, created);
     co_return batch_response(command, *rejections);
 }
 

@@ -157,6 +157,23 @@ private slots:
         QCOMPARE(cluster.after(70), GroupState::stalled);
     }
 
+    void a_restarted_application_gets_time_to_commit_but_a_crash_loop_does_not() {
+        WatchedCluster cluster(0);
+        cluster.write("orders", 900);
+        QCOMPARE(cluster.after(10), GroupState::stopped);
+
+        const auto crash_or_start = [&] { cluster.mailer().members ^= 1; };
+        QVERIFY(!cluster.after(40, crash_or_start));
+        QVERIFY(cluster.after(40, crash_or_start));
+    }
+
+    void a_group_that_stays_behind_is_not_excused_forever() {
+        WatchedCluster cluster(1);
+        cluster.write("orders", 900);
+        cluster.write("payments", 900, 1000);
+        QCOMPARE(cluster.after(700, [&] { ++cluster.mailer().offsets[1].offset; }), GroupState::stalled);
+    }
+
     void a_long_commit_interval_is_learnt() {
         WatchedCluster cluster(1);
         cluster.write("orders", 0, 10);
@@ -176,7 +193,7 @@ private slots:
 
             cluster.rows.cluster.external.emplace().data[DataKind::groups].availability =
                 Availability::failing;
-            QCOMPARE(cluster.after(100), before);
+            QCOMPARE(cluster.after(300), before);
         }
     }
 

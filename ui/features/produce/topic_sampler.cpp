@@ -6,7 +6,9 @@ namespace ui {
 
 QString TopicSampler::mismatch(const std::string& topic, const api::ProduceRecord& record) {
     const auto row = bridge_.topics().find({topic});
-    if (row == bridge_.topics().end() || row->second.records == 0) return {};
+    if (row == bridge_.topics().end()) return {};
+    if (row->second.records == 0)
+        return translated(api::TopicSample().mismatch(record, row->second.partitions));
 
     const std::pair wanted(topic, row->second.id);
     if (std::exchange(topic_, wanted) == wanted)

@@ -23,6 +23,7 @@ struct ConnectRow {
     std::int32_t billed_mcus = 0;  ///< The MSK Connect units of all workers, for the cost estimate.
     std::int64_t memory_bytes = 0; ///< Resident memory of local workers.
     std::vector<std::string> failing_connectors;
+    std::vector<std::string> connector_groups{}; ///< The default consumer group of each connector.
 
     ServiceStatus status() const {
         return {.id = id,
@@ -38,7 +39,8 @@ struct ConnectRow {
                 .failing_title =
                     Text::plural(failing_connectors.size(), "%n failing connector", "%n failing connectors"),
                 .failing_jobs = failing_connectors,
-                .list_command = "connector list"};
+                .list_command = "connector list",
+                .watched_groups = connector_groups};
     }
     bool operator==(const ConnectRow&) const = default;
 };

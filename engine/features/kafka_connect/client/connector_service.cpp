@@ -260,11 +260,13 @@ api::ResponseBody ConnectorService::listing() const {
 void ConnectorService::update_row(api::ConnectRow& row) const {
     row.connectors = 0;
     row.failing_connectors.clear();
+    row.connector_groups.clear();
 
     std::set<std::string> workers;
     for (const auto& [name, group] : groups_) {
         for (const api::ConnectorStatus& connector : group->poller.connectors()) {
             ++row.connectors;
+            row.connector_groups.push_back("connect-" + connector.ref.name);
             if (connector.failure) row.failing_connectors.push_back(connector.ref.name);
             for (const api::ConnectorTask& task : connector.tasks) workers.insert(task.worker);
         }

@@ -46,6 +46,7 @@ struct ExecuteSql {
 
     /// Also accepts a whole script, so that it can be confirmed before its first statement runs.
     Impact impact() const;
+    Refresh refresh() const { return {{PollKind::metadata}}; }
 };
 /// Returns the rows that have arrived, and waits up to a second for the first. The query is held back while
 /// its rows are not fetched, and a cursor that gets no command for a minute is closed. Response:

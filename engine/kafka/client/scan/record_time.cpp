@@ -58,7 +58,7 @@ bool take_timestamp(const wire::FetchResponse::PartitionData& data, const Record
 /// batches, and each further one allows larger ones, and goes on behind markers and aborted records.
 Awaitable<void> read_timestamps_at(ClusterClient::State& state, net::Endpoint endpoint,
                                    std::vector<RecordPlace> places, RecordTimestamps& times) {
-    constexpr int max_requests = 32;
+    constexpr int max_idle_requests = 16;
     constexpr std::int32_t min_partition_bytes = 4096, max_partition_bytes = 1 << 20;
 
     const auto leader = co_await state.pooled_connection(state.record_connections, endpoint);
@@ -71,7 +71,7 @@ Awaitable<void> read_timestamps_at(ClusterClient::State& state, net::Endpoint en
     for (const RecordPlace& place : places) pending[place].next = place.second;
 
     std::int32_t partition_bytes = min_partition_bytes;
-    for (int sent = 0; sent < max_requests && !pending.empty(); ++sent) {
+    for (int idle = 0; idle < max_idle_requests && !pending.empty();) {
         FetchedPlaces fetched;
         for (auto at = pending.begin(); at != pending.end(); ++at)
             if (fetched.size() < max_partitions_per_time_fetch) fetched.emplace(at->first.first, at);
@@ -90,6 +90,7 @@ Awaitable<void> read_timestamps_at(ClusterClient::State& state, net::Endpoint en
             }
         }
 
+        if (pending.size() == pending_before) ++idle;
         const bool are_batches_larger =
             pending_before - pending.size() <= std::max<std::size_t>(1, asked / 100);
         if (are_batches_larger) partition_bytes = std::min(4 * partition_bytes, max_partition_bytes);
