@@ -89,9 +89,10 @@ Text TopicSample::mismatch(const ProduceRecord& record, std::int32_t partitions)
     }
     if (value && values == Form::schema && value != values)
         differences.push_back(Text("The newest values in this topic have a schema, and this one has none."));
-    if (value && values == Form::json && value != values)
+    if (value && values == Form::json && value != values) {
         differences.push_back(
             Text("The newest values in this topic are plain JSON objects, and this one is not."));
+    }
     return Text::join(differences);
 }
 

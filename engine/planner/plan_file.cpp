@@ -171,9 +171,10 @@ base::Result<ClusterPlan> parse_plan_file(std::string_view text) {
         auto move = parse_plan_entry(entry, plan.moves.size() + 1);
         if (!move) return move.error();
 
-        if (!seen.insert(move->key).second)
+        if (!seen.insert(move->key).second) {
             return malformed_plan(
                 refusal_text({PlanRefusal::Reason::duplicate_partition, move->key}).english());
+        }
         plan.moves.push_back(std::move(*move));
     }
     return plan;

@@ -414,9 +414,10 @@ int clients(const Invocation& call) {
     std::string advice;
     for (const api::Client& it : response->clients) {
         json::object findings;
-        if (it.health.state > api::ClientState::healthy)
+        if (it.health.state > api::ClientState::healthy) {
             advice +=
                 printable(api::client_title(it.name).english() + ": " + health_cause_text(it.health)) + '\n';
+        }
         for (const api::ClientFinding& finding : it.findings) {
             findings[base::name_of_enum(client_finding_names, finding.kind)] = advice_for(finding);
             advice += printable(api::client_title(it.name).english() + ' ' + advice_for(finding)) + '\n';

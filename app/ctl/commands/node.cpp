@@ -207,9 +207,11 @@ int elect_leaders(const Invocation& call) {
         if (!described) return cluster.exit_code();
 
         for (const api::TopicMetadata& topic : described->topics) {
-            for (const api::PartitionMetadata& partition : topic.partitions)
-                if (!is_unclean || partition.leader < 0)
+            for (const api::PartitionMetadata& partition : topic.partitions) {
+                if (!is_unclean || partition.leader < 0) {
                     command.partitions.push_back({topic.name, partition.index});
+                }
+            }
         }
     }
     if (names_topics && command.partitions.empty()) return report_done("Every partition has a leader.");

@@ -274,9 +274,10 @@ public:
     }
 
     int report_total() const {
-        if (call_.wants_json())
+        if (call_.wants_json()) {
             print_json(
                 boost::json::object{{"topic", options_.prototype.topic}, {"records", records_written_}});
+        }
         if (importer_.edits() > 0) {
             report_done(fmt::format("Edited keys and values that were encoded with their schema: {}.",
                                     importer_.edits()));

@@ -142,9 +142,10 @@ int review_and_start_plan(const Invocation& call, BlockingSession& cluster, cons
 
     const api::Placement placement = api::placement_of(cluster.rows());
     const auto checked = api::check_plan(placement, plan, api::spread_check_of(plan));
-    if (!checked)
+    if (!checked) {
         return report_failure(printable(api::refusal_text(checked.error()).english()) +
                               " Nothing was changed.");
+    }
     if (checked->empty()) return report_nothing_to_move(call);
 
     const api::ExecutePlan command{*checked, limits};

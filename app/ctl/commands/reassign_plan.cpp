@@ -298,9 +298,10 @@ int print_prediction(const api::Loss& loss, const api::WhatIf& prediction) {
         fmt::format("If {} fails:\n  Quorum: {}\n", lost_part_text(loss), predicted_quorum_text(prediction));
     for (const OutcomeLabel& label : outcome_labels) {
         const api::SplitCount count = count_outcomes(prediction, {label.outcome});
-        if (count.total() > 0)
+        if (count.total() > 0) {
             text += fmt::format("  {}: {}\n", api::outcome_text(label.outcome).english(),
                                 api::split_count_text(count, "partition"));
+        }
     }
 
     Table table{"PARTITION", "IN SYNC", "MIN ISR", "OUTCOME"};

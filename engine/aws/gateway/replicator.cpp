@@ -334,9 +334,10 @@ void Replicator::create_target_topic(const ClusterPair& both, const api::TopicRo
                      api::NewTopic copy = bare;
                      copy.configs = copied_settings(response);
                      for (const auto& setting : copy.configs) mark_own_write(config_item(copy.name, setting));
-                     if (const auto still = ends())
+                     if (const auto still = ends()) {
                          send_command(*still->target, api::CreateTopics{{copy}},
                                       [](const api::ResponseBody&) {});
+                     }
                  });
 }
 

@@ -110,9 +110,10 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        for (int i = 0; i < 12; ++i)
+        for (int i = 0; i < 12; ++i) {
             VERIFY_HOLDS(watch.ask(produce(record("orders", std::to_string(i).c_str(), "v"))),
                          api::ProduceResponse);
+        }
 
         VERIFY_HOLDS(watch.ask(api::KillNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::offline; }));
@@ -355,9 +356,10 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha6"), {});
         Watcher watch(session);
         start(watch);
-        for (int i = 0; i < 12; ++i)
+        for (int i = 0; i < 12; ++i) {
             VERIFY_HOLDS(watch.ask(produce(record("orders", std::to_string(i).c_str(), "v"))),
                          api::ProduceResponse);
+        }
 
         const std::filesystem::path folder = watch.cluster.data_dir + "/broker-2";
         QVERIFY(std::filesystem::exists(folder));

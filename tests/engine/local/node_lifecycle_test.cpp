@@ -28,9 +28,10 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(create(topic("orders", 6))), api::Done);
-        for (int i = 0; i < 12; ++i)
+        for (int i = 0; i < 12; ++i) {
             VERIFY_HOLDS(watch.ask(produce(record("orders", std::to_string(i).c_str(), "v"))),
                          api::ProduceResponse);
+        }
         const std::string address = watch.brokers[2].address;
         VERIFY_HOLDS(watch.ask(api::StopNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::offline; }));

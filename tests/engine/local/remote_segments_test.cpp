@@ -69,9 +69,10 @@ private slots:
             {"remote.storage.enable", "true"}, {"local.retention.bytes", "1"}, {"segment.bytes", "1048576"}};
         VERIFY_HOLDS(watcher.ask(api::CreateTopics{{topic}}), api::Done);
 
-        for (int n = 0; n < 7; ++n)
+        for (int n = 0; n < 7; ++n) {
             watcher.ask(cluster_test::produce(
                 cluster_test::record("orders", "confidential", std::string(300'000, 'v').c_str())));
+        }
         QVERIFY(watcher.wait_for([&] {
             const auto& remote = watcher.partitions[{"orders", 0}].remote;
             return remote && remote->local_log_start_offset == 6;

@@ -33,9 +33,10 @@ bool offload_first_segment(Watcher& watcher) {
         {"remote.storage.enable", "true"}, {"segment.bytes", "1048576"}, {"local.retention.bytes", "1"}};
     if (watcher.ask(api::CreateTopics{{topic}}).is<api::Failed>()) return false;
 
-    for (int i = 0; i < 2; ++i)
+    for (int i = 0; i < 2; ++i) {
         (void)watcher.ask(
             cluster_test::produce(cluster_test::record("events", "key", std::string(600'000, 'x').c_str())));
+    }
     return watcher.wait_for([&] {
         const auto& remote = watcher.partitions[{"events", 0}].remote;
         return remote && remote->local_log_start_offset > 0 && watcher.topics["events"].remote_size > 600'000;

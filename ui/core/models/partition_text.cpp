@@ -125,9 +125,10 @@ QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, con
     if (row.leader >= 0) return leaderText(row, rows);
     if (all == 1) {
         const auto status = api::diagnose_node(rows, {api::NodeKind::broker, row.replicas.front()});
-        if (status.condition != api::NodeCondition::none)
+        if (status.condition != api::NodeCondition::none) {
             return PartitionText::tr("its only replica is %1")
                 .arg(translated(api::node_condition_label(status.condition)));
+        }
     }
     return PartitionText::tr("no eligible leader is online");
 }

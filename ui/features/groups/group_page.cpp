@@ -199,10 +199,10 @@ void GroupPage::confirmDelete() {
 void GroupPage::remove() {
     cluster_.bridge().submit(api::DeleteGroups{{name_.toStdString()}}, this,
                              [this, name = name_](const api::ResponseBody& response) {
-                                 if (const auto* failed = response.get_if<api::Failed>())
+                                 if (const auto* failed = response.get_if<api::Failed>()) {
                                      showMessageBox(window(), tr("Group %1 was not deleted").arg(name),
                                                     failureMessage(*failed));
-                                 else if (name == name_ && isVisible())
+                                 } else if (name == name_ && isVisible())
                                      cluster_.go(u"groups"_s);
                              });
 }

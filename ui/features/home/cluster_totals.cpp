@@ -190,10 +190,10 @@ void showHealthTotals(StatStrip& strip, const Replay& moment, const std::vector<
 
     if (isMetadataStale(rows.cluster, moment.timeMs()))
         strip.set(health, ClusterTotals::tr("Stale"), {}, style::Tone::warning);
-    else if (isRunning)
+    else if (isRunning) {
         strip.set(health, translated(api::verdict_text(summary.verdict)), scope, toneOf(summary.verdict),
                   why.join(u'\n'));
-    else
+    } else
         strip.set(health, capitalizedName(rows.cluster), {}, stateTone(rows.cluster.state));
 
     const auto [missing, internal] = underReplicatedCounts(summary);

@@ -198,9 +198,10 @@ QString AccessMatrix::text(const Cell& cell) const {
 QString AccessMatrix::toolTip(const Cell& cell) const {
     if (verdicts_.empty()) return {};
     QStringList lines;
-    for (std::size_t i = cell.first; i < cell.first + cell.count; ++i)
+    for (std::size_t i = cell.first; i < cell.first + cell.count; ++i) {
         lines << tr("%1? %2").arg(translated(api::operation_text(queries_[i].operation)),
                                   verdictText(verdicts_[i]));
+    }
     return lines.join(u'\n');
 }
 

@@ -101,9 +101,10 @@ QWidget* ListenersTab::buildRules() {
 QString ListenersTab::consequence() const {
     const api::ListenerPlan& before = cluster_.bridge().cluster().security.plan;
     const api::ListenerPlan& after = form_->plan();
-    if (const api::ClusterRow& row = cluster_.bridge().cluster(); after == before && !row.outdated.empty())
+    if (const api::ClusterRow& row = cluster_.bridge().cluster(); after == before && !row.outdated.empty()) {
         return tr("The last change is incomplete. Still on the old settings: %1.")
             .arg(translated(api::outdated_text(row)));
+    }
     if (after == before) return tr("Enable or disable listeners to control how clients connect.");
 
     QStringList closed;

@@ -50,9 +50,10 @@ int attach(const Invocation& call) {
                                                  : address);
     const auto token = server ? read_token() : server.error();
     if (!token) return usage_error(token.error().detail);
-    if (token->empty())
+    if (token->empty()) {
         return usage_error(
             "cluster attach requires the container's token in RIPARIUM_TOKEN or RIPARIUM_TOKEN_FILE.");
+    }
     // Block the signals before any thread starts, so that only this thread receives them.
     const platform::Signals signals{SIGINT, SIGTERM, platform::sighup, platform::sigchld};
     const platform::Signals before = platform::block_signals(signals);

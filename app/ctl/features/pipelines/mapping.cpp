@@ -110,9 +110,10 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
 
 int mapping_create(const Invocation& call) {
     const auto cluster = call.value("--cluster"), servers = call.value("--bootstrap-server");
-    if (cluster.has_value() == servers.has_value())
+    if (cluster.has_value() == servers.has_value()) {
         return usage_error(
             "aws mapping create requires either --cluster NAME or --bootstrap-server HOST:PORT.");
+    }
     auto request = mapping_request(call);
     if (!request) return exit_usage;
 
