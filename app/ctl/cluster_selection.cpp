@@ -179,7 +179,8 @@ base::Result<ClusterSelection> select_external(const Invocation& call, api::Cont
     if (const auto valid = check_bootstrap_servers(context); !valid) return valid.error();
 
     // `apply -b OTHER` must not change the registry of the cluster that the environment names.
-    if (context.name.empty() && !(has_selection_option(call) && call.command->section == section::documents))
+    const bool handles_cluster_file = call.command_name == "apply" || call.command_name == "dump";
+    if (context.name.empty() && !(has_selection_option(call) && handles_cluster_file))
         apply_registry_variable(context);
     return ClusterSelection{{}, std::move(context)};
 }
@@ -313,7 +314,7 @@ base::Result<ClusterSelection> select_cluster(const Invocation& call) {
 }
 
 bool selects_only_registry(const Invocation& call) {
-    if (call.command->section != section::schemas || call.has("--context") || call.has("--data-dir"))
+    if (!call.command_name.starts_with("schema ") || call.has("--context") || call.has("--data-dir"))
         return false;
     if (call.has("--schema-registry-url")) return true;
     // Like the other variables, it takes precedence over the current context.

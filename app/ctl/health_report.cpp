@@ -227,6 +227,10 @@ api::Verdict cluster_verdict(const api::RowStore& rows) {
     return api::summary_of(rows, api::problems_of(rows), is_fragile).verdict;
 }
 
+bool is_cluster_ready(const api::RowStore& rows) {
+    return api::summary_of(rows, api::problems_of(rows)).verdict == api::Verdict::healthy;
+}
+
 HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options) {
     const api::RowStore& rows = cluster.rows();
     if (rows.cluster.state != api::ClusterState::running)
@@ -266,8 +270,11 @@ std::string health_report_text(const HealthReport& report, const api::RowStore& 
     std::string practices;
     for (const api::PracticeFinding& finding : report.practices.findings)
         practices += practice_lines(finding, report);
-    for (const api::Practice practice : report.practices.unchecked)
-        practices += fmt::format("  Not checked: {}.\n", api::unchecked_practice_text(practice).english());
+    for (const api::Practice practice : report.practices.unchecked) {
+        practices +=
+            fmt::format("  Not checked: {}.{}\n", api::unchecked_practice_text(practice).english(),
+                        practice == api::Practice::partitions_per_broker ? " Pass --broker-type." : "");
+    }
 
     return practices.empty() ? out : out + "Best practices\n" + practices;
 }
@@ -307,6 +314,7 @@ void add_health_json(boost::json::object& status, const HealthReport& report, co
         unchecked.emplace_back(json_name(practice));
 
     status["health"] = json_name(report.summary.verdict);
+    status["ready"] = is_cluster_ready(rows);
     status["applications"] = json_name(report.summary.applications);
     status["application_problems"] = std::move(applications);
     status["best_practices"] = std::move(findings);

@@ -25,6 +25,9 @@ struct HealthReport {
 /// The same verdict as that of read_health(), which needs no request.
 api::Verdict cluster_verdict(const api::RowStore& rows);
 
+/// Whether the cluster is healthy apart from best practices, which waiting cannot change.
+bool is_cluster_ready(const api::RowStore& rows);
+
 struct HealthOptions {
     std::optional<std::int32_t> recommended_partitions; ///< Per broker. It overrides the cluster's.
     std::int64_t commit_wait_ms = api::commit_wait_ms;

@@ -1,6 +1,6 @@
 #pragma once
 // Generates client configuration for each supported language, correctly quoted. The GUI and `ripariumctl
-// client-config` both use it. Pure; any thread.
+// client config` both use it. Pure; any thread.
 
 #include <optional>
 #include <string>

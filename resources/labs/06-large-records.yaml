@@ -199,7 +199,7 @@ steps:
       # Broker 3 restarts last.
       - run: config describe broker 3 message.max.bytes replica.fetch.max.bytes
         until: $[0].value >= 10000100 && $[1].value >= 10000100
-      - {run: status, until: $.health == "healthy"}
+      - {run: status, until: $.ready == true}
     compare:
       - label: MSK configurations
         wanted: one that is applied

@@ -86,8 +86,7 @@ steps:
     check:
       - run: status
         until: >-
-          $.cluster.listeners.mtls && $.cluster.listeners.scram && !$.cluster.listeners.plaintext && $.health ==
-          "healthy"
+          $.cluster.listeners.mtls && $.cluster.listeners.scram && !$.cluster.listeners.plaintext && $.ready == true
     compare:
       - label: Open listeners
         wanted: mtls, scram, aws_endpoint
@@ -96,7 +95,7 @@ steps:
     mistakes:
       - say: The plaintext listener is still on, so clients can bypass authentication.
         run: status
-        until: $.cluster.listeners.scram && $.cluster.listeners.plaintext && $.health == "healthy"
+        until: $.cluster.listeners.scram && $.cluster.listeners.plaintext && $.ready == true
       - say: TLS alone only encrypts. Set **Client certificates** to **required**.
         run: status
         until: $.cluster.listeners.tls && !$.cluster.listeners.mtls
@@ -283,7 +282,7 @@ steps:
     check:
       # Broker 3 restarts last.
       - {run: config describe broker 3 allow.everyone.if.no.acl.found, until: '$[0].value == "false"'}
-      - {run: status, until: $.health == "healthy"}
+      - {run: status, until: $.ready == true}
     compare:
       - label: allow.everyone.if.no.acl.found
         wanted: 'false'

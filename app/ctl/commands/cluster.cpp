@@ -1,6 +1,7 @@
-// ripariumctl cluster list, cluster delete, status, events and stop.
+// ripariumctl status, and cluster list, delete, events and stop.
 
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/session_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/health_report.h"
 #include "app/ctl/output.h"
@@ -94,18 +95,18 @@ void await_healthy_cluster(const Invocation& call) {
     using namespace std::chrono;
     const auto deadline = steady_clock::now() + call.timeout.value_or(minutes(1));
 
-    for (; steady_clock::now() < deadline; std::this_thread::sleep_for(milliseconds(250))) {
+    for (; steady_clock::now() < deadline; std::this_thread::sleep_for(250ms)) {
         const auto selection = select_cluster(call);
         if (!selection) continue;
 
         BlockingSession cluster(*selection, BlockingSession::Rows::with,
-                                ceil<milliseconds>(deadline - steady_clock::now()));
+                                ceil<std::chrono::milliseconds>(deadline - steady_clock::now()));
         if (!cluster.request(api::Ping{})) continue;
 
         const api::RowStore& rows = cluster.rows();
         for (; rows.cluster.state == api::ClusterState::running && steady_clock::now() < deadline;
              cluster.await_rows()) {
-            if (cluster_verdict(rows) == api::Verdict::healthy) return;
+            if (is_cluster_ready(rows)) return;
         }
     }
 }
@@ -143,7 +144,7 @@ int cluster_status(const Invocation& call) {
     const HealthReport report = read_health(call, cluster, options);
     if (const int code = print_status(call, cluster.rows(), report)) return code;
 
-    const bool has_waited_in_vain = call.has("--wait") && report.summary.verdict != api::Verdict::healthy;
+    const bool has_waited_in_vain = call.has("--wait") && !is_cluster_ready(cluster.rows());
     if (!has_waited_in_vain && (!call.has("--check") || report.failures.empty())) return 0;
 
     report_failure(fmt::format("The check failed: {}.",
@@ -214,7 +215,9 @@ Commands cluster_commands() {
          cluster_status,
          {{"--partitions", "", "List every partition, least healthy first"},
           {"--check", "", "Exit with 3 if the cluster or an application has a problem"},
-          {"--wait", "", "Wait until the cluster is healthy; exit with 3 after --timeout (default: 1min)"},
+          {"--wait", "",
+           "Wait until the cluster is healthy, apart from best practices; exit with 3 after --timeout "
+           "(default: 1min)"},
           {"--broker-type", "TYPE", "Check the partitions per broker against this MSK instance type"},
           {"--commit-wait", "DURATION", "Wait this long for a lagging group to commit (default: 6s)"},
           output_option},

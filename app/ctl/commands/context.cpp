@@ -1,4 +1,4 @@
-// ripariumctl context list, show, use, test and discover.
+// ripariumctl context list, describe, use, test and discover.
 
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/external/context_options.h"

@@ -1,4 +1,4 @@
-// ripariumctl context create, set and remove.
+// ripariumctl context create, set and delete.
 
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/external/context_options.h"

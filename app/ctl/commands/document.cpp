@@ -1,4 +1,4 @@
-// ripariumctl apply, dump, compare and document: the commands for cluster files.
+// ripariumctl apply, dump and the other commands for cluster files.
 
 #include "session/local/topology/document.h"
 #include "api/documents/dump_gaps.h"

@@ -1,4 +1,4 @@
-// ripariumctl metrics, top, clients and alarm ...
+// ripariumctl metrics, client list and alarm.
 #include "analysis/text/application_text.h"
 #include "api/commands/metadata_commands.h"
 #include "api/commands/session_commands.h"
@@ -703,15 +703,6 @@ Commands client_health_commands() {
 
 Commands alarm_commands() {
     return {
-        {{},
-         "alarm",
-         "",
-         "List alarms and their states",
-         Target::any_cluster,
-         alarm_list,
-         {line_output_option},
-         {}},
-
         {"alarm list",
          "",
          "List alarms and their states",

@@ -1,4 +1,4 @@
-// ripariumctl broker, controller, maintenance, listeners, firewall and elect-leaders.
+// ripariumctl broker, and the commands that stop, restart or reconfigure nodes.
 
 #include "analysis/published_ports.h"
 #include "api/commands/fault_commands.h"

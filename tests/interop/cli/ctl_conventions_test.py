@@ -22,9 +22,9 @@ OTHER_UID = 65534
 class Spellings(CtlTest):
     def test_the_overview_fits_on_one_screen_and_leads_to_every_command(self):
         overview = self.ctl('--help').stdout
-        self.assertLessEqual(overview.count('\n'), 32)
+        self.assertLessEqual(overview.count('\n'), 60)
         for command, first in re.findall(r'(?m)^  (([a-z-]+)(?: [a-z-]+)?)', self.ctl('help all').stdout):
-            self.assertRegex(overview, rf' {first}[,\n]')
+            self.assertRegex(overview, rf'\n  {first} +[A-Z]')
             self.assertIn(command, self.ctl(f'{first} --help').stdout)
 
     def test_every_command_has_an_example_whose_options_exist(self):
@@ -44,10 +44,13 @@ class Spellings(CtlTest):
         self.assertIn('topic create', self.ctl('help topic').stdout)
 
     def test_help_shows_short_flags(self):
-        self.assertRegex(self.ctl('topic create -h').stdout, r'(?s)Examples:.*-r, --replication-factor N.*-b, --bootstrap-server')
+        self.assertRegex(self.ctl('topic create -h').stdout, r'(?s)Examples:.*-r, --replication-factor N.*help options')
+        self.assertIn('-b, --bootstrap-server', self.ctl('help options').stdout)
 
     def test_usage_errors_name_the_right_spelling(self):
         for line, message in (('topic ls --outpt', 'Did you mean --output?'), ('topic ls -o yaml', 'one of text, json'),
+                              ('az cut b', 'Did you mean fault az?'), ('broker kill 1', 'Did you mean fault broker kill?'),
+                              ('status --timeout 5', 'with a unit'), ('fault rule', 'create, list, delete'),
                               ('cluster stop -b a:1', 'only on a local cluster'), ('topic create x -p', '-p requires a value'),
                               ('config set --rolling a=b -b a:1', 'cannot be used together'),
                               ('config set --rolling topic t a=b', 'whole cluster'), ('cluster export-kafka', 'requires --data-dir')):

@@ -61,8 +61,8 @@ class JsonOutput(unittest.TestCase):
         ripariumctl('context', 'create', 'shop', '-b', bootstrap)
 
         cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
-        listed = 'topic group quota transaction acl user schema connector fault-rule load-generator certificate metrics alarm reassign template'
-        return {**{f'{name} list': cluster for name in listed.split()},
+        listed = 'topic group quota transaction acl user schema connector broker client workload certificate metrics alarm reassign template'
+        return {**{f'{name} list': cluster for name in (*listed.split(), 'fault rule')},
                 **{f'{name} list': account for name in ('aws function', 'aws mapping', 'aws firehose')},
                 **{f'{name} list': [] for name in ('cluster', 'context', 'connect plugin', 'components', 'scenario', 'lab')},
                 'scenario describe': ['patching'], 'lab describe': ['keys'], 'template describe': ['sample-orders', *cluster],
@@ -74,7 +74,7 @@ class JsonOutput(unittest.TestCase):
 
     def test_every_list_and_describe_command_keeps_its_keys(self):
         commands = self.create_one_of_everything()
-        self.assertCountEqual(commands, re.findall(r'(?m)^  ((?:[a-z-]+ )?(?:list|describe|status|show))\b', ripariumctl('help', 'all')))
+        self.assertCountEqual(commands, re.findall(r'(?m)^  ((?:[a-z-]+ )*(?:list|describe|status))\b', ripariumctl('help', 'all')))
 
         def printed():
             return set().union(*(printed_shape(*each) for each in commands.items()))

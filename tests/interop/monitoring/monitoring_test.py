@@ -214,7 +214,7 @@ class Monitoring(unittest.TestCase):
         received = [calls.get(timeout=TIMEOUT) for _ in range(3)]
         self.assertEqual(received, [('/hook?token=t', 'Basic dTpwdw==', json.loads(result.read_text()))] * 3)
         self.assertEqual((received[0][2]['AlarmName'], received[0][2]['NewStateValue']), ('led', 'ALARM'))
-        until(lambda: 'status 500' not in self.ctl('alarm'), 'the webhook is well again')
+        until(lambda: 'status 500' not in self.ctl('alarm', 'list'), 'the webhook is well again')
         self.assertEqual(len(json_lines(self.data_dir, 'logs', '--grep', 'STATUS 500')), 1)
         self.assertIn('In ALARM: led', self.ctl('status'))
 

@@ -102,7 +102,7 @@ private:
     int previewGeneration_ = 0; ///< Identifies the pool result that is still wanted.
     QTimer validationDelay_;
     KeyLocator locator_;
-    TopicSampler sampler_{cluster_.bridge()};
+    mutable TopicSampler sampler_{cluster_.bridge()};
     DraftSender* sender_;
     TemplateMenu* templates_;
 

@@ -55,7 +55,7 @@ void withFileApproval(const QString& noun, const QString& name, Banner* errors,
     errors->hide();
     if (!name.startsWith(u'/')) return then();
 
-    runCtl({noun, u"show"_s, name, u"-o"_s, u"json"_s}, errors,
+    runCtl({noun, u"describe"_s, name, u"-o"_s, u"json"_s}, errors,
            [=](const QByteArray& output, const QString& error) {
                if (!error.isEmpty()) return errors->showMessage(Banner::Kind::bad, error);
                const auto shown =

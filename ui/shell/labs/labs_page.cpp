@@ -205,7 +205,7 @@ void LabsPage::offerPlugin(const scenarios::LabPlugin& plugin, const std::functi
 
     dialog->setSubmit(tr("Download and install"), [dialog, name] {
         const DialogFrame::Completion done = dialog->beginWork(tr("Installing the plugin…"));
-        runCtl({u"plugin"_s, u"install"_s, name}, dialog,
+        runCtl({u"connect"_s, u"plugin"_s, u"install"_s, name}, dialog,
                [done](const QByteArray&, const QString& error) { done(error); });
     });
     connect(dialog, &QDialog::accepted, this, then);

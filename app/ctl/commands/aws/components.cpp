@@ -1,4 +1,4 @@
-// ripariumctl components list, install and remove. They work on the user's cache and need no cluster.
+// ripariumctl components list, install and delete. They work on the user's cache and need no cluster.
 
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"

@@ -1,4 +1,4 @@
-// ripariumctl fault az, link, disk, remote-store, power-loss, losses and heal.
+// ripariumctl fault az, link, disk, remote-store, power-loss, heal, and cluster dismiss-losses.
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/storage_commands.h"

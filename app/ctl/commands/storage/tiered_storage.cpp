@@ -1,4 +1,4 @@
-// ripariumctl cluster tiered-storage enable, status and take-over.
+// ripariumctl cluster tiered-storage enable, describe and take-over.
 
 #include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"

@@ -1,4 +1,4 @@
-// ripariumctl connect plugin list, install and remove. They work on the user's cache and need no cluster.
+// ripariumctl connect plugin list, install and delete. They work on the user's cache and need no cluster.
 
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"

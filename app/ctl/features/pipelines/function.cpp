@@ -1,4 +1,4 @@
-// ripariumctl aws function create, list and remove: Lambda functions that run as a local command or behind a
+// ripariumctl aws function create, list and delete: Lambda functions that run as a local command or behind a
 // URL.
 
 #include "app/ctl/commands/aws/account_client.h"

@@ -1,4 +1,4 @@
-// ripariumctl scenario list, show and run.
+// ripariumctl scenario list, describe and run.
 
 #include "app/ctl/features/scenarios/event_text.h"
 #include "app/ctl/features/scenarios/interrupts.h"

@@ -260,7 +260,7 @@ void DeclaredPipelines::plan_one(const JsonObject& declaration, api::ResourceCha
         change.fields.push_back({field, before ? std::optional(before.mapped()) : std::nullopt, value});
         if (old && !is_updatable_field(change.type, field)) {
             refuse_declaration(fmt::format("A file cannot change {} of {}. Declare the current value, or "
-                                           "delete it first with 'ripariumctl {}'.",
+                                           "delete it first with 'ripariumctl aws {}'.",
                                            field, change.name, api::resource_type_name(change.type)));
         }
     }

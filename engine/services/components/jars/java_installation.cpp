@@ -57,7 +57,8 @@ base::Result<> recompile(const Component& component, const std::filesystem::path
 
     if (built || !built.error().is(base::ErrorCategory::not_found)) return built;
     return install_error(fmt::format("{} Run 'ripariumctl {} install {}'.", built.error().detail,
-                                     package.name == component.name ? "components" : "plugin", package.name));
+                                     package.name == component.name ? "components" : "connect plugin",
+                                     package.name));
 }
 
 } // namespace components

@@ -1,8 +1,8 @@
 #pragma once
 // The audit log of denied and granted access: `audit.jsonl` in the data folder, in the format of `ripariumctl
-// events`. It rotates to `audit.1.jsonl`, `audit.2.jsonl` and so on. Brokers report a repeated denial at most
-// once per second (kafka/node/refusals.h) and the number of files is limited, so clients cannot fill the
-// disk. Thread: the control thread submits, and the disk pool writes.
+// cluster events`. It rotates to `audit.1.jsonl`, `audit.2.jsonl` and so on. Brokers report a repeated denial
+// at most once per second (kafka/node/refusals.h) and the number of files is limited, so clients cannot fill
+// the disk. Thread: the control thread submits, and the disk pool writes.
 
 #include "api/events/events.h"
 #include "platform/disk.h"
