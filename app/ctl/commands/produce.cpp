@@ -181,9 +181,12 @@ void warn_about_mismatch(const Invocation& call, client::WaitingClient& client,
     const auto selection = select_cluster(call);
     if (!partitions || !selection) return;
 
-    BlockingSession session(*selection, BlockingSession::Rows::without, std::chrono::seconds(1));
+    BlockingSession session(*selection, BlockingSession::Rows::without,
+                            std::chrono::seconds(selection->context ? 5 : 2));
     const auto newest = session.request<api::RecordsResponse>(api::TopicSample::scan(first.topic));
-    if (!newest) return;
+    if (!newest)
+        return (void)report_done("Warning: The records were not compared with those in the topic. " +
+                                 newest.error().detail);
 
     api::ProduceRecord record{.partition = first.partition,
                               .key = first.key,
@@ -233,6 +236,7 @@ public:
 
             ++record_number_;
             auto record = parse_input_record(options_, importer_, rest.substr(0, end));
+            if (record && options_.as_json) record = check_partition(std::move(*record));
             if (record && has_encoder) record = encode_record(options_, std::move(*record));
             if (!record) {
                 if (!options_.as_json) send(std::move(records));
@@ -300,6 +304,24 @@ public:
     }
 
 private:
+    /// An export may be of a topic with the same name and more partitions. A missing topic fails the send.
+    base::Result<client::ProducerRecord> check_partition(client::ProducerRecord record) {
+        if (!record.partition) return record;
+        if (!partitions_) {
+            const auto metadata = client_.wait(client_->metadata(std::vector{record.topic}));
+            partitions_ = metadata && !metadata->topics.empty()
+                              ? std::ssize(metadata->topics.front().partitions)
+                              : INT32_MAX;
+        }
+
+        if (*record.partition >= 0 && *record.partition < *partitions_) return record;
+        return base::Error(
+            base::ErrorCategory::invalid_argument,
+            fmt::format("the topic has no partition {}. Pass --partitioner to place the records by key",
+                        *record.partition));
+    }
+
+    std::optional<std::int64_t> partitions_;
     const Invocation& call_;
     client::WaitingClient& client_;
     const ProduceOptions& options_;

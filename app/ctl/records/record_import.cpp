@@ -27,7 +27,8 @@ base::Result<> RecordImporter::parse(std::string_view line, client::ProducerReco
             return encoded;
     }
 
-    const bool is_placed_by_option = call_.has("--partition") || call_.has("--partitioner");
+    const bool is_placed_by_option =
+        call_.has("--partition") || call_.has("--partitioner") || (record.key && !draft->key);
     if (!is_placed_by_option && draft->keeps_partition_in(record.topic)) record.partition = draft->partition;
     if (draft->key) record.key = std::move(draft->key);
     record.value = std::move(draft->value);

@@ -129,6 +129,9 @@ api::OffsetResetPlan::Step reset_step(const api::OffsetReset& reset,
 
 client::Awaitable<base::Result<api::OffsetResetPlan>> plan_offset_reset(client::ClusterClient& client,
                                                                         api::PlanOffsetReset command) {
+    if (command.reset.target == ResetTarget::offset && command.reset.value < 0)
+        co_return invalid_reset("The offset must not be negative.");
+
     const auto group = co_await group_or_empty(client, command.id);
     if (!group) co_return group.error();
     ResetInput input;

@@ -86,7 +86,7 @@ void SendManyDialog::build(const QString& topic) {
     const auto followTopic = [this, source = topic.toStdString()] {
         // The consumers of the records' own topic can read their bytes.
         const bool isToOwnTopic = !path_ && topic_->text() == source;
-        keepPartitions_->setChecked(origin_.keeps_partition_in(topic_->text()));
+        keepPartitions_->setChecked(returnsToPartitions());
         withoutSchema_->setChecked(isToOwnTopic);
         for (PartSchema* part : {&keys_, &values_}) part->watch.setTopic(qt(topic_->text()));
     };
@@ -94,9 +94,15 @@ void SendManyDialog::build(const QString& topic) {
     connect(topic_, &Choice::changed, this, followTopic);
     connect(withoutSchema_, &QCheckBox::toggled, this, &SendManyDialog::showSchemas);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DialogFrame::validate);
+    connect(partitioner_, &Choice::changed, this, [this] { keepPartitions_->setChecked(false); });
     connect(&sampler_, &TopicSampler::changed, this, &SendManyDialog::showMismatch);
     followTopic();
     form().onChange([this] { showMismatch(); });
+}
+
+bool SendManyDialog::returnsToPartitions() const {
+    const bool replacesKeys = key_ && !key_->text().isEmpty();
+    return !replacesKeys && origin_.keeps_partition_in(topic_->text());
 }
 
 void SendManyDialog::showMismatch() {
@@ -177,7 +183,7 @@ void SendManyDialog::preview() {
         text = tr("There is no such file.");
     }
 
-    keepPartitions_->setChecked(key_->text().isEmpty() && origin_.keeps_partition_in(topic_->text()));
+    keepPartitions_->setChecked(returnsToPartitions());
     showMismatch();
     preview_->setText(text);
     style::setTone(preview_, firstRecord_ ? style::Tone::normal : style::Tone::bad);

@@ -38,6 +38,7 @@ private:
     void loadEncoder(PartSchema& part);
     void showSchemas();
     void showMismatch();
+    bool returnsToPartitions() const;
     /// Shows the file's first record, or the parse error.
     void preview();
     serde::RecordFile openFile() const;
