@@ -8198,6 +8198,10 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <source>Failing SQL queries: %1</source>
         <translation>Truy vấn SQL bị lỗi: %1</translation>
     </message>
+    <message>
+        <source>A partitioner would not put this key in partition %1. Order and compaction apply only within a partition.</source>
+        <translation>Partitioner sẽ không đặt key này vào partition %1. Thứ tự và compaction chỉ áp dụng trong một partition.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

@@ -94,7 +94,8 @@ std::int32_t ValueReader::duration_ms(std::string_view option, std::int64_t min,
 
 std::int64_t ValueReader::bytes_per_second(std::string_view option) {
     const auto format = [](double rate) { return fmt::format("{:.0f}GB/s", rate / 1e9); };
-    return static_cast<std::int64_t>(quantity(option, {bytes, format, "10MB/s"}, 0, 1e15).value_or(0));
+    return static_cast<std::int64_t>(
+        quantity(option, {base::parse_bytes, format, "10MB/s"}, 0, 1e15).value_or(0));
 }
 
 std::int64_t ValueReader::gib_as_bytes(std::string_view option) {

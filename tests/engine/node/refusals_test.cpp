@@ -45,7 +45,9 @@ private slots:
     void the_first_denial_is_reported_immediately_and_repeats_are_aggregated() {
         DenialObserver observer;
         net::Loop loop("loop-refusals");
-        auto refusals = std::make_unique<node::Refusals>(loop, observer, base::BrokerId(3));
+        node::Config config;
+        config.id = base::BrokerId(3);
+        auto refusals = std::make_unique<node::Refusals>(loop, observer, config);
         loop.start();
 
         loop.run([&] {
@@ -69,7 +71,9 @@ private slots:
     void a_flood_of_distinct_hosts_yields_a_bounded_number_of_events() {
         DenialObserver observer;
         net::Loop loop("loop-refusals");
-        auto refusals = std::make_unique<node::Refusals>(loop, observer, base::BrokerId(1));
+        node::Config config;
+        config.id = base::BrokerId(1);
+        auto refusals = std::make_unique<node::Refusals>(loop, observer, config);
         loop.start();
 
         loop.run([&] {

@@ -90,7 +90,7 @@ private Q_SLOTS:
                                  secret + "', 'outbox': '{\\'email\\':\\'" + secret + "\\'}'}");
         };
 
-        QVERIFY(f.mask(cluster_test::produce(cluster_test::record("ann"))));
+        QVERIFY(f.mask(record("ann")));
         QCOMPARE(f.value, record(Pseudonyms("secret").of_text("ann")));
         QCOMPARE(f.masker.unmatched(), std::set<std::string>{"typo"});
     }
@@ -396,7 +396,7 @@ private Q_SLOTS:
         const Pseudonyms pseudonyms("secret");
         const std::string header = "t";
 
-        QVERIFY(f.mask(cluster_test::produce(cluster_test::record("Bob", "ann@shop.vn")), "order-1234",
+        QVERIFY(f.mask(record("Bob", "ann@shop.vn"), "order-1234",
                        {{"trace", base::as_bytes(header)}, {"user", base::as_bytes(header)}}));
         QCOMPARE(f.value, record(pseudonyms.of_text("Bob"), pseudonyms.of_text("ann@shop.vn")));
         QCOMPARE(f.key, pseudonyms.of_text("order-1234"));

@@ -73,7 +73,7 @@ class Planning(CtlTest):
 
     def test_what_if_predicts_a_loss_before_and_after_a_plan(self):
         for cluster in self.local, self.external:
-            self.assertRegex(self.ctl(f'cluster what-if --az a {cluster}').stdout, r'single-0 +0 +1 +Offline')
+            self.assertRegex(self.ctl(f'cluster what-if --az a {cluster}').stdout, r'single-0 +0 +1 +goes offline')
             self.assertRegex(self.ctl(f'cluster what-if {cluster}').stdout, r'broker 1 +\w+ +1 partition')
             self.assertIn('has no AZ z', self.ctl(f'cluster what-if --az z {cluster}', code=1).stderr)
 

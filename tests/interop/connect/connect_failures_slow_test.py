@@ -60,7 +60,7 @@ class ConnectFailures(unittest.TestCase):
         self.assertEqual(failure['record'], {'topic': 'poison', 'partition': 0, 'offset': 2})
         self.assertIn('not valid JSON', failure['cause'])
         self.assertIn('JsonParseException', failure['root_exception'])
-        self.assertIn('Failing connectors: 1', self.ctl('status'))
+        self.assertIn('1 failing connector', self.ctl('status'))
         self.ctl('connector', 'offsets', 'poison', '--set', 'poison:0=3', '--yes')
         self.await_status('poison', health='running', lag=0)
         self.assertEqual((self.folder / 'poison').read_text().split()[-1], '4')

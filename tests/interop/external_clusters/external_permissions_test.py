@@ -89,7 +89,7 @@ EXPECTED = {
     **{f'reassign {verb}': (1, 'Describe') for verb in ('list', 'cancel')},
     **{f'reassign {verb}': (1, '(?i)no (failed )?plan') for verb in ('pause', 'resume', 'revert', 'dismiss')},
     'reassign plan --balance': (0, 'Cannot read log sizes: .*Describe on the cluster'),
-    'cluster what-if --broker 1': (0, 'Offline: 1 partition'),
+    'cluster what-if --broker 1': (0, 'goes offline: 1 partition'),
     'reassign execute -': (1, 'JSON'),
     **{f'schema {line}': NO_REGISTRY for line in ('list', 'get s', 'register s s.avsc', 'delete s', 'config')},
     'schema check s s.avsc': (2, NO_REGISTRY[1]),

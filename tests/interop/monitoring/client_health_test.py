@@ -128,7 +128,7 @@ class ClientHealth(HealthCase):
         until_equal(lambda: status(self.folder)['partitions']['offline'], 0)
         acknowledged = shop.acknowledged
         until_equal(lambda: tuple(map(self.health('shop').get, ('state', 'broker', 'topic'))), ('failing', former, None))
-        self.assertIn(f'Client shop sends requests to broker {former}', self.server.ctl('status'))
+        self.assertIn(f'its requests go to broker {former}', self.server.ctl('status'))
         self.assertEqual(shop.acknowledged, acknowledged)
         self.server.ctl(*heal, target(former))
         self.await_health('shop', 'healthy')

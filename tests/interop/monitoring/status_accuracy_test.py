@@ -200,7 +200,7 @@ class StatusAccuracy(unittest.TestCase):
                 # Some lost records were committed, but their acknowledgement never arrived.
                 self.assertLessEqual(count, reported[partition], (missing, reported))
             self.assertEqual(self.rows()['health'], 'records_lost')
-            self.assertIn('lost that were acknowledged', ctl(self.folder, 'status')[1])
+            self.assertIn('lost after acknowledgement', ctl(self.folder, 'status')[1])
 
             fault_harness.run_ctl(self, self.folder, 'cluster', 'dismiss-losses')
             self.assertEqual(self.rows()['health'], 'healthy')

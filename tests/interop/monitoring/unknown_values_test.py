@@ -61,7 +61,7 @@ class DeadBroker(Outage):
         cls.server.ctl('topic', 'alter', 'moving', '--config', 'min.insync.replicas=1')  # It accepts writes while a replica is added.
 
     def test_a_denied_min_isr_is_unknown(self):
-        self.assertRegex(self.ctl('status').stdout, '(?s)an unknown number under min ISR.*1 partition may refuse writes')
+        self.assertRegex(self.ctl('status').stdout, '(?s)an unknown number under min ISR.*-0 may refuse writes')
         self.assertNotIn('UnderMinIsr', self.ctl('metrics').stdout)
         self.assertIsNone(self.json('topic', 'describe', 'denied')[0]['config'])
 

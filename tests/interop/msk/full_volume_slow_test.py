@@ -72,7 +72,7 @@ class FullVolumeTest(unittest.TestCase):
         self.account.start().active(self.arn)
         self.assertEqual(self.fill('bulk'), 0)
         self.assert_nothing_lost()
-        self.assertIn('The volume of broker 1 is full', self.ctl('status'))
+        self.assertIn('The volume of Broker 1 is full', self.ctl('status'))
         self.assertIn('writes refused', self.ctl('status').splitlines()[0])
         self.assertIn('1 refusing writes (volume full)', self.ctl('topic', 'list'))
         self.assertEqual(json.loads(self.ctl('topic', 'describe', 'bulk', '-o', 'json'))[0]['volume_full'], 1)

@@ -132,7 +132,7 @@ class Access(ContainerCase):
 
         with self.container(self.write('listeners: {scram: true, plaintext: true}')) as server:
             socket.create_connection((CONTAINER, 20201)).close()
-            self.assertIn('bypassed through plaintext: clients on the network', server.stderr())
+            self.assertIn('bypassed through plaintext', server.stderr())
 
     def test_the_overview_follows_acls_and_dynamic_settings(self):
         with Server(self.write('listeners: {scram: true}'), '--metrics') as server:
@@ -148,10 +148,10 @@ class Access(ContainerCase):
     def test_an_advertised_address_of_another_host_is_a_warning(self):
         with self.container(KAFKA_ADVERTISED_LISTENERS=f'PLAINTEXT://{HOST}:9092') as server:
             for text in server.stderr(), server.ctl('status'):
-                self.assertIn(f'not their own: {HOST}:9092.', text)
+                self.assertIn(f'send their records to {HOST}:9092,', text)
 
         setting = f'custom.advertised.listeners=CLIENT://{CONTAINER}:9000+{{broker_id}}'
-        self.assertIn(f'not their own: {CONTAINER}:9001.', run_cli('run', '--preset', 'single', '--config', setting, '--', 'true').stderr)
+        self.assertIn(f'send their records to {CONTAINER}:9001,', run_cli('run', '--preset', 'single', '--config', setting, '--', 'true').stderr)
 
 
 if __name__ == '__main__':

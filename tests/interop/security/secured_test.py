@@ -205,12 +205,12 @@ class Secured(unittest.TestCase):
         with subprocess.Popen([CTL, '--data-dir', self.data, 'cluster', 'listeners', 'tls']) as switch:
             until(lambda: ctl(self.data, 'cluster', 'maintenance', 'stop') and switch.poll(), 'the end of the switch')
         self.assertIn('plaintext', status(self.data)['cluster']['listeners'])
-        self.assertIn('is unfinished', ctl_output(self.data, 'status'))
+        self.assertIn('change is incomplete', ctl_output(self.data, 'status'))
 
         ctl_output(self.data, 'fault', 'heal')
         ctl_output(self.data, 'cluster', 'listeners', 'tls')
         self.assertEqual(list(status(self.data)['cluster']['listeners']), ['tls'])
-        self.assertNotIn('is unfinished', ctl_output(self.data, 'status'))
+        self.assertNotIn('change is incomplete', ctl_output(self.data, 'status'))
 
     def test_static_configs_are_applied_by_a_rolling_restart_and_persist(self):
         self.serve('plaintext')
@@ -304,7 +304,7 @@ class Secured(unittest.TestCase):
         certificate, key = self.create_ca('Elsewhere')
         ctl_output(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--ca-certificate', certificate)
 
-        self.assertIn('broker 1 lacks its address', ctl_output(self.data, 'status'))
+        self.assertIn('broker 1 was issued for another address', ctl_output(self.data, 'status'))
         self.assertRaises(ssl.SSLCertVerificationError, self.connect, 'tls')
         await_audit_entry(self.data, cause='broker_address_wrong')
 

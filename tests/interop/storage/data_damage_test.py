@@ -45,7 +45,7 @@ class Damage(unittest.TestCase):
             segment.write(b'altered')
 
         with self.serve(*key), subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'orders']) as reader:
-            until(lambda: 'cannot read all of orders-0' in ctl_output(self.data, 'status'), 'the problem')
+            until(lambda: 'log of orders-0 is corrupt' in ctl_output(self.data, 'status'), 'the problem')
             reader.kill()
 
     def test_a_hanging_transaction_is_reported_until_it_is_aborted(self):
@@ -61,9 +61,9 @@ class Damage(unittest.TestCase):
         for folder in self.folder.glob('data/broker-1/__transaction_state-*'):
             shutil.rmtree(folder)
         with self.serve():
-            until(lambda: 'A hanging transaction in paid-0' in ctl_output(self.data, 'status'), 'the problem')
+            until(lambda: 'Hanging transaction in paid-0' in ctl_output(self.data, 'status'), 'the problem')
             ctl_output(self.data, 'transaction', 'abort-hanging', 'paid', '0')
-            until(lambda: 'hanging transaction' not in ctl_output(self.data, 'status'), 'its end')
+            until(lambda: 'Hanging transaction' not in ctl_output(self.data, 'status'), 'its end')
 
     def test_a_replica_lost_while_stopped_does_not_truncate_the_others(self):
         with self.serve(preset='ha'):

@@ -48,7 +48,7 @@ class TieredStorage(unittest.TestCase):
             server.ctl('fault', 'remote-store', 'unavailable')
             records += fill(server, 'events', first=350)
             until(lambda: any(it.get('partition_names') == ['events-0'] for it in tiers(server)['problems']), 'the failing copy is shown')
-            self.assertIn('The remote store is failing', server.ctl('status'))
+            self.assertIn('The remote store is unavailable', server.ctl('status'))
             self.assertEqual(read(server, 'events', 350, offset=350), records[350:])
             self.assertLessEqual(max(local_starts(server, 'events')), 350)
 

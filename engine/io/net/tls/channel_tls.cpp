@@ -50,7 +50,6 @@ void Channel::receive_encrypted(const boost::system::error_code& error) {
 
         const auto bytes = static_cast<std::size_t>(n);
         count_received(bytes);
-        if (serve_identity_request({to.data, bytes})) return;
 
         tls_->feed({to.data, bytes});
         decrypt_input();

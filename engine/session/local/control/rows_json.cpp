@@ -147,7 +147,7 @@ void add_service_json(json::object& object, const api::ServiceStatus& service) {
 
     for (const auto& [key, count] : service.counts) object[key] = count;
     if (service.state) object[service.id + "_state"] = json_name(*service.state);
-    if (!service.jobs.empty()) object["failing_" + service.jobs] = json::value_from(service.failing_jobs);
+    if (service.state) object[service.id + "_failing"] = json::value_from(service.failing_jobs);
 }
 
 void add_derived(json::object& object, const api::ClusterRow& row) {
