@@ -8155,7 +8155,7 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>%1 sẽ có replication factor %2, thấp hơn min.insync.replicas là %3. Hãy giảm min.insync.replicas trước.</translation>
     </message>
     <message>
-        <source>%1 would fill the disk of broker %2 to %3 %, and the limit is %4 %. Add storage or brokers, or delete data first.</source>
+        <source>%1 would fill the disk of broker %2 to %3%, and the limit is %4%. Add storage or brokers, or delete data first.</source>
         <translation>%1 sẽ làm đĩa của broker %2 đầy đến %3 %, trong khi giới hạn là %4 %. Hãy thêm dung lượng hoặc broker, hoặc xóa dữ liệu trước.</translation>
     </message>
     <message>

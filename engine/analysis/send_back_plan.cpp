@@ -56,7 +56,8 @@ Impact SendBackPlan::impact() const {
         all.count += records.size();
         if (all.names.empty() || all.names.back() != route.topic) all.names.push_back(route.topic);
     }
-    return all.count == 1 ? write_impact(all.names.front(), 1, tombstones() > 0) : all;
+    if (all.count == 1) all.effect = write_impact(all.names.front(), 1, tombstones() > 0).effect;
+    return all;
 }
 
 std::int64_t SendBackPlan::tombstones() const {

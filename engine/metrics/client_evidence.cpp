@@ -80,7 +80,7 @@ void GroupHistory::add(std::int64_t tick, const api::GroupRow& row, std::int64_t
     if (caught_up || now < before) recent.clear();
 
     // A trend ends when the commits do. api::GroupWatch judges such a group.
-    constexpr std::int64_t max_commit_gap_s = 70;
+    constexpr std::int64_t max_commit_gap_s = 80;
     if (!recent.empty() && tick - recent.back().time_s > max_commit_gap_s) recent.clear();
     if (before < 0 || now == before) return;
     if (!recent.empty() && tick - recent.back().time_s < min_commit_spacing_s) return;

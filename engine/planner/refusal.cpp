@@ -108,7 +108,7 @@ Text refusal_text(const PlanRefusal& refusal) {
     case worse_az_spread:
         return worse_spread_text(refusal, partition);
     case disk_full:
-        return Text("%1 would fill the disk of broker %2 to %3 %, and the limit is %4 %. Add storage or "
+        return Text("%1 would fill the disk of broker %2 to %3%, and the limit is %4%. Add storage or "
                     "brokers, or delete data first.",
                     partition, broker, refusal.value, refusal.limit);
     case drops_healthy_replica:

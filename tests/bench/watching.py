@@ -23,7 +23,8 @@ def turn(server, records, batch, capturing):
 
     with contextlib.ExitStack() as stack:
         if capturing:  # Everything is captured, but the filter prints almost nothing.
-            capture = stack.enter_context(subprocess.Popen([CTL, '--data-dir', folder, 'client', 'capture', '--follow', '--include-inter-broker', '--api', 'EndTxn'],
+            capture = stack.enter_context(subprocess.Popen([CTL, '--data-dir', folder, 'client', 'capture', '--follow',
+                                                            '--include-inter-broker', '--api', 'EndTxn'],
                                                            stderr=subprocess.PIPE))
             stack.callback(capture.kill)
             capture.stderr.readline()

@@ -2,15 +2,18 @@
 
 #include "context.h"
 
+#include "analysis/text/denial_text.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/poller.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/table_card.h"
 #include "ui/features/home/connect_dialog.h"
 #include "ui/features/security/access_matrix.h"
 #include "ui/features/security/access_test.h"
@@ -787,7 +790,4 @@ private:
 };
 
 RIPARIUM_TEST(SecurityPageTest)
-#include "analysis/text/denial_text.h"
 #include "security_page_test.moc"
-#include "ui/core/models/translated.h"
-#include "ui/core/widgets/table_card.h"

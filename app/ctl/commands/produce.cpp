@@ -184,9 +184,13 @@ void warn_about_mismatch(const Invocation& call, client::WaitingClient& client,
     BlockingSession session(*selection, BlockingSession::Rows::without,
                             std::chrono::seconds(selection->context ? 5 : 2));
     const auto newest = session.request<api::RecordsResponse>(api::TopicSample::scan(first.topic));
-    if (!newest)
-        return (void)report_done("Warning: The records were not compared with those in the topic. " +
-                                 newest.error().detail);
+    if (!newest) {
+        report_done("Warning: The records were not compared with those in the topic. " +
+                    newest.error().detail);
+        return;
+    }
+
+    if (newest->records.empty() && call.has("--partition")) return;
 
     api::ProduceRecord record{.partition = first.partition,
                               .key = first.key,

@@ -88,8 +88,8 @@ class ComponentsTest(unittest.TestCase):
         (self.cache / 'aws-emulator').mkdir(parents=True)
         with open(self.cache / 'aws-emulator.use.lock', 'w') as lock:
             fcntl.flock(lock, fcntl.LOCK_SH)
-            self.assertIn('it is running', self.components('remove', 'aws-emulator', code=1).stderr)
-        self.components('remove', 'aws-emulator')
+            self.assertIn('it is running', self.components('delete', 'aws-emulator', code=1).stderr)
+        self.components('delete', 'aws-emulator')
         self.assertFalse((self.cache / 'aws-emulator').exists())
 
 

@@ -226,7 +226,7 @@ class Stacks(StackCase):
     def test_a_function_cannot_deploy_code_through_a_service_role_and_a_nested_stack(self):
         url = self.upload('code', {'Resources': {'F': self.function('code', 'python3.12', 'pass')}})
         role = self.role('admin', 'cloudformation', '*')
-        with as_helper('aws', 'function'):
+        with as_helper('function'):
             self.begin('code', {'Child': resource('CloudFormation::Stack', TemplateURL=url)}, client=self.account.client('cloudformation'), RoleARN=role)
         self.expect('code', 'ROLLBACK_COMPLETE', 'can run code')
 

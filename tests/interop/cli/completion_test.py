@@ -33,7 +33,8 @@ class Completion(unittest.TestCase):
                 self.assertNotEqual(os.environ.get('CI'), 'true', f'{shell} is missing')
                 print(f'{shell} is not installed: skipped')
                 continue
-            for args, expected in ((['topic', ''], {'list', 'create', 'describe', 'alter', 'delete', 'delete-records', 'clean'}),
+            for args, expected in ((['topic', ''], {'list', 'create', 'describe', 'alter', 'delete', 'delete-records', 'clean',
+                                                    'trace', 'send-back', 'elect-leaders', 'segments'}),
                                    (['fault', 'az', 'c'], {'cut'}), (['produce', 'orders', '--acks', ''], {'all', '1', '0'}),
                                    (['consume', 'orders', '--tail', '1', '--fo'], {'--follow', '--format'}),
                                    (['cluster', 'maintenance', 's'], {'stop'}), (['run', '--preset', 'ha'], {'ha', 'ha6'})):

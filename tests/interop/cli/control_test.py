@@ -73,7 +73,7 @@ class Control(unittest.TestCase):
 
     def test_stopping_and_starting_a_broker_emits_events(self):
         with Server('--preset', 'ha', '--data-dir', self.folder):
-            follower = subprocess.Popen([CTL, '--data-dir', self.folder, 'events', '--follow'], stdout=subprocess.PIPE)
+            follower = subprocess.Popen([CTL, '--data-dir', self.folder, 'cluster', 'events', '--follow'], stdout=subprocess.PIPE)
             self.addCleanup(follower.stdout.close)
 
             events = []
@@ -163,9 +163,9 @@ class Control(unittest.TestCase):
                 self.assertEqual(ctl(self.folder, *args.split())[0], 0, args)
 
             text = ctl(self.folder, 'status', '--partitions')[1]
-            self.assertIn('broker 2: power lost\n', text)
-            self.assertIn('broker 3: disk full\n', text)
-            self.assertIn('link a -> c: 20 ms late, loses 5%\n', text)
+            self.assertIn('Broker 2 lost power\n', text)
+            self.assertIn('Disk of Broker 3 is full\n', text)
+            self.assertIn('Link AZ a → AZ c: +20 ms · 5 % loss\n', text)
             self.assertNotRegex(text.replace(self.folder, ''), '[a-z]_[a-z]')
 
             table = text[text.index('PARTITION'):].splitlines()[1:8]

@@ -165,7 +165,7 @@ class Selection(CtlTest):
         with self.server('again'):
             self.ctl('topic create earlier')
         with self.server('again'):
-            for line, starts in (('events', 1), ('events --all', 2)):
+            for line, starts in (('cluster events', 1), ('cluster events --all', 2)):
                 events = [json.loads(text) for text in self.ctl(line).stdout.splitlines()]
                 states = [event['state'] for event in events if event['event'] == 'cluster_state_changed']
                 self.assertEqual(states.count('running'), starts, line)
@@ -282,8 +282,8 @@ class OnOneCluster(CtlTest):
         self.assertEqual(offsets(), [0, 3, 0])
 
         self.assertIn('no partition 3', self.ctl('group reset billing -t orders:1,3 --to-latest', code=1).stderr)
-        for scope in ('-t orders:', '-t orders:x', '-p 1'):
-            self.ctl(f'group reset billing {scope} --to-latest', code=2)
+        for scope, code in ('-t orders:', 1), ('-t orders:x', 1), ('-p 1', 2):
+            self.ctl(f'group reset billing {scope} --to-latest', code=code)
         self.assertEqual(offsets(), [0, 3, 0])
 
     def test_a_static_config_needs_rolling(self):

@@ -70,7 +70,7 @@ class JsonOutput(unittest.TestCase):
                 'approval list': [shop.data_dir], 'context describe': ['shop'], 'status': ['--partitions', *cluster],
                 'topic describe': ['orders', *cluster], 'group describe': ['connect-sink', *cluster],
                 'config describe': ['topic', 'orders', *cluster], 'connector describe': ['sink', *cluster], 'cluster tiered-storage describe': cluster,
-                'aws mapping describe': ['handler', *account], 'aws firehose describe': ['archive', *account]}
+                'schema describe': ['--id', '1', *cluster], 'aws mapping describe': ['handler', *account], 'aws firehose describe': ['archive', *account]}
 
     def test_every_list_and_describe_command_keeps_its_keys(self):
         commands = self.create_one_of_everything()

@@ -61,7 +61,7 @@ class Trace(unittest.TestCase):
 
     def test_send_back_obeys_the_guards_and_skips_internal_topics(self):
         self.fill('jobs', 'first')
-        self.fill('jobs.dlq', 'again', '--header', '__connect.errors.topic=jobs')
+        self.fill('jobs.dlq', 'again\nand again', '--header', '__connect.errors.topic=jobs')
         self.server.ctl('produce', 'jobs.dlq', '--header', '__connect.errors.topic=_schemas', stdin='forged')
         for guard, options in ('read-only', []), ('production', ['--read-write', '--production']):
             ripariumctl('context', 'create', guard, '--bootstrap-server', self.server.bootstrap, *options)
@@ -70,7 +70,7 @@ class Trace(unittest.TestCase):
         self.assertIn('--original-topic', run_cli('topic', 'send-back', 'jobs.dlq', '--all', '--data-dir', self.data_dir, code=1).stderr)
 
         ripariumctl('topic', 'send-back', 'jobs.dlq', '--original-topic', 'jobs', '--context', 'production', '--confirm', 'jobs')
-        self.assertEqual(self.server.ctl('consume', 'jobs', '--format', '%h%s,'), 'first,again,')
+        self.assertEqual(self.server.ctl('consume', 'jobs', '--format', '%h%s,'), 'first,again,and again,')
 
 
 if __name__ == '__main__':

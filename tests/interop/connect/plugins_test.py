@@ -77,8 +77,8 @@ class PluginsTest(PrivateCache):
         for source in 'other', 'a:b', 'a::1', 'a:b:1</version>', 'a:${env.HOME}:1', 'a:b:..', 'a:b:1:jar:all:more':
             self.assertIn('There is no plugin named', self.refused(source))
         self.assertIn('not a readable file', self.refused('/dev/zero'))
-        self.assertIn('There is no plugin named', self.plugin('remove', '../..', code=1))
-        self.assertIn('comes with the worker', self.plugin('remove', 'file', code=1))
+        self.assertIn('There is no plugin named', self.plugin('delete', '../..', code=1))
+        self.assertIn('comes with the worker', self.plugin('delete', 'file', code=1))
 
     def test_a_bad_archive_leaves_nothing_behind(self):
         link = zipfile.ZipInfo('escaped.jar')
@@ -149,11 +149,11 @@ class PluginsTest(PrivateCache):
         self.assertEqual(old.read_bytes(), JAR)
 
         os.close(worker)
-        self.plugin('remove', 'mongodb-custom')
+        self.plugin('delete', 'mongodb-custom')
         self.assertEqual(set(self.installed()), {'connect', 'file', 'mirrormaker'})
         self.assertEqual(list(self.packages.rglob('*.jar')), [])
 
-        self.plugin('remove', 'connect')
+        self.plugin('delete', 'connect')
         self.assertEqual(self.installed(), {})
 
 

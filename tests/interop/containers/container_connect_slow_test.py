@@ -39,7 +39,7 @@ class ContainerConnect(ContainerCase):
             self.assertIn('201 Created', subprocess.check_output([*self.inside, sys.executable, '-c', HALF_CLOSING_CLIENT, server.ready['connect']],
                                                                  input=request, text=True))
 
-        with self.subTest('the log explains a reset'), as_helper('aws', 'function'):
+        with self.subTest('the log explains a reset'), as_helper('function'):
             refused = subprocess.run([*self.inside, sys.executable, '-c', HALF_CLOSING_CLIENT, server.ready['connect']],
                                      input=request, capture_output=True, text=True, check=False)
             self.assertNotIn('HTTP', refused.stdout)

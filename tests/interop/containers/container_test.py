@@ -191,7 +191,7 @@ class Container(ContainerCase):
             self.assertIn('docker exec', ripariumctl('certificate', 'list', code=1))
             self.assertEqual(json.loads(ripariumctl('status', '-o', 'json'))['cluster']['data_dir'], str(folder))
             internal = json.loads(ripariumctl('status', '-o', 'json'))['cluster']['bootstrap']
-            with as_helper('aws', 'function'), socket.create_connection(first_address(internal), 30) as helper:
+            with as_helper('function'), socket.create_connection(first_address(internal), 30) as helper:
                 self.assertEqual(helper.recv(1), b'')
 
         with self.container(*options, RIPARIUM_TOKEN=TOKEN):
@@ -267,7 +267,7 @@ class CustomAdvertisedListeners(unittest.TestCase):
                                                        ConfigurationInfo=configuration('second', 'CLIENT://127.0.0.8:9200+{broker_id}'))
             account.active(arn)
             self.assertEqual(advertised(account.brokers(arn))[0], '127.0.0.8:9201')
-            until(lambda: 'not their own: 127.0.0.8:9201' in account.stderr(), 'the warning')
+            until(lambda: 'send their records to 127.0.0.8:9201' in account.stderr(), 'the warning')
 
 
 if __name__ == '__main__':

@@ -194,7 +194,8 @@ class ThreeAzs(Case):
         kafka = start(f'--env=RIPARIUM_TOKEN={TOKEN}', '--publish=9099:9099', '--publish=10201-10203:10201-10203', IMAGE, RUN, '--preset', 'ha')
 
         def kill_broker(broker, token, code):
-            return ripariumctl('cluster', 'attach', 'localhost:9099', '--', CTL, 'fault', 'broker', 'kill', broker, env={**os.environ, 'RIPARIUM_TOKEN': token}, code=code)
+            return ripariumctl('cluster', 'attach', 'localhost:9099', '--', CTL, 'fault', 'broker', 'kill', broker,
+                               env={**os.environ, 'RIPARIUM_TOKEN': token}, code=code)
 
         self.assertIn('RIPARIUM_TOKEN', kill_broker(3, 'not-the-token-of-this-test', 1))
         kill_broker(2, TOKEN, 0)

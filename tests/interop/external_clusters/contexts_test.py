@@ -103,7 +103,7 @@ class WithCluster(ContextTest):
         cls.enterClassContext(mock.patch.dict(os.environ, XDG_STATE_HOME=temporary_state_dir()))
         serve(cls, '--preset', 'ha', '--listeners', 'plaintext,tls,scram')
         folder = pathlib.Path(cls.enterClassContext(Folder()))
-        for line in ('topic create seen:1:1', 'user create alice --password-stdin', f'client-config --user alice --password-stdin --out {folder}',
+        for line in ('topic create seen:1:1', 'user create alice --password-stdin', f'client config --user alice --password-stdin --out {folder}',
                      f'client config --user alice --password-stdin --for kcat --out {folder}'):
             subprocess.run([CTL, *line.split()], input=PASSWORD.encode(), capture_output=True, check=True, timeout=60)
         cls.java, cls.kcat, cls.ca = folder / 'client.properties', folder / 'kcat.conf', folder / 'ca.pem'

@@ -22,7 +22,7 @@ class ExternalMonitoring(unittest.TestCase):
         cls.environment = os.environ | {'XDG_CONFIG_HOME': str(cls.home / 'config'), 'XDG_STATE_HOME': str(cls.home / 'state')}
         ctl_output(cls.data_dir, 'metrics', 'open')
         ctl_output(cls.data_dir, 'topic', 'create', 'orders', '--partitions', 3)
-        cls.start(cls.addClassCleanup, 'workload', 'orders', '--rate', str(RATE), '--data-dir', cls.data_dir)
+        cls.start(cls.addClassCleanup, 'workload', 'run', 'orders', '--rate', str(RATE), '--data-dir', cls.data_dir)
 
     @classmethod
     def start(cls, add_cleanup, *args):

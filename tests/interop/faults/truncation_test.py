@@ -89,7 +89,7 @@ class Readers(TruncationCase):
             self.ctl('fault', 'broker', 'lose-volume', 2, '--yes')
             self.server.stop(with_signal)
             self.server.start()
-            until(lambda: '3 records lost' in run_cli('status', '-d', self.data_dir).stdout, 'the loss is reported')
+            until(lambda: '3 records were lost' in run_cli('status', '-d', self.data_dir).stdout, 'the loss is reported')
 
             self.ctl('cluster', 'dismiss-losses')
             self.produce(OLD)

@@ -49,6 +49,7 @@ class Coverage(unittest.TestCase):
                                       *(('testing.md', 'sh example', language) for language in ('python', 'go', 'js'))])
 
     def test_commands_in_running_text_and_in_blocks_that_are_not_run_exist(self):
+        shared_options = ripariumctl('help', 'options')
         for page in guide.PAGES:
             blocks, prose = guide.parse(page.read_text())
             lines = re.findall(r'`(ripariumctl [^`]+)`', prose)
@@ -57,12 +58,14 @@ class Coverage(unittest.TestCase):
             for line in lines:
                 words = line.split(' -- ')[0].split()[1:]
                 name = [word for word in words[:2] if not word.startswith('-')]
+                if len(words) > 2 and f'\n  {" ".join(name)} ' in (help_of(*name) or '') and not words[2].startswith('-'):
+                    name.append(words[2])
 
                 with self.subTest(page=page.name, command=line):
                     text = help_of(*name)
                     self.assertIsNotNone(text)
                     for word in name + [word for word in words if word.startswith('--')]:
-                        self.assertIn(word, text)
+                        self.assertIn(word, text + (shared_options if 'help options' in text else '--help'))
 
     def test_the_guide_shows_every_family_of_commands(self):
         families = set(re.findall(r'^  ([a-z][a-z-]+)', ripariumctl('help', 'all'), re.M)) - {'ripariumctl'}

@@ -19,7 +19,7 @@ class ContainerCase(unittest.TestCase):
         cls.inside = ['nsenter', f'--net=/proc/{holder.pid}/ns/net']
         subprocess.check_call(f'ip link add eth0 type veth peer name eth0 netns {holder.pid}'.split())
         for prefix, address in ([], HOST), (cls.inside, CONTAINER):
-            subprocess.run([*prefix, 'ip', '-batch', '-'], input=f'fault link set lo up\naddress add {address}/24 dev eth0\nlink set eth0 up\n',
+            subprocess.run([*prefix, 'ip', '-batch', '-'], input=f'link set lo up\naddress add {address}/24 dev eth0\nlink set eth0 up\n',
                            text=True, check=True)
 
     def setUp(self):

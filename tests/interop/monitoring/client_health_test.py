@@ -79,7 +79,7 @@ class ClientHealth(HealthCase):
         denial = self.await_health('shop', 'failing', 'denied')['denial']
         self.assertEqual(denial['cause'], 'acl_denies')
         self.assertIn('TOPIC_AUTHORIZATION_FAILED', shop.errors)
-        self.assertRegex(self.server.ctl('client', 'list'), r"(?s)shop +failing \(denied\).*shop is denied Produce requests for 'orders'")
+        self.assertRegex(self.server.ctl('client', 'list'), r"(?s)shop +failing \(denied\).*shop: .* may not write to topic orders")
         self.await_health('tracker', 'healthy')
 
         self.server.ctl('acl', 'delete', '--principal', 'User:ANONYMOUS', '--yes')

@@ -236,7 +236,8 @@ class Monitoring(unittest.TestCase):
 
     def test_nonsense_arguments_are_rejected_with_a_message(self):
         for args, message in (('metrics BurstBalance', 'not available locally'), ('fault rule create --api Produce', 'needs an action'),
-                              ('fault rule create --api Heartbeat --topic t --close', 'have no topic'), ('fault rule create --api Vote --close', 'not one of them'),
+                              ('fault rule create --api Heartbeat --topic t --close', 'have no topic'),
+                              ('fault rule create --api Vote --close', 'not one of them'),
                               ('alarm create a --metric CpuUser --topic t --above 1', 'has no topic dimension'), ('logs level nobody info', 'categories are')):
             self.assertIn(message, ctl(self.data_dir, *args.split())[2])
 

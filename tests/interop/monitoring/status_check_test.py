@@ -79,7 +79,7 @@ class StatusCheck(unittest.TestCase):
             self.commit(*place)
 
         # Only an aborted transaction, a marker and an open transaction follow the commit of `job`.
-        producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': 'tx', 'log_level': 0})
+        producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': 'tx', 'client.id': 'tx', 'log_level': 0})
         producer.init_transactions(60)
         for end in producer.abort_transaction, producer.flush:
             producer.begin_transaction()

@@ -99,7 +99,7 @@ class VersionsTest(unittest.TestCase):
                 break
 
         self.account.active(arn)
-        events = map(json.loads, ctl_output(self.account.data_dir('upgraded'), 'events').splitlines())
+        events = map(json.loads, ctl_output(self.account.data_dir('upgraded'), 'cluster', 'events').splitlines())
         states = [event['state'] for event in events if event['event'] == 'broker_state_changed']
         self.assertEqual([state for state in states if state in ('offline', 'online')][-4:], ['offline', 'online'] * 2)
 

@@ -315,7 +315,8 @@ class Plaintext(MappingTest):
         self.addCleanup(brokers.send_signal, signal.SIGCONT)
         with Folder() as folder, aws.Account(folder) as self.account:
             self.handler(lambda event: brokers.send_signal(signal.SIGSTOP) or (200, ''))
-            self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--window', '0s').strip()
+            self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers,
+                                 '--from-beginning', '--window', '0s').strip()
             until(lambda: self.status()['deliveredRecords'], 'the commit is sent')
             self.account.process.terminate()
             self.assertEqual(self.account.process.wait(9), 0)  # Less than the session timeout.

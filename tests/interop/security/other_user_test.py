@@ -143,7 +143,7 @@ class OtherUser(unittest.TestCase):
                 return self.account.client('kafka', keys).list_clusters()
         list_clusters(0, MADE_UP_KEYS)
         list_clusters(OTHER_UID, self.account.root)
-        with as_helper('aws', 'function'):
+        with as_helper('function'):
             list_clusters(0, self.account.root)
             self.assertEqual(aws.expect_error(list_clusters, 0, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
         self.assertEqual(aws.expect_error(list_clusters, OTHER_UID, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))

@@ -112,7 +112,7 @@ class Secured(unittest.TestCase):
         ctl_output(self.data, 'client', 'config', '--user', 'alice', '--password-stdin', '--out', self.folder / 'app', stdin=password)
         await_audit_entry(self.data, cause='password_wrong')
 
-        places = {args[0]: ctl_output(self.data, *args).encode() for args in (['events'], ['status', '-o', 'json'])}
+        places = {args[0]: ctl_output(self.data, *args).encode() for args in (['cluster', 'events'], ['status', '-o', 'json'])}
         self.server.stop(signal.SIGABRT)
         places['log'] = self.server.stderr().encode()
         ctl_output(self.data, 'cluster', 'export-kafka', '--master-key', master, '--yes')

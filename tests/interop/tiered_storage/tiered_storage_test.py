@@ -40,7 +40,7 @@ class TieredStorage(unittest.TestCase):
         with Server('--preset', 'dev', '--data-dir', self.data, *FAST) as server:
             server.ctl('cluster', 'tiered-storage', 'enable')
             records = offload(server)
-            until(lambda: run('segments', 'events', '--segment', 0, '-d', self.data).returncode == 0, 'remote batches are listed')
+            until(lambda: run('topic', 'segments', 'events', '--segment', 0, '-d', self.data).returncode == 0, 'remote batches are listed')
             described = json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0]['partition_details'][0]
             self.assertEqual(described['first_offset'], 0)
             self.assertGreaterEqual(described['first_local_offset'], 250)
