@@ -156,8 +156,8 @@ private slots:
 
     void a_failing_function_has_failed_records_and_no_progress() {
         const QString name = u"always-fails"_s;
-        QVERIFY(runsCtl({u"function"_s, u"add"_s, name, u"--command"_s, u"exit 1"_s}));
-        QVERIFY(runsCtl({u"mapping"_s, u"create"_s, name, orders_, u"--cluster"_s,
+        QVERIFY(runsCtl({u"aws"_s, u"function"_s, u"create"_s, name, u"--command"_s, u"exit 1"_s}));
+        QVERIFY(runsCtl({u"aws"_s, u"mapping"_s, u"create"_s, name, orders_, u"--cluster"_s,
                          reference_->cluster().name(), u"--batch-size"_s, u"1"_s, u"--from-beginning"_s}));
 
         reference_->cluster().go(u"pipelines"_s);

@@ -58,7 +58,7 @@ class SchemaRegistry(unittest.TestCase):
                 writers = [pool.submit(write, server) for _ in range(16)]
                 try:
                     await_writes()
-                    self.ctl(f'broker {"freeze" if cycle % 3 == 2 else "kill"} {self.leader()}')
+                    self.ctl(f'fault broker {"freeze" if cycle % 3 == 2 else "kill"} {self.leader()}')
                     await_writes()
                 finally:
                     server.kill()

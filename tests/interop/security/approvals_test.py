@@ -177,7 +177,7 @@ class Approvals(unittest.TestCase):
 
         shutil.rmtree(self.data / 'security', ignore_errors=True)
         (self.data / 'security').symlink_to(self.outside)
-        for args in ['serve'], ['certificate', 'list'], ['export-kafka'], ['cluster', 'key', 'rotate']:
+        for args in ['serve'], ['certificate', 'list'], ['cluster', 'export-kafka'], ['cluster', 'key', 'rotate']:
             self.assertIn('is not approved', run_ctl(*args, '--data-dir', self.data).stderr, args)
         self.assertEqual(os.listdir(self.outside), [])
 

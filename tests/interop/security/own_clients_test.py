@@ -96,7 +96,7 @@ class ChangingBrokers(ClientTest):
         until(lambda: len(values(server, 'load')) > before, 'the generator writes again')
 
     def test_commands_under_run_work_after_its_bootstrap_server_is_removed(self):
-        script = '"$0" broker add a && "$0" broker remove 1 --yes && echo hello | "$0" produce orders'
+        script = '"$0" broker create a && "$0" broker delete 1 --yes && echo hello | "$0" produce orders'
         run_cli('run', '--preset', 'single', '--topic', 'orders', '--', 'sh', '-c', script, CTL)
 
     def test_dynamic_configs_survive_a_failed_removal_and_do_not_pass_to_a_new_broker(self):

@@ -39,7 +39,7 @@ class OtherFormat(unittest.TestCase):
         self.create_cluster()
         (self.data / 'nodes.json').write_text('{"version": 99, "nodes": "in another form"}')
 
-        for line in 'serve', 'serve --preset single', 'status', 'events', 'alarm list', 'certificate list', 'cluster key list':
+        for line in 'serve', 'serve --preset single', 'status', 'cluster events', 'alarm list', 'certificate list', 'cluster key list':
             self.assert_refused(*line.split(), '--data-dir', self.data)
         self.assert_refused('alarm', 'list', '--data-dir', 'shop.data')  # Its name in `cluster list`.
         self.assert_refused('cluster', 'events', env={**os.environ, 'RIPARIUM_DATA_DIR': str(self.data)})

@@ -214,7 +214,7 @@ private slots:
 
         const auto details = f.window().findChildren<QLabel*>(u"changeDetail"_s);
         QCOMPARE(details.at(0)->text(), u"1 new leader"_s);
-        VERIFY_CONTAINS(details.at(1)->text(), u"Add a broker first"_s);
+        VERIFY_CONTAINS(details.at(1)->text(), u"Add or start a broker"_s);
         QVERIFY(!f.button("applyChanges")->isEnabled());
         QVERIFY(!f.button("savePlan")->isEnabled());
 
@@ -242,7 +242,7 @@ private slots:
     void a_drop_is_judged_after_the_planned_changes() {
         PlanningFixture f;
         VERIFY_EMPTY(f.changes().moveDisabledReason(first_, 1, 4));
-        VERIFY_CONTAINS(f.changes().moveDisabledReason(first_, 1, 2), u"already has a replica"_s);
+        VERIFY_CONTAINS(f.changes().moveDisabledReason(first_, 1, 2), u"would have two replicas"_s);
         VERIFY_CONTAINS(f.changes().moveDisabledReason(first_, 1, 5), u"in AZ b"_s);
 
         f.run(u"broker.drain.4"_s);
@@ -367,7 +367,7 @@ private slots:
         VERIFY_CONTAINS(ui::planningDisabledReason(f.cluster), u"cannot be edited"_s);
 
         f.openFile(api::plan_file_text({.moves = {{.key = first_, .from = {1, 5, 6}, .to = {4, 5, 6}}}}));
-        VERIFY_CONTAINS(f.text("changeDetail"), u"stale: orders-0"_s);
+        VERIFY_CONTAINS(f.text("changeDetail"), u"stale: the replicas of orders-0"_s);
         QVERIFY(!f.button("applyChanges")->isEnabled());
 
         f.openFile("{");
