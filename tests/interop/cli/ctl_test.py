@@ -266,7 +266,7 @@ class Ctl(unittest.TestCase):
             self.assertIn(f'\n  {command} ', everything)
             output = self.text(*command.split('|')[0].split(), '--help', where=())
             self.assertIn(f'ripariumctl {command}', output)
-            self.assertIn('--help', output)
+            self.assertIn('Examples:', output)
         family = self.text('topic', '--help', where=())
         self.assertIn('topic delete', family)
         self.assertNotIn('fault az cut', family)

@@ -56,9 +56,10 @@ QString translatedUnit(const char* word) {
 
 /// Replaces a translated unit with its English spelling.
 QString englishUnit(const QString& typed) {
-    for (const Unit& unit : durations)
+    for (const Unit& unit : durations) {
         if (translatedUnit(unit.written).toLower() == typed.toLower())
             return QString::fromLatin1(unit.written);
+    }
     return typed;
 }
 
