@@ -8202,6 +8202,10 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <source>A partitioner would not put this key in partition %1. Order and compaction apply only within a partition.</source>
         <translation>Partitioner sẽ không đặt key này vào partition %1. Thứ tự và compaction chỉ áp dụng trong một partition.</translation>
     </message>
+    <message>
+        <source>This key has records in partition %1. Order and compaction apply only within a partition.</source>
+        <translation>Khóa này có bản ghi ở partition %1. Thứ tự và compaction chỉ áp dụng trong một partition.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

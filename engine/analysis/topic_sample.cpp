@@ -59,6 +59,15 @@ Text TopicSample::partition_mismatch(const ProduceRecord& record, std::int32_t p
             return base::keyed_partition(it, record.key, partitions).value_or(*record.partition) ==
                    record.partition;
         };
+        const auto has_key_elsewhere = [&](const Sampled& it) {
+            return it.key == record.key && it.partition != record.partition;
+        };
+        if (const auto other = std::ranges::find_if(records_, has_key_elsewhere); other != records_.end()) {
+            return Text(
+                "This key has records in partition %1. Order and compaction apply only within a partition.",
+                other->partition);
+        }
+
         if (fitting.empty() || std::ranges::any_of(fitting, agrees)) return {};
         return Text("A partitioner would not put this key in partition %1. Order and compaction apply only "
                     "within a partition.",

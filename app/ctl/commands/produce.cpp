@@ -174,9 +174,13 @@ private:
     std::fstream file_;
 };
 
-/// Compares the first record with the newest ones of its topic. A topic that cannot be read is not checked.
+/// Compares the first records with the newest ones of their topic. A topic that cannot be read is not
+/// checked.
 void warn_about_mismatch(const Invocation& call, client::WaitingClient& client,
-                         const client::ProducerRecord& first) {
+                         std::span<const client::ProducerRecord> records) {
+    constexpr std::size_t max_compared = 10'000;
+
+    const client::ProducerRecord& first = records.front();
     const auto partitions = client.wait(client::readable_partitions(*client, first.topic));
     const auto selection = select_cluster(call);
     if (!partitions || !selection) return;
@@ -192,17 +196,22 @@ void warn_about_mismatch(const Invocation& call, client::WaitingClient& client,
 
     if (newest->records.empty() && call.has("--partition")) return;
 
-    api::ProduceRecord record{.partition = first.partition,
-                              .key = first.key,
-                              .value = first.value,
-                              .partitioner = first.partitioner};
-    for (const client::RecordHeader& header : first.headers)
-        record.headers.push_back({header.key, header.value});
-
     api::TopicSample sample;
     sample.add(*newest);
-    if (const api::Text warning = sample.mismatch(record, *partitions); !warning.empty())
-        std::cerr << "Warning: " << warning.english() << '\n';
+    for (std::size_t index = 0; index < std::min(records.size(), max_compared); ++index) {
+        const client::ProducerRecord& from = records[index];
+        api::ProduceRecord record{.partition = from.partition,
+                                  .key = from.key,
+                                  .value = from.value,
+                                  .partitioner = from.partitioner};
+        for (const client::RecordHeader& header : from.headers)
+            record.headers.push_back({header.key, header.value});
+
+        const api::Text warning = sample.mismatch(record, *partitions);
+        if (warning.empty()) continue;
+        report_done(fmt::format("Warning: record {}: {}", index + 1, warning.english()));
+        return;
+    }
 }
 
 class RecordSender {
@@ -265,7 +274,7 @@ public:
 
     bool send(std::vector<client::ProducerRecord> records) {
         if (mode_ == Mode::check_only) return true;
-        if (records_written_ == 0 && !records.empty()) warn_about_mismatch(call_, client_, records.front());
+        if (records_written_ == 0 && !records.empty()) warn_about_mismatch(call_, client_, records);
 
         const client::ProduceAllResult done =
             client_.wait(client::produce_idempotent(*client_, std::move(records), producer_));
@@ -459,7 +468,8 @@ Commands produce_commands() {
           {"--tombstone", "", "Send one record with a null value for --key, without reading input"},
           output_option},
          "TOPIC is required unless the template names one. A line of --json returns to the partition that it "
-         "names, unless it is of another topic or you pass --partitioner. The first record is compared with "
+         "names, unless it is of another topic or you pass --partitioner. The first records are compared "
+         "with "
          "the newest ones of the topic, and a difference is a warning.\n"
          "  ripariumctl produce orders --template sample-orders --count 1000 --rate 100\n"
          "  ripariumctl produce orders --key-separator : < orders.txt\n"

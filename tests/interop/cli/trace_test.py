@@ -59,6 +59,20 @@ class Trace(unittest.TestCase):
         result = run_cli('topic', 'send-back', 'prices.dlq', '--all', '--dry-run', '--data-dir', self.data_dir)
         self.assertIn('prices is compacted', result.stdout + result.stderr)
 
+    def test_an_import_points_out_an_edited_key_and_refuses_a_missing_partition(self):
+        self.server.ctl('topic', 'create', 'keyed:3')
+        self.server.ctl('produce', 'keyed', '--key-separator', ':', stdin=''.join(f'k{n}:v\n' for n in range(9)))
+        records = [json.loads(line) for line in self.server.ctl('consume', 'keyed', '-o', 'json').splitlines()]
+
+        def send(code=0):
+            return run_cli('produce', 'keyed', '--json', '-d', self.data_dir, stdin='\n'.join(map(json.dumps, records)) + '\n', code=code).stderr
+
+        self.assertNotIn('Warning', send())
+        records[4]['key'] = next(it['key'] for it in records if it['partition'] != records[4]['partition'])
+        self.assertIn('record 5: This key has records in partition', send())
+        records[8]['partition'] = 3
+        self.assertRegex(send(code=1), 'no partition 3.*Nothing was written')
+
     def test_send_back_obeys_the_guards_and_skips_internal_topics(self):
         self.fill('jobs', 'first')
         self.fill('jobs.dlq', 'again\nand again', '--header', '__connect.errors.topic=jobs')
