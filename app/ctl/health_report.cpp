@@ -62,6 +62,11 @@ base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocatio
 
 std::vector<api::Problem> read_all_problems(const Invocation& call, BlockingSession& cluster,
                                             const HealthOptions& options, std::string& error) {
+    if (call.has("--wait") && !call.has("--check")) {
+        error = "--wait does not wait for them. Add --check.";
+        return api::problems_of(cluster.rows());
+    }
+
     std::vector<api::Client> clients;
     if (!cluster.is_external()) {
         auto response = cluster.request<api::ClientsResponse>(api::DescribeClients{});

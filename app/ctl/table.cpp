@@ -138,8 +138,8 @@ std::vector<const Command*> commands_below(const std::vector<std::string>& words
 
 const std::vector<Option>& common_options(Target target) {
     constexpr Option help{"--help", "", "Show help for this command"};
-    constexpr Option verbose{"--verbose", "",
-                             "Print the selected cluster and each request on standard error"};
+    constexpr Option verbose{
+        "--verbose", "", "Print the selected cluster, each operation and the debug log on standard error"};
     constexpr Option folder{"--data-dir", "DIR",
                             "Select a local cluster by its name, its data folder, its file, or that file's "
                             "folder (default: $RIPARIUM_DATA_DIR, or the only running cluster)"};

@@ -83,6 +83,10 @@ int group_reset(const Invocation& call) {
     const auto plan = cluster.request<api::OffsetResetPlan>(api::PlanOffsetReset{id, *reset, topics});
     if (!plan) return report_error(plan.error());
 
+    const auto has_commit = [](const api::OffsetResetPlan::Step& step) { return step.before.has_value(); };
+    if (std::ranges::none_of(plan->steps, has_commit))
+        report_done(fmt::format("Note: Group {} has no committed offset there, or is new.", id));
+
     const std::string table = reset_table(*plan), count = pluralize(std::ssize(plan->steps), "partition");
     const bool dry_run = call.has("--dry-run");
     if (!dry_run) {
