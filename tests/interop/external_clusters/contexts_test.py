@@ -182,7 +182,7 @@ class WithCluster(ContextTest):
     def test_production_counts_and_refuses_every_change_that_is_not_known_to_be_safe(self):
         self.add('--read-write --production')
         self.ctl('topic create live:1:3 --context remote')
-        self.ctl('produce live --context remote', stdin='a\nb\n')
+        self.ctl('produce live --context remote --confirm live', stdin='a\nb\n')
 
         file = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'acls.yaml')
         file.write_text("topics: [{name: new}]\nacls: [{principal: 'User:eve', topic: live, operations: [read, write]}]\n")
@@ -203,7 +203,7 @@ class WithCluster(ContextTest):
                 ('quota set --user alice producer_byte_rate=1', '1 quota', 'alice'),
                 ('user password alice', '1 user', 'alice'),
                 ('produce live --key a --tombstone', '1 record', 'live'),
-                ('workload live --consumers 0 --duration 1s', '1 load generator', 'live'),
+                ('workload run live --consumers 0 --duration 1s', '1 load generator', 'live'),
                 ('topic elect-leaders --unclean', 'every offline partition', 'remote'),
                 (f'apply -f {file} -y', '2 changes', 'remote')):
             error = self.ctl(f'{line} --context remote', code=1).stderr
@@ -248,7 +248,7 @@ class WithCluster(ContextTest):
     def test_status_shows_racks_the_quorum_and_the_age_of_the_data(self):
         self.add()
         self.assertRegex(self.ctl('status --context remote').stdout,
-                         r'(?s)^remote .*SCRAM-SHA-512.*read-only\nAccess: unknown.*\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata')
+                         r'(?s)^remote .*SCRAM-SHA-512.*read-only\nApplications: OK\nAccess: unknown.*\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata')
         status = self.json('status --context remote')
         self.assertEqual([broker['az'] for broker in status['brokers']], ['a', 'b', 'c'])
         self.assertIn('age_ms', status['external']['data'][0])

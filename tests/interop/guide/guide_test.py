@@ -58,7 +58,7 @@ class Coverage(unittest.TestCase):
             for line in lines:
                 words = line.split(' -- ')[0].split()[1:]
                 name = [word for word in words[:2] if not word.startswith('-')]
-                if len(words) > 2 and f'\n  {" ".join(name)} ' in (help_of(*name) or '') and not words[2].startswith('-'):
+                if len(name) == 2 < len(words) and f'\n  {" ".join(name)} ' in (help_of(*name) or '') and not words[2].startswith('-'):
                     name.append(words[2])
 
                 with self.subTest(page=page.name, command=line):
