@@ -248,7 +248,8 @@ class WithCluster(ContextTest):
     def test_status_shows_racks_the_quorum_and_the_age_of_the_data(self):
         self.add()
         self.assertRegex(self.ctl('status --context remote').stdout,
-                         r'(?s)^remote .*SCRAM-SHA-512.*read-only\nApplications: OK\nAccess: unknown.*\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata')
+                         r'(?s)^remote .*SCRAM-SHA-512.*read-only\nApplications: OK\n'
+                         r'Access: unknown.*\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata')
         status = self.json('status --context remote')
         self.assertEqual([broker['az'] for broker in status['brokers']], ['a', 'b', 'c'])
         self.assertIn('age_ms', status['external']['data'][0])
