@@ -27,13 +27,14 @@ struct RecordDraft {
     std::optional<std::int64_t> timestamp_ms;
     std::optional<std::int32_t> partition;
     std::string topic{}; ///< The topic that it was exported from, or empty.
-
-    /// Whether it returns to the partition that it names. Its producer may have used any partitioner, so only
-    /// that keeps the order and the compaction of its key. In another topic, the key decides.
-    bool keeps_partition_in(std::string_view target) const {
-        return partition && (topic.empty() || topic == target);
-    }
 };
+
+/// Whether a record of the topic `origin`, which may be empty, returns to the partition that it names. Its
+/// producer may have used any partitioner, so only that keeps the order and the compaction of its key. In
+/// another topic, the key decides.
+inline bool returns_to_partition(std::string_view origin, std::string_view target) {
+    return origin.empty() || origin == target;
+}
 
 /// Parses {"key": ..., "value": ..., "headers": [["name", "value"], ...], "timestamp": ms, "partition": N}.
 /// Only the value is required. A string becomes its characters, {"base64": "..."} (or "valueBase64") its

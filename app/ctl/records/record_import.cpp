@@ -29,7 +29,8 @@ base::Result<> RecordImporter::parse(std::string_view line, client::ProducerReco
 
     const bool is_placed_by_option =
         call_.has("--partition") || call_.has("--partitioner") || (record.key && !draft->key);
-    if (!is_placed_by_option && draft->keeps_partition_in(record.topic)) record.partition = draft->partition;
+    if (!is_placed_by_option && serde::returns_to_partition(draft->topic, record.topic))
+        record.partition = draft->partition;
     if (draft->key) record.key = std::move(draft->key);
     record.value = std::move(draft->value);
     if (draft->timestamp_ms) record.timestamp_ms = draft->timestamp_ms;

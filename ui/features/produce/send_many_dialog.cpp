@@ -21,10 +21,9 @@ SendManyDialog::SendManyDialog(ClusterContext& cluster, const QString& topic, st
                       .arg(format::number(std::ssize(again))),
                   tr("Keys, values, headers and the original order are kept."), parent),
       cluster_(cluster), recordsToResend_(std::move(again)), outcomes_(outcomes) {
-    if (!recordsToResend_.empty()) {
-        firstRecord_ = toProduceRecord(recordsToResend_.front(), {});
-        origin_ = {.partition = recordsToResend_.front().partition, .topic = topic.toStdString()};
-    }
+    makeResendSource(recordsToResend_)->next(firstRecords_, Sending::maxChunkRecords);
+    for (api::ProduceRecord& record : firstRecords_) record.topic = topic.toStdString();
+
     build(topic);
 }
 
@@ -101,18 +100,24 @@ void SendManyDialog::build(const QString& topic) {
 }
 
 bool SendManyDialog::returnsToPartitions() const {
-    const bool replacesKeys = key_ && !key_->text().isEmpty();
-    return !replacesKeys && origin_.keeps_partition_in(topic_->text());
+    if (key_ && !key_->text().isEmpty()) return false;
+
+    return std::ranges::any_of(firstRecords_, [target = topic_->text()](const api::ProduceRecord& record) {
+        return serde::returns_to_partition(record.topic, target);
+    });
 }
 
 void SendManyDialog::showMismatch() {
     QString warning;
-    if (firstRecord_ && problem().isEmpty()) {
-        api::ProduceRecord record = *firstRecord_;
-        record.partition = origin_.partition;
-        settings().prepare(record, 1);
-        warning = sampler_.mismatch(record.topic, record);
+    if (problem().isEmpty()) {
+        const Sending::Settings chosen = settings();
+        for (api::ProduceRecord record : firstRecords_) {
+            chosen.prepare(record, 1);
+            warning = sampler_.mismatch(record.topic, record);
+            if (!warning.isEmpty()) break;
+        }
     }
+
     form().setHint(topic_, warning, true);
 }
 
@@ -162,23 +167,17 @@ serde::RecordFile SendManyDialog::openFile() const {
 }
 
 void SendManyDialog::preview() {
-    firstRecord_.reset();
-    origin_ = {};
+    firstRecords_.clear();
     if (job_ && job_->isFinished()) delete std::exchange(job_, nullptr); // It was of another file or format.
 
     QString text;
     if (QFileInfo(expandUserPath(path_->text())).isFile()) {
-        std::vector<api::ProduceRecord> first;
-        const QString error = makeFileSource(openFile())->next(first, 1);
-
+        const QString error = makeFileSource(openFile())->next(firstRecords_, Sending::maxChunkRecords);
         const auto shown = [](const auto& part) { return part ? cellText(*part, 120) : tr("null"); };
-        if (!first.empty()) firstRecord_ = first.front();
-        if (const auto draft = openFile().next(); draft && *draft)
-            origin_ = {.partition = (*draft)->partition, .topic = (*draft)->topic};
 
-        text = firstRecord_      ? tr("key %1, value %2").arg(shown(first[0].key), shown(first[0].value))
-               : error.isEmpty() ? tr("The file is empty.")
-                                 : error;
+        text = error.isEmpty() ? tr("The file is empty.") : error;
+        if (!firstRecords_.empty())
+            text = tr("key %1, value %2").arg(shown(firstRecords_[0].key), shown(firstRecords_[0].value));
     } else if (!path_->text().isEmpty()) {
         text = tr("There is no such file.");
     }
@@ -186,7 +185,7 @@ void SendManyDialog::preview() {
     keepPartitions_->setChecked(returnsToPartitions());
     showMismatch();
     preview_->setText(text);
-    style::setTone(preview_, firstRecord_ ? style::Tone::normal : style::Tone::bad);
+    style::setTone(preview_, firstRecords_.empty() ? style::Tone::bad : style::Tone::normal);
     showProgress();
 }
 
@@ -195,16 +194,20 @@ Sending::Settings SendManyDialog::settings() const {
         const bool applies = !withoutSchema_->isChecked() && part.encoder && *part.encoder;
         return applies ? std::optional(**part.encoder) : std::nullopt;
     };
-    return {qt(topic_->text()),           keepPartitions_->isChecked(),
-            keepTimestamps_->isChecked(), encoderOf(keys_),
-            encoderOf(values_),           static_cast<base::Partitioner>(partitioner_->number())};
+
+    // A file can mix the records of this topic with those of others.
+    std::optional<bool> keepsPartitions = keepPartitions_->isChecked();
+    if (*keepsPartitions && returnsToPartitions()) keepsPartitions.reset();
+
+    return {qt(topic_->text()), keepsPartitions,    keepTimestamps_->isChecked(),
+            encoderOf(keys_),   encoderOf(values_), static_cast<base::Partitioner>(partitioner_->number())};
 }
 
 QString SendManyDialog::problem() const {
     if (const QString reason = produceDisabledReason(cluster_); !reason.isEmpty()) return reason;
     if (topic_->text().empty()) return tr("Choose a topic first.");
     if (path_ && path_->text().isEmpty()) return tr("Choose a file first.");
-    if (!firstRecord_) return tr("There is no record to send.");
+    if (firstRecords_.empty()) return tr("There is no record to send.");
     if (const QString reason = transactionProblem(); !reason.isEmpty()) return reason;
     return withoutSchema_->isChecked() ? QString() : schemaProblem();
 }
@@ -236,7 +239,7 @@ QString SendManyDialog::schemaProblem() const {
         if (!*part->encoder) return qt(part->encoder->error().detail);
     }
 
-    api::ProduceRecord record = *firstRecord_;
+    api::ProduceRecord record = firstRecords_.front();
     return settings().prepare(record, 1);
 }
 
@@ -244,7 +247,7 @@ void SendManyDialog::send() {
     if (isSending()) return job_->stop();
 
     const api::Impact impact =
-        api::write_impact(topic_->text(), recordsToResend_.size(), !firstRecord_->value);
+        api::write_impact(topic_->text(), recordsToResend_.size(), !firstRecords_.front().value);
     confirmJob(cluster_, this, impact, [this] { startJob(); });
 }
 

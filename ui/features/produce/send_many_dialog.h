@@ -56,8 +56,7 @@ private:
     api::TransactionOutcomes outcomes_ = api::TransactionOutcomes::known;
     PartSchema keys_{{cluster_.bridge(), serde::RecordPart::key, this}, {}};
     PartSchema values_{{cluster_.bridge(), serde::RecordPart::value, this}, {}};
-    std::optional<api::ProduceRecord> firstRecord_; ///< Unset if none can be read.
-    serde::RecordDraft origin_;                     ///< Only the topic and the partition of the first record.
+    std::vector<api::ProduceRecord> firstRecords_; ///< One chunk, with their own topics and partitions.
     TopicSampler sampler_{cluster_.bridge()};
     QLineEdit *path_ = nullptr, *key_ = nullptr;
     Choice *fileFormat_ = nullptr, *topic_ = nullptr, *partitioner_ = nullptr;

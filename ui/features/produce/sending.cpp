@@ -32,6 +32,7 @@ QString editSideEffect(const serde::RecordDraft& draft, serde::RecordPart part,
 
 api::ProduceRecord recordOfDraft(serde::RecordDraft draft) {
     api::ProduceRecord record;
+    record.topic = std::move(draft.topic);
     record.key = std::move(draft.key);
     record.value = std::move(draft.value);
     record.partition = draft.partition;
@@ -126,9 +127,9 @@ qint64 SendPacer::due(qint64 elapsedMs, qint64 written) {
 }
 
 QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) const {
-    record.topic = topic.toStdString();
+    const std::string origin = std::exchange(record.topic, topic.toStdString());
     record.partitioner = partitioner;
-    if (!keepPartitions) record.partition.reset();
+    if (!keepPartitions.value_or(serde::returns_to_partition(origin, record.topic))) record.partition.reset();
     if (!keepTimes) record.timestamp_ms.reset();
 
     for (const auto part : {serde::RecordPart::key, serde::RecordPart::value}) {

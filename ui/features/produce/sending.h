@@ -48,8 +48,9 @@ public:
 
     struct Settings {
         QString topic;
-        bool keepPartitions = false; ///< Otherwise the partitioner decides.
-        bool keepTimes = false;      ///< Otherwise the current time is used.
+        /// Unset leaves it to serde::returns_to_partition(), for which a source sets each record's topic.
+        std::optional<bool> keepPartitions = false;
+        bool keepTimes = false; ///< Otherwise the current time is used.
         /// They encode the keys and values that do not name a schema yet.
         std::optional<serde::Encoder> keys, values;
         base::Partitioner partitioner = base::Partitioner::murmur2;

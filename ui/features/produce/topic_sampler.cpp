@@ -16,6 +16,8 @@ QString TopicSampler::mismatch(const std::string& topic, const api::ProduceRecor
 
     sample_ = {};
     bridge_.submit(api::TopicSample::scan(topic), this, [this, wanted](const api::ResponseBody& response) {
+        if (response.is<api::Failed>() && topic_ == wanted) topic_ = {}; // The next edit tries again.
+
         const auto* page = response.get_if<api::RecordsResponse>();
         if (!page || topic_ != wanted) return;
 
