@@ -15,7 +15,7 @@ Payload payload_of(std::string_view text) {
     return std::vector<base::Byte>(bytes.begin(), bytes.end());
 }
 
-/// Reads the members of one record. `good` becomes false if one is invalid.
+/// Reads the members of one record. `problem` is set if one is invalid.
 class RecordReader {
 public:
     explicit RecordReader(const JsonTree& json) : json_(json) {}
@@ -33,9 +33,9 @@ public:
         const auto text = json_.member(0, name), coded = json_.member(0, name + "Base64");
         const auto checksum_node = json_.member(0, name + "Checksum");
         if (coded && checksum_node && !text) {
-            conflict = fmt::format("{0} was removed, but {0}Base64 still has it. Remove that too, or remove "
-                                   "{0}Checksum to write those bytes",
-                                   name);
+            problem = fmt::format("{0} was removed, but {0}Base64 still has it. Remove that too, or remove "
+                                  "{0}Checksum to write those bytes",
+                                  name);
         }
         if (text || coded) payload = coded ? coded_value(*coded) : value(*text);
         if (!text || !coded || !payload) return;
@@ -49,7 +49,7 @@ public:
         const bool is_ambiguous =
             checksum.empty() ? is_null : !checksum.ends_with(checksum_of_bytes(*payload));
         if (is_ambiguous) {
-            conflict = fmt::format(
+            problem = fmt::format(
                 "{0} and {0}Base64 disagree. Remove {0}Checksum and the one that must not be written", name);
         }
 
@@ -66,7 +66,8 @@ public:
         const std::string_view digits = json_.raw(*found);
         Number value = 0;
         const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-        good = good && error == std::errc() && end == digits.data() + digits.size();
+        if (error != std::errc() || end != digits.data() + digits.size())
+            problem = fmt::format("{} must be an integer within its range", name);
         into = value;
     }
     void headers(RecordDraft& record) {
@@ -74,8 +75,8 @@ public:
         if (!all || json_.node(*all).kind == JsonKind::null) return;
 
         const bool object = json_.node(*all).kind == JsonKind::object;
-        good = good && (object || json_.node(*all).kind == JsonKind::array);
-        for (std::uint32_t row = 0; good && row < json_.node(*all).child_count; ++row) {
+        if (!object && json_.node(*all).kind != JsonKind::array) problem = invalid_headers;
+        for (std::uint32_t row = 0; problem.empty() && row < json_.node(*all).child_count; ++row) {
             const std::uint32_t one = json_.child(*all, row);
             if (object)
                 record.headers.emplace_back(json_.name(one), value(one));
@@ -84,27 +85,31 @@ public:
         }
     }
 
-    bool good = true;
-    std::string conflict; ///< Set if the two forms of a part do not tell what to write.
+    std::string problem;
 
 private:
+    static constexpr const char* invalid_headers = R"(headers must be [["name", "value"], ...])";
+
     Payload coded_value(std::uint32_t node) {
         Payload bytes = base::from_base64(json_.value(node));
-        good = good && json_.node(node).kind == JsonKind::string && bytes;
+        if (json_.node(node).kind != JsonKind::string || !bytes)
+            problem = fmt::format("{} is not valid Base64", json_.name(node));
         return bytes;
     }
     /// Reads a header in the form ["name", "value"] or {"key": "name", "value": "value"}.
     void header(std::uint32_t node, RecordDraft& record) {
         const bool pair = json_.node(node).kind == JsonKind::array && json_.node(node).child_count == 2;
         const auto name = pair ? json_.child(node, 0) : json_.member(node, "key");
-        good = good && name && json_.node(*name).kind == JsonKind::string;
-        if (!good) return;
+        if (!name || json_.node(*name).kind != JsonKind::string) {
+            problem = invalid_headers;
+            return;
+        }
 
         const auto text = pair ? json_.child(node, 1) : json_.member(node, "value");
         const auto coded = json_.member(node, "valueBase64");
         const Payload header_value = coded ? coded_value(*coded) : text ? value(*text) : std::nullopt;
         if (text && coded && value(*text) != header_value)
-            conflict = "value and valueBase64 of a header disagree. Remove the one that must not be written";
+            problem = "value and valueBase64 of a header disagree. Remove the one that must not be written";
         record.headers.emplace_back(json_.value(*name), header_value);
     }
 
@@ -133,11 +138,8 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
     if (const auto topic = json->member(0, "topic"); topic && json->node(*topic).kind == JsonKind::string)
         record.topic = json->value(*topic);
 
-    if (!reader.conflict.empty()) return base::Error(ErrorCategory::invalid_argument, reader.conflict);
-    if (reader.good) return record;
-    return base::Error(
-        ErrorCategory::invalid_argument,
-        "expected headers as [[\"name\", \"value\"], ...], a numeric timestamp and valid Base64");
+    if (!reader.problem.empty()) return base::Error(ErrorCategory::invalid_argument, reader.problem);
+    return record;
 }
 
 } // namespace serde
