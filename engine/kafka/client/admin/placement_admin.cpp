@@ -28,7 +28,10 @@ base::Error first_rejection(const wire::ElectLeadersResponse& response) {
         for (const auto& partition : topic.partition_result) {
             const auto code = static_cast<kafka::ErrorCode>(partition.error_code);
             if (code == kafka::ErrorCode::none || code == kafka::ErrorCode::election_not_needed) continue;
-            return broker_error(partition.error_code, partition.error_message);
+
+            const base::Error error = broker_error(partition.error_code, partition.error_message);
+            return base::Error(error,
+                               fmt::format("{}-{}: {}", topic.topic, partition.partition_id, error.detail));
         }
     }
     return no_error();
@@ -201,12 +204,17 @@ Awaitable<base::Result<>> ClusterClient::elect_leaders(bool unclean, std::vector
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
     const auto request = election_request(unclean ? unclean_election : preferred_election, partitions);
 
+    // A replica that cannot lead is the result of an election. Waiting for it could take any time.
     const auto error_of = [](const wire::ElectLeadersResponse& response, bool) {
-        return first_rejection(response);
+        const base::Error error = first_rejection(response);
+        return error.code == kafka::ErrorCode::preferred_leader_not_available ? no_error() : error;
     };
     const auto done =
         co_await call_with_retries<wire::ElectLeadersResponse>(state, request, error_of, topic_timeout);
     if (!done) co_return done.error();
+
+    const base::Error rejection = first_rejection(*done);
+    if (rejection.code != kafka::ErrorCode::none) co_return rejection;
     co_return base::Result<>();
 }
 
