@@ -74,8 +74,14 @@ int issue_and_print(const Invocation& call, local::Secrets& secrets, const api::
     if (const auto* refusal = response.get_if<api::Failed>()) return report_failure(refusal->detail);
     report_done(command.is<api::IssueCertificate>() ? "Issued the certificate." : "Renewed the certificate.");
     std::string text;
-    for (const std::string& name : response.get<api::FilesResponse>().files)
-        text += (fs::path(*call.value("--out")) / name).string() + '\n';
+    boost::json::array files;
+    for (const std::string& name : response.get<api::FilesResponse>().files) {
+        const std::string path = fs::path(*call.value("--out")) / name;
+        text += path + '\n';
+        files.emplace_back(path);
+    }
+
+    if (call.wants_json()) return print_json(boost::json::object{{"files", files}});
     return print(text);
 }
 
@@ -287,7 +293,10 @@ Commands certificate_commands() {
          "Issue a client certificate and private key",
          Target::local_cluster,
          certificate_issue,
-         {{"--name", "NAME", "Subject, e.g. CN=app,O=Acme; ACLs use it as the principal"}, out, days},
+         {output_option,
+          {"--name", "NAME", "Subject, e.g. CN=app,O=Acme; ACLs use it as the principal"},
+          out,
+          days},
          "Writes the key, certificate and CA certificate as PEM and PKCS #12. "
          "The PKCS #12 password is changeit, "
          "because the PEM file also holds the key and only you can read the files.\n"
@@ -307,7 +316,8 @@ Commands certificate_commands() {
          "Renew a certificate with the same key",
          Target::local_cluster,
          certificate_renew,
-         {out,
+         {output_option,
+          out,
           days,
           {"--password-stdin", "", "Read the PKCS #12 password from standard input (default: changeit)"}},
          "  ripariumctl certificate renew 4F1A9C --out app-files"},

@@ -9,6 +9,7 @@
 #include "base/json/members.h"
 
 #include <boost/json/serialize.hpp>
+#include <boost/json/value.hpp>
 #include <filesystem>
 #include <fmt/ranges.h>
 
@@ -74,8 +75,14 @@ int logs_level(const Invocation& call) {
         response->settings.log_levels.emplace(category, base::log::Level::info);
 
     Table table{"CATEGORY", "LEVEL"};
-    for (const auto& [category, level] : response->settings.log_levels)
-        table.row({category, std::string(base::name_of_enum(base::log::log_level_names, level))});
+    boost::json::object levels;
+    for (const auto& [category, level] : response->settings.log_levels) {
+        const std::string name(base::name_of_enum(base::log::log_level_names, level));
+        table.row({category, name});
+        levels[category] = name;
+    }
+
+    if (call.wants_json()) return print_json(levels);
     return print(table.text());
 }
 
@@ -119,7 +126,7 @@ Commands logs_commands() {
          "Show or set the log level of each category",
          Target::local_cluster,
          logs_level,
-         {},
+         {output_option},
          "  ripariumctl logs level net debug"},
 
         {"logs deliver",

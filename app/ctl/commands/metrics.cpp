@@ -483,11 +483,12 @@ int alarm_list(const Invocation& call) {
     const std::string note = is_unwatched ? evaluate_unwatched_alarms(selection, *response) : "";
 
     Table table{"ALARM", "STATE", "WHEN", "VALUE", "OF"};
-    std::string lines, failures;
+    std::vector<std::string> objects;
+    std::string failures;
     for (std::size_t i = 0; i < response->alarms.size(); ++i) {
         const api::Alarm& alarm = response->settings.alarms[i];
         const api::AlarmStatus& it = response->alarms[i];
-        lines += metrics::print_alarm_state(name, alarm, it) + '\n';
+        objects.push_back(metrics::print_alarm_state(name, alarm, it));
 
         const std::string only = dimensions_text({{}, alarm.what.broker, alarm.what.topic, alarm.what.group});
         std::string if_missing;
@@ -506,9 +507,9 @@ int alarm_list(const Invocation& call) {
         if (!it.action_failure.empty()) failures += fmt::format("{}: {}.\n", alarm.name, it.action_failure);
     }
 
-    return print(call.wants_json() ? lines
-                 : lines.empty()   ? "There are no alarms: 'ripariumctl alarm recommended' adds MSK's.\n"
-                                   : table.text() + failures + note);
+    if (call.wants_json()) return print(fmt::format("[{}]\n", fmt::join(objects, ",")));
+    return print(objects.empty() ? "There are no alarms: 'ripariumctl alarm recommended' adds MSK's.\n"
+                                 : table.text() + failures + note);
 }
 
 /// An alarm may be created before its topic or group, so only a name that resembles another is refused.
