@@ -1,5 +1,6 @@
 #include "ui/shell/status_line.h"
 
+#include "analysis/text/cluster_text.h"
 #include "api/rows/layout.h"
 #include "platform/resources.h"
 #include "ui/core/bridge/data_status.h"
@@ -150,7 +151,12 @@ void StatusLine::updateHealth() {
     const style::Colors& c = style::colors();
     const api::MonitoringRow& watch = cluster_->bridge().cluster().watch;
 
+    const api::Summary& summary = Health::of(cluster_->bridge()).summary();
     QStringList parts;
+    if (summary.verdict > api::Verdict::healthy) parts << translated(api::verdict_text(summary.verdict));
+    if (summary.applications > api::ApplicationState::unknown)
+        parts << tr("Applications: %1").arg(translated(api::application_state_text(summary.applications)));
+
     if (const int count = currentProblemCount(*cluster_)) parts << tr("%n problem(s)", nullptr, count);
     if (!watch.alarms.empty()) parts << tr("%1 in ALARM").arg(watch.alarms.size());
     if (isMetadataStale(cluster_->bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
