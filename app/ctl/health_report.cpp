@@ -1,6 +1,7 @@
 #include "app/ctl/health_report.h"
 
 #include "analysis/json_names.h"
+#include "analysis/text/cluster_text.h"
 #include "analysis/text/problem_text.h"
 #include "api/rows/schema_registry_row.h"
 #include "app/ctl/commands/client_health_text.h"
@@ -249,6 +250,9 @@ HealthReport read_health(const Invocation& call, BlockingSession& cluster, const
     for (const api::Problem& problem : report.problems)
         if (!api::is_notice(problem)) report.failures.insert(json_name(problem.kind));
 
+    for (const auto& [key, group] : rows.groups)
+        if (!api::uncommitted_partitions(group, rows).empty()) report.unchecked_groups.push_back(group.id);
+
     api::PracticeInput input = api::practice_input_of(rows);
     if (options.recommended_partitions) input.recommended_partitions = options.recommended_partitions;
     report.practices = api::check_best_practices(input);
@@ -271,6 +275,11 @@ std::string health_report_text(const HealthReport& report, const api::RowStore& 
     for (const api::Problem& problem : report.problems) out += problem_lines(problem, report, rows);
     if (!report.applications_error.empty())
         out += "Cannot check the applications: " + printable(report.applications_error) + '\n';
+
+    if (!report.unchecked_groups.empty()) {
+        out += fmt::format("Not checked: the partitions in which these groups have not committed yet: {}\n",
+                           printable(api::first_names_text(report.unchecked_groups).english()));
+    }
 
     std::string practices;
     for (const api::PracticeFinding& finding : report.practices.findings)
@@ -315,6 +324,7 @@ void add_health_json(boost::json::object& status, const HealthReport& report, co
 
     boost::json::array unchecked;
     if (!report.applications_error.empty()) unchecked.emplace_back("applications");
+    if (!report.unchecked_groups.empty()) unchecked.emplace_back("uncommitted_partitions");
     for (const api::Practice practice : report.practices.unchecked)
         unchecked.emplace_back(json_name(practice));
 

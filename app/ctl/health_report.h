@@ -15,7 +15,8 @@ namespace ctl {
 struct HealthReport {
     api::Summary summary;
     std::vector<api::Problem> problems;
-    std::string applications_error; ///< Why problems of clients and groups may be missing.
+    std::string applications_error;            ///< Why problems of clients and groups may be missing.
+    std::vector<std::string> unchecked_groups; ///< See api::uncommitted_partitions().
     api::PracticeReport practices;
     std::set<std::string> failures;     ///< The names of what fails --check.
     std::string cluster_options;        ///< Select the same cluster in a suggested command.

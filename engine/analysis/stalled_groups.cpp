@@ -41,6 +41,16 @@ consumed_partitions(const GroupRow& row, const std::vector<std::string>& topics,
 
 } // namespace
 
+std::vector<PartitionKey> uncommitted_partitions(const GroupRow& group, const RowStore& rows) {
+    std::vector<PartitionKey> keys;
+    for (const auto& [key, commit] : consumed_partitions(group, group.assigned_topics, rows)) {
+        const PartitionRow& partition = rows.partitions.at(key);
+        if (!commit && partition.high_watermark > partition.log_start_offset) keys.push_back(key);
+    }
+
+    return keys;
+}
+
 // ---- RecordAges
 
 void RecordAges::update(std::set<std::int64_t> offsets, std::int64_t end, std::int64_t now_ms) {

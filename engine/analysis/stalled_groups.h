@@ -65,6 +65,10 @@ private:
     std::int64_t end_ = 0, now_ms_ = 0;
 };
 
+/// The partitions with records that a group is assigned, but has no commit in. It may have started at their
+/// end, so only watching new records arrive can show a stall there.
+std::vector<PartitionKey> uncommitted_partitions(const GroupRow& group, const RowStore& rows);
+
 /// The caller calls observe() every few seconds, and then sends each next_request().
 class GroupWatch {
 public:

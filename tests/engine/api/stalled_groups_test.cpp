@@ -149,8 +149,11 @@ private slots:
     void a_partition_without_a_commit_stalls_on_new_records_even_in_a_crash_loop() {
         WatchedCluster cluster(1);
         cluster.mailer().offsets = {{"payments", 0, 0}};
+        VERIFY_EMPTY(api::uncommitted_partitions(cluster.mailer(), cluster.rows));
+
         cluster.write("orders", 900);
         QVERIFY(!cluster.after(100));
+        QCOMPARE(api::uncommitted_partitions(cluster.mailer(), cluster.rows).size(), 1U);
 
         cluster.write("orders", 0);
         cluster.mailer().assigned_topics.clear();
