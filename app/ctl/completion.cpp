@@ -114,7 +114,7 @@ void add_cluster_names(const Invocation& call, ValueKind::Completion source, Can
     const bool needs_rows = source == brokers || source == azs;
     BlockingSession cluster(*selection,
                             needs_rows ? BlockingSession::Rows::with : BlockingSession::Rows::without,
-                            std::chrono::seconds(1));
+                            call.timeout.value_or(std::chrono::seconds(1)));
 
     if (source == groups) {
         if (const auto response = cluster.request<api::GroupsResponse>(api::DescribeGroups{}))

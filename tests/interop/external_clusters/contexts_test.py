@@ -223,7 +223,7 @@ class WithCluster(ContextTest):
         for group in ('evil$(id)', 'evil\nline'):
             self.ctl('group reset -t seen --to-latest', group)
             self.addCleanup(self.ctl, 'group rm', group)
-        script = '''source <("$0" completion bash); COMP_WORDS=("$0" group describe --context remote evil) COMP_CWORD=5
+        script = '''source <("$0" completion bash); COMP_WORDS=("$0" group describe --timeout 1min --context remote evil) COMP_CWORD=7
             _ripariumctl; printf '%s\\n' "${COMPREPLY[@]}"'''
         self.assertEqual(subprocess.check_output(['bash', '-c', script, CTL], text=True), 'evil\\$\\(id\\)\n')
 
