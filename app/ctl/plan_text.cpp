@@ -104,12 +104,6 @@ std::string planned_figures_table(const api::Placement& placement, const api::Cl
     return text;
 }
 
-std::string plan_estimate_text(std::int64_t ms) {
-    const std::int64_t minutes = (ms + 30'000) / 60'000;
-    if (ms < 60'000) return "less than a minute";
-    return "about " + (minutes < 120 ? pluralize(minutes, "minute") : pluralize((minutes + 30) / 60, "hour"));
-}
-
 std::string plan_cost_text(const api::PlanCost& cost, const api::PlanLimits& limits) {
     std::string text = cost.bytes ? figure_size_text(cost.bytes) + " to copy" : "An unknown amount to copy";
     if (limits.throttle > 0)
@@ -117,7 +111,7 @@ std::string plan_cost_text(const api::PlanCost& cost, const api::PlanLimits& lim
     else
         text += " without a throttle";
 
-    if (cost.duration_ms) text += ", in " + plan_estimate_text(*cost.duration_ms);
+    if (cost.duration_ms) text += ", in about " + api::rough_duration_text(*cost.duration_ms).english();
     text += ".\n";
 
     for (const api::Text& warning : api::cost_warnings(cost)) text += "Warning: " + warning.english() + '\n';

@@ -10,7 +10,6 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/reassignment_text.h"
 #include "base/text.h"
-#include "kafka/capture/rules.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/control/security_json.h"
 
@@ -120,11 +119,6 @@ std::string counts_text(const ClusterStatus& status) {
                            api::split_count_text(in_state(writes_wait), "partition"));
     }
     return out + reassignment_status_text(status.rows);
-}
-
-std::string fault_text(const api::FaultRow& fault) {
-    return fault.kind == api::FaultKind::rule ? "rule: " + capture::describe_rule(fault.rule)
-                                              : api::fault_message(fault).english();
 }
 
 std::string verdict_words(api::Verdict verdict) {
@@ -363,7 +357,7 @@ std::string status_text(const api::RowStore& rows, const HealthReport& report, b
     for (const std::string& warning : cluster.watch.warnings) out += warning + '\n';
 
     if (!rows.faults.empty()) out += "Injected faults:\n";
-    for (const auto& [key, fault] : rows.faults) out += "  " + fault_text(fault) + '\n';
+    for (const auto& [key, fault] : rows.faults) out += "  " + api::fault_message(fault).english() + '\n';
     return out;
 }
 

@@ -105,4 +105,60 @@ std::vector<Text> cost_warnings(const PlanCost& cost) {
     return lines;
 }
 
+Text plan_state_text(const PlanProgress& progress) {
+    switch (progress.state) {
+    case PlanState::running:
+        break;
+    case PlanState::paused:
+        return Text("Plan paused");
+    case PlanState::interrupted:
+        return Text("Plan interrupted");
+    case PlanState::cancelling:
+        return Text("Cancelling the plan");
+    case PlanState::cancelled:
+        return Text("Plan cancelled");
+    case PlanState::completed:
+        return Text("Plan completed");
+    case PlanState::failed:
+        return Text("Plan failed");
+    }
+
+    if (progress.is_blocked) return Text("Plan blocked");
+    if (progress.phase == PlanPhase::adding_brokers) return Text("Adding brokers");
+    if (progress.phase == PlanPhase::removing_brokers) return Text("Removing brokers");
+    return progress.phase == PlanPhase::electing_leaders ? Text("Electing leaders") : Text("Moving replicas");
+}
+
+std::vector<Text> plan_progress_texts(const PlanProgress& progress) {
+    std::vector<Text> parts;
+    if (progress.moves > 0) {
+        parts.push_back(Text::plural(progress.moves, "%1 of %2 move done", "%1 of %2 moves done",
+                                     Text::number(progress.moves_done), Text::number(progress.moves)));
+    }
+    if (progress.moves_skipped > 0) parts.push_back(Text("%1 skipped", Text::number(progress.moves_skipped)));
+
+    if (progress.bytes > 0) {
+        parts.push_back(
+            Text("%1 of %2 copied", Text::bytes(progress.bytes_copied), Text::bytes(*progress.bytes)));
+    }
+    if (progress.remaining_ms)
+        parts.push_back(Text("about %1 left", rough_duration_text(*progress.remaining_ms)));
+
+    return parts;
+}
+
+Text plan_limits_text(const PlanProgress& progress) {
+    const std::int64_t rate = progress.limits.throttle;
+    const Text throttle = rate > 0 ? Text("%1/s", Text::bytes(rate)) : Text("no throttle");
+
+    return Text::plural(progress.limits.moves_per_broker, "Per broker: %1, %n move at a time",
+                        "Per broker: %1, %n moves at a time", throttle);
+}
+
+Text rough_duration_text(std::int64_t ms) {
+    const std::int64_t step = ms > 120'000 ? 60'000 : ms > 20'000 ? 5'000 : 1'000;
+    const std::int64_t steps = std::max<std::int64_t>(1, (ms + step - 1) / step);
+    return Text::duration(steps * step);
+}
+
 } // namespace api

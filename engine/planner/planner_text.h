@@ -16,4 +16,13 @@ Text survival_text(const Survival& survival);
 /// What the user should know before the plan runs.
 std::vector<Text> cost_warnings(const PlanCost& cost);
 
+/// "Moving replicas", "Plan paused".
+Text plan_state_text(const PlanProgress& progress);
+/// The moves, the bytes and the time left.
+std::vector<Text> plan_progress_texts(const PlanProgress& progress);
+/// "Per broker: 50 MB/s, 5 moves at a time".
+Text plan_limits_text(const PlanProgress& progress);
+/// Rounds up, so that an estimate does not look more exact than it is.
+Text rough_duration_text(std::int64_t ms);
+
 } // namespace api

@@ -163,25 +163,6 @@ std::string problem_of(const api::FaultRule& rule) {
     return {};
 }
 
-std::string describe_rule(const api::FaultRule& rule) {
-    using enum api::FaultRule::When;
-
-    std::string text(wire::api_name(rule.api));
-    if (!rule.topic.empty()) text += " of " + rule.topic;
-    if (!rule.client.empty()) text += " by " + rule.client;
-    if (rule.broker != 0) text += fmt::format(" at broker {}", rule.broker);
-
-    text += ':';
-    if (rule.delay_ms > 0) text += fmt::format(" {} ms late,", rule.delay_ms);
-    if (rule.error != kafka::ErrorCode::none) text += fmt::format(" {},", kafka::name(rule.error));
-    if (rule.close == api::FaultRule::Close::before_handling) text += " connection closed,";
-    if (rule.close == api::FaultRule::Close::after_handling) text += " response dropped,";
-
-    if (rule.when == percent) return text + fmt::format(" {} %", rule.amount);
-    if (rule.amount == 1) return text + (rule.when == every ? " always" : " once");
-    return text + (rule.when == every ? " every " : " number ") + std::to_string(rule.amount);
-}
-
 bool ArmedRule::should_trigger(base::Rng& rng) {
     using enum api::FaultRule::When;
     const std::int64_t number = ++matched;

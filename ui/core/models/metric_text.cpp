@@ -100,29 +100,4 @@ QString alarmMessage(const api::AlarmChanged& event) {
         .arg(qt(event.name), what, metricText(event.series.metric, *event.value));
 }
 
-QString ruleText(const api::FaultRule& rule) {
-    using enum api::FaultRule::When;
-    QString which = qt(wire::api_name(rule.api));
-    if (!rule.topic.empty()) which = MetricText::tr("%1 of %2").arg(which, qt(rule.topic));
-    if (!rule.client.empty()) which = MetricText::tr("%1 from client %2").arg(which, qt(rule.client));
-    if (rule.broker != 0) which = MetricText::tr("%1 at broker %2").arg(which).arg(rule.broker);
-
-    QStringList what;
-    if (rule.delay_ms > 0) what << MetricText::tr("%1 delay").arg(format::durationMs(rule.delay_ms));
-    if (rule.error != kafka::ErrorCode::none) what << qt(kafka::name(rule.error));
-    if (rule.close == api::FaultRule::Close::before_handling) what << MetricText::tr("connection closed");
-    if (rule.close == api::FaultRule::Close::after_handling) what << MetricText::tr("response dropped");
-
-    if (rule.when == percent) {
-        what << format::percent(rule.amount / 100.0);
-    } else if (rule.amount == 1) {
-        what << (rule.when == every ? MetricText::tr("always") : MetricText::tr("once"));
-    } else {
-        what << (rule.when == every ? MetricText::tr("one in %1") : MetricText::tr("number %1 only"))
-                    .arg(rule.amount);
-    }
-
-    return which + u": "_s + what.join(u", "_s);
-}
-
 } // namespace ui

@@ -1,6 +1,7 @@
 #include "ui/features/planning/ongoing_moves.h"
 
 #include "analysis/reassignments.h"
+#include "planner/planner_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/translated.h"
@@ -228,8 +229,9 @@ void PlanStatusButton::refresh() {
 QString PlanStatusButton::statusText() const {
     const PlanActivity& activity = PlanActivity::of(cluster_->bridge());
     if (const api::PlanProgress* plan = activity.unfinishedPlan()) {
-        if (plan->phase != api::PlanPhase::moving_replicas) return planStateText(*plan);
-        return planStateText(*plan) + u" · "_s + format::percent(planPercentDone(*plan) / 100.0);
+        if (plan->phase != api::PlanPhase::moving_replicas) return translated(api::plan_state_text(*plan));
+        return translated(api::plan_state_text(*plan)) + u" · "_s +
+               format::percent(planPercentDone(*plan) / 100.0);
     }
     if (!activity.moves().empty()) return ongoingMovesText(activity.moves());
 

@@ -1,5 +1,7 @@
 #include "ui/features/planning/plan_control.h"
 
+#include "planner/planner_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/page_parts.h"
@@ -144,16 +146,12 @@ PlanProgressView::PlanProgressView(ClusterContext& cluster, QWidget* parent)
 
 void PlanProgressView::setProgress(const api::PlanProgress& progress) {
     const bool hasEnded = api::has_ended(progress.state);
-    title_->setText(planStateText(progress));
+    title_->setText(translated(api::plan_state_text(progress)));
     close_->setVisible(hasEnded);
     bar_->setValue(planPercentDone(progress));
     figures_->setText(planProgressText(progress));
 
-    const api::PlanLimits& limits = progress.limits;
-    const QString throttle =
-        limits.throttle > 0 ? format::byteRate(static_cast<double>(limits.throttle)) : tr("no throttle");
-    limits_->setText(
-        tr("Per broker: %1, %n move(s) at a time", nullptr, limits.moves_per_broker).arg(throttle));
+    limits_->setText(translated(api::plan_limits_text(progress)));
     limits_->setVisible(!hasEnded && progress.moves > 0);
 
     const bool isFinishingMoves = progress.state == api::PlanState::paused && progress.moves_in_progress > 0;

@@ -94,27 +94,6 @@ public:
         if (parts.isEmpty() && counts.partitions > 0) parts << partitionCountText(counts.partitions);
         return parts.join(u", "_s);
     }
-
-    /// Rounds up, so that an estimate does not look more exact than it is.
-    static QString roughDuration(std::int64_t ms) {
-        const std::int64_t step = ms > 120'000 ? 60'000 : ms > 20'000 ? 5'000 : 1'000;
-        const std::int64_t steps = std::max<std::int64_t>(1, (ms + step - 1) / step);
-        return format::durationMs(steps * step);
-    }
-
-    static QString phase(api::PlanPhase phase) {
-        switch (phase) {
-        case api::PlanPhase::adding_brokers:
-            return tr("Adding brokers");
-        case api::PlanPhase::moving_replicas:
-            return tr("Moving replicas");
-        case api::PlanPhase::electing_leaders:
-            return tr("Electing leaders");
-        case api::PlanPhase::removing_brokers:
-            return tr("Removing brokers");
-        }
-        return {};
-    }
 };
 
 } // namespace
@@ -181,7 +160,8 @@ QString planCostText(const api::PlanCost& cost) {
 
     const QString bytes = format::bytes(*cost.bytes);
     if (!cost.duration_ms) return PlanText::tr("%1 to copy.").arg(bytes);
-    return PlanText::tr("%1 to copy, about %2.").arg(bytes, PlanText::roughDuration(*cost.duration_ms));
+    return PlanText::tr("%1 to copy, about %2.")
+        .arg(bytes, translated(api::rough_duration_text(*cost.duration_ms)));
 }
 
 QString planWarningsText(const PlanPreview& preview, const api::PlanCost& cost) {
@@ -206,26 +186,6 @@ QString newRiskText(const api::Survival& now, api::Survival after) {
     return isWorse ? translated(api::survival_text(after)) : QString();
 }
 
-QString planStateText(const api::PlanProgress& progress) {
-    switch (progress.state) {
-    case api::PlanState::running:
-        return progress.is_blocked ? PlanText::tr("Plan blocked") : PlanText::phase(progress.phase);
-    case api::PlanState::paused:
-        return PlanText::tr("Plan paused");
-    case api::PlanState::interrupted:
-        return PlanText::tr("Plan interrupted");
-    case api::PlanState::cancelling:
-        return PlanText::tr("Cancelling the plan");
-    case api::PlanState::cancelled:
-        return PlanText::tr("Plan cancelled");
-    case api::PlanState::completed:
-        return PlanText::tr("Plan completed");
-    case api::PlanState::failed:
-        return PlanText::tr("Plan failed");
-    }
-    return {};
-}
-
 QString planProgressText(const api::PlanProgress& progress) {
     QStringList lines;
 
@@ -238,19 +198,7 @@ QString planProgressText(const api::PlanProgress& progress) {
         lines << text.arg(brokerList(progress.removed_brokers));
     }
 
-    if (progress.moves > 0) {
-        lines << PlanText::tr("%1 of %Ln partition(s) done", nullptr, progress.moves)
-                     .arg(format::number(progress.moves_done));
-    }
-    if (progress.moves_skipped > 0)
-        lines << PlanText::tr("%Ln partition(s) skipped", nullptr, progress.moves_skipped);
-
-    if (progress.bytes.value_or(0) > 0) {
-        lines << PlanText::tr("%1 of %2 copied")
-                     .arg(format::bytes(progress.bytes_copied), format::bytes(*progress.bytes));
-    }
-    if (progress.remaining_ms && progress.state == api::PlanState::running)
-        lines << PlanText::tr("About %1 left").arg(PlanText::roughDuration(*progress.remaining_ms));
+    for (const api::Text& part : api::plan_progress_texts(progress)) lines << translated(part);
     return lines.join(u'\n');
 }
 

@@ -22,8 +22,6 @@ QString planWarningsText(const PlanPreview& preview, const api::PlanCost& cost);
 /// The same, but empty unless the loss is worse after the plan than it is now.
 QString newRiskText(const api::Survival& now, api::Survival after);
 
-/// "Moving replicas", "Plan paused".
-QString planStateText(const api::PlanProgress& progress);
 /// The partitions, the bytes and the time left, on one line each.
 QString planProgressText(const api::PlanProgress& progress);
 /// From 0 to 100, which it reaches only when all moves are done.
