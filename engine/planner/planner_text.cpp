@@ -21,27 +21,33 @@ Description finding_description(const PracticeFinding& finding) {
                              "The replication factor is %1 in %n topics", found),
                 finding.is_problem ? Text("Partitions go offline whenever a broker restarts.")
                                    : Text("Only one copy is left while a broker restarts.")};
+
     case Practice::min_isr:
         return {Text::plural(topics, "Min ISR is not below the replication factor in %n topic",
                              "Min ISR is not below the replication factor in %n topics"),
                 Text("Writes with acks=all fail whenever a broker restarts.")};
+
     case Practice::az_spread:
         return {Text::plural(topics, "All replicas of a partition are in one AZ in %n topic",
                              "All replicas of a partition are in one AZ in %n topics"),
                 Text("The partition goes offline with that AZ.")};
+
     case Practice::az_min_isr:
         return {Text::plural(topics, "Too many replicas of a partition share an AZ in %n topic",
                              "Too many replicas of a partition share an AZ in %n topics"),
                 Text("Writes with acks=all fail without that AZ.")};
+
     case Practice::az_count:
         return {
             Text::plural(finding.found, "The brokers are in only %n AZ", "The brokers are in only %n AZs"),
             Text("Use three AZs. On Amazon MSK, that needs a new cluster.")};
+
     case Practice::partitions_per_broker:
         return {Text("Broker %1 has too many partitions for its size", broker),
                 Text("It has %1, including followers, and MSK recommends at most %2. Spread them over more "
                      "brokers, or use larger ones.",
                      found, limit)};
+
     case Practice::replica_balance:
         return {Text("Replicas are skewed"), comparison(found, limit)};
     case Practice::leader_balance:
@@ -49,9 +55,11 @@ Description finding_description(const PracticeFinding& finding) {
     case Practice::disk_balance:
         return {Text("Disk usage is skewed"),
                 comparison(Text::bytes(finding.found), Text::bytes(finding.limit))};
+
     case Practice::encryption:
         return {Text("This production cluster accepts plaintext connections"),
                 Text("Enable TLS, and use it for this connection.")};
+
     case Practice::disk_space:
         break;
     }
@@ -109,6 +117,7 @@ Text plan_state_text(const PlanProgress& progress) {
     switch (progress.state) {
     case PlanState::running:
         break;
+
     case PlanState::paused:
         return Text("Plan paused");
     case PlanState::interrupted:

@@ -24,6 +24,7 @@ ClientHealthText client_health_text(const ClientHealth& health) {
     switch (health.cause) {
     case ClientCause::none:
         break;
+
     case ClientCause::denied: {
         if (!health.denial) break;
 
@@ -37,6 +38,7 @@ ClientHealthText client_health_text(const ClientHealth& health) {
         if (health.misses_topic()) return missing_topic_text(health);
         return {Text("Errors"), Text("requests for topic %1 fail with %2", topic, kafka::name(health.error)),
                 Text::verbatim(kafka::message(health.error))};
+
     case ClientCause::no_response:
         if (topic.empty()) {
             return {
@@ -55,14 +57,17 @@ ClientHealthText client_health_text(const ClientHealth& health) {
                                       : Text("topic %1 does not respond", topic)),
                 Text("Requests to %1 time out until their brokers return or other replicas take over.",
                      partition_count_text(health.amount))};
+
     case ClientCause::lag_growing:
         return {Text("Lagging"),
                 Text::plural(health.amount, "the lag of group %1 is %2 record and growing",
                              "the lag of group %1 is %2 records and growing", group, amount),
                 Text("Add consumers, up to one per partition, or process records faster.")};
+
     case ClientCause::retrying:
         return {Text("Retrying"), Text("its requests keep reaching brokers that are not the leader"),
                 Text("Look for repeated leader changes in the Timeline.")};
+
     case ClientCause::throttled:
         return {Text("Throttled"), Text("a quota delays its requests by %1", Text::duration(health.amount)),
                 Text("Raise the quota, or lower the client's rate.")};
@@ -81,12 +86,15 @@ Description group_state_text(StalledGroup::State state) {
     case StalledGroup::State::stalled:
         return {Text("stalled"), Text("Its next record has waited for over a minute. Check whether the "
                                       "consumer is paused, or fails on that record.")};
+
     case StalledGroup::State::stopped:
         return {Text("stopped"),
                 Text("It has no members, and records are waiting. Start its consumer, or delete the group.")};
+
     case StalledGroup::State::abandoned:
         return {Text("stopped"),
                 Text("Records have waited for over a day. Delete the groups that are no longer used.")};
+
     case StalledGroup::State::unknown:
         break;
     }

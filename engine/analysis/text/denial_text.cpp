@@ -84,6 +84,7 @@ Text certificate_denial_message(const AccessRefused& denial, const Text& subject
     case RefusalCause::certificate_not_yet_valid:
         return Text("The certificate of %1 is not valid yet: the client's or broker's clock is wrong",
                     subject);
+
     case RefusalCause::certificate_revoked:
         return Text("The certificate of %1 was revoked", subject);
     default:
@@ -100,11 +101,13 @@ Text connection_denial_remedy(const AccessRefused& denial) {
     case RefusalCause::security_group:
         return Text("Add the rule with “aws ec2 authorize-security-group-ingress”, or start the client with "
                     "RIPARIUM_SECURITY_GROUPS set to a group that a rule allows.");
+
     case RefusalCause::too_many_connections:
         return Text("Close some connections, or raise the limit.");
     case RefusalCause::too_slow:
         return Text(
             "Something other than a Kafka client holds the connection open, or its machine is overloaded.");
+
     case RefusalCause::nodes_only:
     case RefusalCause::foreign_protocol:
         return Text("Use the bootstrap servers shown in Client configuration.");
@@ -127,11 +130,13 @@ Text connection_denial_remedy(const AccessRefused& denial) {
     case RefusalCause::broker_not_trusted:
         return Text(
             "The client does not trust the issuer. Give it the CA certificate (ca.pem or the truststore).");
+
     case RefusalCause::broker_expired:
         return Text("Renew the CA, or the certificate that was imported for this broker.");
     case RefusalCause::broker_address_wrong:
         return Text("Import a certificate that includes the broker's address, or renew it to have the "
                     "cluster issue one.");
+
     case RefusalCause::broker_name_wrong:
         return Text("Use the addresses shown in Client configuration, which match the certificate.");
     case RefusalCause::handshake_broken:
@@ -164,15 +169,19 @@ Text connection_denial_message(const AccessRefused& denial, const Text& subject)
     case RefusalCause::broker_name_wrong:
         return Text("%1 connected to broker %2 with a host name that is not in its certificate", subject,
                     denial.broker);
+
     case RefusalCause::broker_expired:
         return Text("%1 does not accept the certificate of broker %2: it has expired", subject,
                     denial.broker);
+
     case RefusalCause::broker_address_wrong:
         return Text("%1 does not accept the certificate of broker %2: it was issued for another address",
                     subject, denial.broker);
+
     case RefusalCause::handshake_broken:
         return denial.detail.empty() ? Text("%1 aborted the TLS handshake without an alert", subject)
                                      : Text("%1 aborted the TLS handshake: %2", subject, denial.detail);
+
     default:
         return certificate_denial_message(denial, subject);
     }
@@ -327,6 +336,7 @@ Text denial_remedy(const AccessRefused& denial) {
     case RefusalCause::mechanism_off:
         return Text("Set sasl.mechanism to %1 in the client.",
                     denial.listener == ListenerKind::iam ? "AWS_MSK_IAM" : "SCRAM-SHA-512");
+
     case RefusalCause::user_unknown:
         return Text("Add the user, or correct the name in the client.");
     case RefusalCause::mechanism_other:
@@ -342,15 +352,18 @@ Text denial_remedy(const AccessRefused& denial) {
     case RefusalCause::iam_refused:
         return Text("Compare the client's AWS_REGION with the cluster's, and its credentials and policies "
                     "with those under IAM.");
+
     case RefusalCause::policy_missing:
         return Text(
             "Allow that action in one of the principal's policies, under IAM. No action implies another.");
+
     case RefusalCause::policy_denies:
         return Text("An explicit Deny statement overrides every Allow.");
     case RefusalCause::acl_missing:
         return denial.detail.empty() ? Text("Add an ACL that allows it.")
                                      : Text("Add an ACL that allows it. If it needs the denied operation, "
                                             "also remove that ACL.");
+
     case RefusalCause::acl_denies:
         return deny_acl_remedy(denial);
     default:

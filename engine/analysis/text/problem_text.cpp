@@ -94,9 +94,11 @@ Description describe_node_problem(const Problem& problem, std::int64_t now_ms) {
         out.title = Text("The disk of %1 is full", node);
         out.detail = Text("it rejects new records");
         break;
+
     case ProblemKind::disk_slow:
         out.title = Text("The disk of %1 is slow", node);
         break;
+
     default:
         out.title = node_title(problem);
         if (problem.condition != NodeCondition::fenced) break;
@@ -188,6 +190,7 @@ Description describe_partition_problem(const Problem& problem, std::int64_t now_
         out.title = single ? Text("%1 is offline", which) : Text("%1 are offline", which);
         detail.push_back(Text("cannot be written or read"));
         break;
+
     case ProblemKind::writes_refused:
         out.title = single ? Text("%1 refuses writes", which) : Text("%1 refuse writes", which);
         if (set.needed && set.in_sync && *set.in_sync >= *set.needed) {
@@ -198,14 +201,17 @@ Description describe_partition_problem(const Problem& problem, std::int64_t now_
             detail.push_back(Text("fewer replicas are in sync than min.insync.replicas"));
         }
         break;
+
     case ProblemKind::writes_wait:
         out.title = single ? Text("%1 has stalled writes", which) : Text("%1 have stalled writes", which);
         detail.push_back(Text("acks=all waits for every replica in the ISR, and one has stopped fetching"));
         break;
+
     case ProblemKind::min_isr_unknown:
         out.title = Text("%1 may refuse writes", which);
         detail.push_back(Text("min.insync.replicas has not been read"));
         break;
+
     case ProblemKind::under_replicated:
         if (set.in_sync && set.replicas) {
             out.title =
@@ -220,6 +226,7 @@ Description describe_partition_problem(const Problem& problem, std::int64_t now_
         detail.push_back(set.needed ? Text("writes still accepted: min.insync.replicas is %1", *set.needed)
                                     : Text("writes still accepted"));
         break;
+
     default:
         out.title = Text("Losing one more broker would block writes");
         detail.push_back(single ? Text("%1 is at min ISR", which) : Text("%1 are at min ISR", which));
@@ -336,9 +343,11 @@ Description describe_plan_problem(const Problem& problem, const ClusterRow& clus
         return {is_plan_cancelling(cluster) ? Text("The plan cannot be cancelled yet")
                                             : Text("The plan is waiting"),
                 cause};
+
     case ProblemKind::plan_interrupted:
         return {Text("The plan was interrupted"),
                 Text("No further move starts, and its throttle stays on the cluster")};
+
     case ProblemKind::plan_failed:
         return {Text("The last plan failed"), cause};
     default:
@@ -446,9 +455,11 @@ Description describe_problem(const Problem& problem, const ClusterRow& cluster, 
         return {
             Text("Hanging transaction in %1", partition_set_text(problem.partitions)),
             Text("no coordinator tracks it, and read_committed consumers are blocked until you abort it")};
+
     case restart_due:
         return {Text("A listener or configuration change is incomplete"),
                 Text("restart pending: %1", outdated_text(cluster))};
+
     case service_unavailable:
         return {service.unavailable_title, Text::verbatim(service.problem)};
     case service_jobs_failing:
@@ -458,6 +469,7 @@ Description describe_problem(const Problem& problem, const ClusterRow& cluster, 
                 Text("nodes waited for the CPU or the disk %1 % of the time, so requests and failure "
                      "detection are slower. Stop other programs or reduce the load.",
                      problem.total)};
+
     case access_warning:
         return access_warning_text(*problem.access);
     case key_disabled:
