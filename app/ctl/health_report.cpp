@@ -171,6 +171,7 @@ std::string remedy_command(api::Remedy remedy, const api::Problem& problem, cons
         return "transaction find-hanging";
     case api::Remedy::cancel_moves:
     case api::Remedy::cancel_plan:
+    case api::Remedy::remove_throttle:
         return "reassign cancel";
     case api::Remedy::plan_throttle:
         return "reassign resume --throttle RATE";
@@ -234,7 +235,11 @@ api::Verdict cluster_verdict(const api::RowStore& rows) {
 }
 
 bool is_cluster_ready(const api::RowStore& rows) {
-    return api::summary_of(rows, api::problems_of(rows)).verdict == api::Verdict::healthy;
+    std::vector<api::Problem> problems = api::problems_of(rows);
+    std::erase_if(problems,
+                  [](const api::Problem& it) { return it.kind == api::ProblemKind::replicas_hidden; });
+
+    return api::summary_of(rows, problems).verdict == api::Verdict::healthy;
 }
 
 HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options) {

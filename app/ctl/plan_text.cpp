@@ -1,8 +1,11 @@
 #include "app/ctl/plan_text.h"
 
+#include "api/commands/context_commands.h"
+#include "app/ctl/blocking_session.h"
 #include "app/ctl/input_file.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "base/clock.h"
 #include "planner/plan_figures.h"
 #include "planner/plan_file.h"
 #include "planner/planner_text.h"
@@ -77,6 +80,7 @@ std::string planned_brokers_table(api::Placement placement, const api::ClusterPl
             if (cells[column] != later[column]) cells[column] += " -> " + later[column];
 
         if (!placement.brokers[index].is_live) cells.front() += " (offline)";
+        if (placement.brokers[index].is_cordoned()) cells.front() += " (cordoned)";
         table.row(std::move(cells));
     }
     return table.text();
@@ -118,7 +122,51 @@ std::string plan_cost_text(const api::PlanCost& cost, const api::PlanLimits& lim
     return text;
 }
 
+/// The least time between the two readings of the log sizes, and the longest wait for the second.
+constexpr std::chrono::milliseconds traffic_sample_time{1'000};
+constexpr std::chrono::milliseconds traffic_sample_timeout{15'000};
+
+/// When the oldest of the log sizes was read, or 0.
+std::int64_t log_sizes_read_ms(const api::RowStore& rows) {
+    if (!rows.cluster.external) return 0;
+
+    const auto& statuses = rows.cluster.external->data;
+    const auto status = statuses.find(api::DataKind::log_sizes);
+    return status == statuses.end() ? 0 : status->second.observed_ms;
+}
+
+/// The traffic of an external cluster is the growth of its logs, so this waits until every broker has
+/// reported their sizes again. Returns false if one has not.
+bool sample_traffic(BlockingSession& cluster) {
+    if (log_sizes_read_ms(cluster.rows()) == 0) return false;
+
+    const auto start = std::chrono::steady_clock::now();
+    const auto elapsed = [start] { return std::chrono::steady_clock::now() - start; };
+    while (elapsed() < traffic_sample_time) cluster.await_rows();
+
+    const std::int64_t requested_ms = base::SystemClock().wall_ms();
+    if (!cluster.request(api::RefreshCluster{})) return false;
+
+    while (log_sizes_read_ms(cluster.rows()) < requested_ms) {
+        if (elapsed() > traffic_sample_timeout) return false;
+        cluster.await_rows();
+    }
+    return true;
+}
+
 } // namespace
+
+api::Placement measured_placement(BlockingSession& cluster) {
+    const bool has_rates = !cluster.is_external() || sample_traffic(cluster);
+    api::Placement placement = api::placement_of(cluster.rows());
+    placement.has_rates = has_rates;
+    if (has_rates) return placement;
+
+    // The rates of only some brokers would make the others seem idle.
+    for (api::Placement::Partition& partition : placement.partitions) partition.bytes_in_rate = 0;
+    report_done("The plan ignores traffic, because not every broker reported its log sizes.");
+    return placement;
+}
 
 std::string plan_text(const api::Placement& placement, const api::ClusterPlan& plan,
                       const api::PlanLimits& limits) {
@@ -129,6 +177,10 @@ std::string plan_text(const api::Placement& placement, const api::ClusterPlan& p
     for (const api::NewBroker& broker : plan.added_brokers)
         text += fmt::format("Adds broker {} in AZ {}.\n", broker.id, broker.az);
     for (const std::int32_t id : plan.removed_brokers) text += fmt::format("Removes broker {}.\n", id);
+
+    const api::Text remaining = api::remaining_work_text(api::placement_after(placement, plan), plan);
+    if (!remaining.empty())
+        text += "The plan will end as incomplete. " + printable(remaining.english()) + '\n';
 
     const api::MoveCounts counts = api::count_moves(placement, plan);
     text += fmt::format("Changes {}: {}, {}", pluralize(counts.partitions, "partition"),

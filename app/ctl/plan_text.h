@@ -5,6 +5,11 @@
 
 namespace ctl {
 
+class BlockingSession;
+
+/// On an external cluster, this takes a few seconds to measure the traffic. REQUIRES: `cluster` has its rows.
+api::Placement measured_placement(BlockingSession& cluster);
+
 /// Lists the first moves, the brokers' figures before and after, what the cluster survives, and the cost.
 /// REQUIRES: `plan` comes from api::plan_changes() or api::check_plan() for this placement.
 std::string plan_text(const api::Placement& placement, const api::ClusterPlan& plan,

@@ -31,10 +31,10 @@ std::string plan_details_text(const api::PlanProgress& plan) {
 }
 
 std::string ongoing_moves_table(const std::vector<api::OngoingMove>& moves) {
-    Table table{"PARTITION", "FROM", "TO", "SIZE", "COPIED", "STATE"};
+    Table table{"PARTITION", "TO", "CHANGE", "SIZE", "COPIED", "STATE"};
     for (const api::OngoingMove& move : moves) {
         table.row({fmt::format("{}-{}", move.key.topic, move.key.partition),
-                   fmt::to_string(fmt::join(move.from, ",")), fmt::to_string(fmt::join(move.to, ",")),
+                   fmt::to_string(fmt::join(move.to, ",")), replica_change_text(move.adding, move.removing),
                    move.bytes ? size_text(static_cast<double>(*move.bytes)) : "?",
                    move.copied ? fmt::format("{}%", static_cast<int>(*move.copied * 100)) : "?",
                    move.stuck ? "stuck: " + api::stuck_text(*move.stuck).english() : "copying"});
@@ -65,8 +65,15 @@ std::string reassignment_list_text(const api::RowStore& rows) {
         text = plan_summary_text(*plan) + '\n' + plan_details_text(*plan);
     if (!api::are_moves_known(rows)) return text;
 
+    if (api::has_leftover_throttle(rows))
+        text += "A plan has left a replication throttle. 'reassign cancel' removes it.\n";
+
+    const std::int32_t hidden = rows.cluster.external ? rows.cluster.external->hidden_moves : 0;
+    if (hidden > 0) text += fmt::format("ACLs hide {} in progress.\n", pluralize(hidden, "reassignment"));
+
     const std::vector<api::OngoingMove> moves = api::ongoing_moves(rows);
-    return text + (moves.empty() ? "No reassignment is in progress.\n" : ongoing_moves_table(moves));
+    if (!moves.empty()) return text + ongoing_moves_table(moves);
+    return hidden > 0 ? text : text + "No reassignment is in progress.\n";
 }
 
 std::string replica_change_text(const std::vector<std::int32_t>& adding,

@@ -1,6 +1,7 @@
 #include "app/ctl/status_text.h"
 
 #include "analysis/json_names.h"
+#include "analysis/log_dirs.h"
 #include "analysis/replica_counts.h"
 #include "analysis/text/access_text.h"
 #include "analysis/text/cluster_text.h"
@@ -51,6 +52,10 @@ std::string disk_mark(api::DiskState disk) {
     return disk == api::DiskState::ok ? "" : "  disk " + enum_words(disk);
 }
 
+std::string hidden_mark(const api::BrokerRow& broker) {
+    return broker.hidden_replicas > 0 ? fmt::format(" + {} not visible", broker.hidden_replicas) : "";
+}
+
 std::string broker_line(const api::RowStore& rows, const api::BrokerRow& broker,
                         const api::ReplicaCounts& counts) {
     const std::string held = api::are_topics_known(rows)
@@ -59,7 +64,8 @@ std::string broker_line(const api::RowStore& rows, const api::BrokerRow& broker,
                                  : "replicas unknown";
     return fmt::format("  broker {:<4} {:<13} {:<20} {}{}\n", broker.id,
                        state_text(rows, {api::NodeKind::broker, broker.id}, broker.state),
-                       printable(broker.address), held, disk_mark(broker.disk));
+                       printable(broker.address), held + hidden_mark(broker),
+                       disk_mark(broker.disk) + (broker.cordoned ? "  cordoned" : ""));
 }
 
 std::string az_text(const api::RowStore& rows, const api::AzRow& az) {
@@ -224,16 +230,20 @@ std::string quorum_text(const api::RowStore& rows) {
 }
 
 std::string data_age_text(const api::ExternalRow& external, std::int64_t now_ms) {
-    std::vector<std::string> ages;
+    std::vector<std::string> ages, unsupported;
     std::string unavailable;
 
     for (const auto& [kind, data] : external.data) {
         const double age = std::max(0.0, static_cast<double>(now_ms - data.observed_ms) / 1000);
         if (data.observed_ms > 0) ages.push_back(fmt::format("{} {:.1f} s", enum_words(kind), age));
-        if (data.availability != api::Availability::available)
+        if (data.availability == api::Availability::unsupported)
+            unsupported.push_back(enum_words(kind));
+        else if (data.availability != api::Availability::available)
             unavailable += fmt::format("Cannot read {}: {}\n", enum_words(kind), printable(data.detail));
     }
 
+    if (!unsupported.empty())
+        unavailable += fmt::format("Not supported by this cluster: {}\n", fmt::join(unsupported, ", "));
     return fmt::format("Data age: {}\n{}", fmt::join(ages, ", "), unavailable);
 }
 
@@ -313,9 +323,18 @@ std::string brokers_text(const api::RowStore& rows) {
     for (const auto& [key, broker] : rows.brokers) {
         table.row({std::to_string(key.id), broker.az,
                    state_text(rows, {api::NodeKind::broker, key.id}, broker.state), broker.address,
-                   figure(counts.at(key.id).leaders), figure(counts.at(key.id).replicas)});
+                   figure(counts.at(key.id).leaders),
+                   figure(counts.at(key.id).replicas) + hidden_mark(broker)});
     }
-    return table.text();
+
+    std::string log_dirs;
+    for (const auto& [key, broker] : rows.brokers) {
+        for (const api::LogDirRow& log_dir : broker.log_dirs)
+            log_dirs +=
+                fmt::format("  broker {}  {}\n", key.id, printable(api::log_dir_text(log_dir).english()));
+    }
+
+    return log_dirs.empty() ? table.text() : table.text() + "\nLog directories\n" + log_dirs;
 }
 
 std::string health_line(const api::RowStore& rows) {

@@ -13,7 +13,7 @@ namespace api {
 BOOST_DESCRIBE_ENUM(ClusterState, stopped, starting, running, stopping, failed)
 BOOST_DESCRIBE_ENUM(NodeState, offline, starting, fenced, online, stopping)
 BOOST_DESCRIBE_ENUM(NodeKind, broker, controller)
-BOOST_DESCRIBE_ENUM(DiskState, ok, slow, full)
+BOOST_DESCRIBE_ENUM(DiskState, ok, slow, full, failed)
 BOOST_DESCRIBE_ENUM(QuorumRole, unknown, unattached, prospective, candidate, voted, follower, leader,
                     resigned)
 BOOST_DESCRIBE_ENUM(FaultKind, node_killed, node_stopped, node_frozen, az_cut, link, disk_slow, disk_full,
@@ -59,12 +59,14 @@ BOOST_DESCRIBE_ENUM(ProblemKind, az_cut, link_impaired, broker_lost, controller_
                     writes_refused, writes_wait, client_unhealthy, group_stalled, group_stopped,
                     group_unknown, groups_abandoned, min_isr_unknown, under_replicated, at_min_isr,
                     records_lost, records_truncated, coordinator_damaged, log_unreadable, hanging_transaction,
-                    reassignment_stuck, plan_blocked, plan_interrupted, plan_failed, restart_due,
-                    access_warning, key_disabled, certificate_expired, certificate_misplaced,
-                    certificate_expires, service_unavailable, service_jobs_failing, machine_overloaded)
-BOOST_DESCRIBE_ENUM(StuckCause, no_leader, target_offline, target_cut_off, target_disk_full, throttle_too_low,
-                    no_progress)
-BOOST_DESCRIBE_ENUM(PlanState, running, paused, interrupted, cancelling, cancelled, completed, failed)
+                    reassignment_stuck, plan_blocked, plan_interrupted, plan_failed, throttle_left,
+                    log_dir_failed, replicas_hidden, restart_due, access_warning, key_disabled,
+                    certificate_expired, certificate_misplaced, certificate_expires, service_unavailable,
+                    service_jobs_failing, machine_overloaded)
+BOOST_DESCRIBE_ENUM(StuckCause, no_leader, target_offline, target_cut_off, target_disk_full,
+                    target_disk_failed, throttle_too_low, no_progress)
+BOOST_DESCRIBE_ENUM(PlanState, running, paused, interrupted, cancelling, cancelled, completed, incomplete,
+                    failed)
 BOOST_DESCRIBE_ENUM(PlanPhase, adding_brokers, moving_replicas, electing_leaders, removing_brokers)
 BOOST_DESCRIBE_ENUM(ServiceState, off, not_installed, installing, starting, running, failed)
 BOOST_DESCRIBE_ENUM(DataKind, metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum,

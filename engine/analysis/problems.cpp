@@ -2,6 +2,7 @@
 
 #include "analysis/access.h"
 #include "analysis/figures.h"
+#include "analysis/log_dirs.h"
 #include "analysis/text/access_text.h"
 #include "api/rows/internal.h"
 
@@ -136,10 +137,11 @@ void add_node(const RowStore& rows, const NodeRef& node, ProblemKind kind, std::
                         .fault = it.fault});
 }
 
-void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state, double used,
+void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state, const LogDirRow& log_dir,
                       std::vector<Problem>& problems) {
+    const double used = volume_usage(log_dir);
     const bool full = state == DiskState::full;
-    if (state == DiskState::ok && used < nearly_full_ratio) return;
+    if (!full && state != DiskState::slow && used < nearly_full_ratio) return;
 
     const bool is_urgent = state != DiskState::slow && used >= urgently_full_ratio;
     Problem result{.kind = full                       ? ProblemKind::disk_full
@@ -148,7 +150,8 @@ void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state
                    .severity = full        ? Severity::bad
                                : is_urgent ? Severity::warning
                                            : Severity::info,
-                   .node = node};
+                   .node = node,
+                   .detail = log_dir.path};
 
     for (const auto& [key, fault] : rows.faults) {
         if (fault.node != node) continue;
@@ -166,13 +169,22 @@ void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
         add_node(rows, node, ProblemKind::broker_lost, problems);
         if (row.volume_full)
             problems.push_back({.kind = ProblemKind::volume_full, .severity = Severity::bad, .node = node});
-        add_disk_problem(rows, node, row.disk, row.volume_full ? 0 : disk_usage(row), problems);
+
+        const LogDirRow fullest = std::ranges::max(log_dirs_of(row), {}, volume_usage);
+        add_disk_problem(rows, node, row.disk, row.volume_full ? LogDirRow() : fullest, problems);
+        for (const LogDirRow& log_dir : row.log_dirs) {
+            if (log_dir.error.empty()) continue;
+            problems.push_back({.kind = ProblemKind::log_dir_failed,
+                                .severity = Severity::bad,
+                                .node = node,
+                                .detail = log_dir.path});
+        }
     }
 
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};
         add_node(rows, node, ProblemKind::controller_lost, problems);
-        add_disk_problem(rows, node, row.disk, 0, problems);
+        add_disk_problem(rows, node, row.disk, {}, problems);
     }
 }
 
@@ -316,12 +328,15 @@ void add_reassignment_problems(const RowStore& rows, std::vector<Problem>& probl
         problems.push_back(std::move(problem));
     }
 
+    if (has_leftover_throttle(rows))
+        problems.push_back({.kind = ProblemKind::throttle_left, .severity = Severity::info});
+
     const std::optional<PlanProgress>& plan = rows.cluster.plan;
     if (!plan) return;
     if (plan->is_blocked && by_cause.empty())
         problems.push_back({.kind = ProblemKind::plan_blocked, .detail = plan->detail});
     if (plan->state == PlanState::interrupted) problems.push_back({.kind = ProblemKind::plan_interrupted});
-    if (plan->state == PlanState::failed && !plan->is_dismissed)
+    if (is_unsuccessful(plan->state) && !plan->is_dismissed)
         problems.push_back({.kind = ProblemKind::plan_failed, .detail = plan->detail});
 }
 
@@ -499,6 +514,9 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
     add_nodes(rows, problems);
     add_quorum_problems(rows, problems);
     add_partitions(rows, problems);
+    if (const auto hidden = hidden_replicas(rows); hidden != 0)
+        problems.push_back({.kind = ProblemKind::replicas_hidden, .records = hidden.value_or(0)});
+
     add_remote_store_problems(rows, problems);
     add_losses(rows, ProblemKind::records_lost, Severity::warning, &RecordLoss::committed, problems);
     add_losses(rows, ProblemKind::records_truncated, Severity::info, &RecordLoss::uncommitted, problems);

@@ -23,8 +23,9 @@ enum class ProblemKind {
     controller_lost,        ///< `node`, `condition`, `since_ms`
     no_active_controller,   ///< Metadata cannot change; `alive` of `total` controllers run.
     quorum_at_minimum,      ///< `alive` of `total` controllers run; one more failure loses the quorum.
+    log_dir_failed,         ///< `node`; `detail` is the path.
     disk_full,              ///< `node`
-    disk_nearly_full,       ///< `node`
+    disk_nearly_full,       ///< `node`; `detail` is the path on an external broker.
     disk_slow,              ///< `node`
     volume_full,            ///< `node` has reached its enforced storage size.
     remote_store_failing,   ///< `partitions`, `detail`
@@ -38,6 +39,7 @@ enum class ProblemKind {
     group_stopped,          ///< Likewise.
     group_unknown,          ///< Likewise.
     groups_abandoned,       ///< Likewise.
+    replicas_hidden,        ///< ACLs hide `records` replicas, or an unknown number if that is 0.
     min_isr_unknown,        ///< Replicas are missing, and writes may be refused: `partitions`, `causes`
     under_replicated,       ///< Writes are still accepted: `partitions`, `causes`
     at_min_isr,             ///< `partitions`; losing `node` would reject writes.
@@ -49,7 +51,8 @@ enum class ProblemKind {
     reassignment_stuck,     ///< `partitions`, `stuck`, and `node` if the cause names a broker.
     plan_blocked,           ///< The plan waits, although no reassignment is stuck: `detail`
     plan_interrupted,       ///< No process runs the unfinished plan.
-    plan_failed,            ///< `detail`
+    plan_failed,            ///< Also if it is incomplete: `detail`
+    throttle_left,          ///< See has_leftover_throttle().
     restart_due,            ///< A rolling change was interrupted; `total` nodes have the old settings.
     access_warning,         ///< `access`, `detail`
     key_disabled,           ///< A node with a file encrypted by key `total` could not restart.

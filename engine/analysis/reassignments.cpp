@@ -26,11 +26,21 @@ public:
     }
 
     std::optional<StuckMove> of(const PartitionRow& row) const {
+        std::optional<StuckMove> stuck = cause_of(row);
+        if (stuck)
+            stuck->can_cancel = is_rollback_safe(row, [this](std::int32_t id) { return reach_.online(id); });
+        return stuck;
+    }
+
+private:
+    using Rates = std::map<std::int32_t, double>;
+
+    std::optional<StuckMove> cause_of(const PartitionRow& row) const {
         if (row.leader < 0 || !reach_.is_reachable(row.leader)) return StuckMove{StuckCause::no_leader};
 
         const std::vector<std::int32_t> awaited = awaited_replicas(row);
         for (const std::int32_t broker : awaited)
-            if (const auto cause = obstacle(broker, row.leader)) return StuckMove{*cause, broker};
+            if (const auto cause = obstacle(broker, row)) return StuckMove{*cause, broker};
 
         if (!row.move_stalled || awaited.empty()) return std::nullopt;
         for (const std::int32_t broker : awaited) {
@@ -40,17 +50,18 @@ public:
         return StuckMove{StuckCause::no_progress, awaited.front()};
     }
 
-private:
-    using Rates = std::map<std::int32_t, double>;
-
-    std::optional<StuckCause> obstacle(std::int32_t broker, std::int32_t leader) const {
+    std::optional<StuckCause> obstacle(std::int32_t broker, const PartitionRow& partition) const {
         const auto found = rows_.brokers.find({broker});
         if (found == rows_.brokers.end()) return StuckCause::target_offline;
 
         const BrokerRow& row = found->second;
         if (row.state == NodeState::offline || row.frozen) return StuckCause::target_offline;
         if (!reach_.writes(broker) || reach_.is_volume_full(broker)) return StuckCause::target_disk_full;
-        if (!reach_.follows(broker, leader)) return StuckCause::target_cut_off;
+        if (row.disk == DiskState::failed &&
+            std::ranges::count(partition.copies, broker, &ReplicaCopy::broker) == 0)
+            return StuckCause::target_disk_failed;
+
+        if (!reach_.follows(broker, partition.leader)) return StuckCause::target_cut_off;
         if (!reach_.online(broker)) return StuckCause::target_offline;
         return std::nullopt;
     }
@@ -98,6 +109,11 @@ OngoingMove ongoing_move_of(const PartitionRow& row) {
 std::optional<double> fraction_copied(const PartitionRow& row, std::int32_t broker) {
     if (contains(row.isr, broker)) return 1.0;
 
+    const auto copy = std::ranges::find(row.copies, broker, &ReplicaCopy::broker);
+    if (copy != row.copies.end() && !row.size_unknown)
+        return copy->bytes >= row.size ? 1.0
+                                       : static_cast<double>(copy->bytes) / static_cast<double>(row.size);
+
     const auto replica = std::ranges::find(row.progress, broker, &ReplicaProgress::broker);
     if (row.offsets_unknown || replica == row.progress.end() || replica->log_end_offset < 0)
         return std::nullopt;
@@ -129,6 +145,16 @@ bool are_moves_known(const RowStore& rows) {
            data.at(DataKind::reassignments).availability == Availability::available;
 }
 
+bool has_leftover_throttle(const RowStore& rows) {
+    const std::optional<PlanProgress>& plan = rows.cluster.plan;
+    if (plan && !has_ended(plan->state)) return false;
+    if (plan && plan->has_leftover_throttle) return true;
+
+    const auto is_marked = [](const auto& entry) { return entry.second.has_plan_throttle; };
+    return std::ranges::any_of(rows.topics, is_marked) && are_moves_known(rows) &&
+           ongoing_moves(rows).empty();
+}
+
 base::Result<> check_plan_ended(const PlanProgress& plan) {
     if (has_ended(plan.state)) return {};
 
@@ -150,6 +176,8 @@ Text stuck_text(const StuckMove& stuck) {
         return Text("broker %1 cannot reach the leader", stuck.broker);
     case StuckCause::target_disk_full:
         return Text("the disk of broker %1 is full", stuck.broker);
+    case StuckCause::target_disk_failed:
+        return Text("a log directory of broker %1 is offline", stuck.broker);
     case StuckCause::throttle_too_low:
         return Text("producers write faster than the throttle lets broker %1 copy", stuck.broker);
     case StuckCause::no_progress:
@@ -159,21 +187,29 @@ Text stuck_text(const StuckMove& stuck) {
 }
 
 Text stuck_advice(const StuckMove& stuck) {
+    const auto or_cancel = [&](const Text& remedy) {
+        return stuck.can_cancel ? Text("%1, or cancel the reassignment.", remedy)
+                                : Text("%1. A cancellation would stop writes.", remedy);
+    };
+
     switch (stuck.cause) {
     case StuckCause::no_leader:
         return Text("Start a broker that has an in-sync replica.");
     case StuckCause::target_offline:
-        return Text("Start that broker, or cancel the reassignment.");
+        return or_cancel(Text("Start that broker"));
     case StuckCause::target_cut_off:
-        return Text("Restore the network, or cancel the reassignment.");
+        return or_cancel(Text("Restore the network"));
     case StuckCause::target_disk_full:
-        return Text("Free or add storage, or cancel the reassignment.");
+        return or_cancel(Text("Free or add storage"));
+    case StuckCause::target_disk_failed:
+        return or_cancel(Text("Repair the disk and restart that broker"));
     case StuckCause::throttle_too_low:
         return Text("Raise the throttle.");
     case StuckCause::no_progress:
         break;
     }
-    return Text("Raise the replication throttle above the producers' rate, or cancel the reassignment.");
+
+    return or_cancel(Text("Raise the replication throttle above the producers' rate"));
 }
 
 void CatchUpWatch::observe(std::optional<std::int64_t> missing, std::int64_t now_ms) {

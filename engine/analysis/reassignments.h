@@ -5,21 +5,25 @@
 #include "analysis/partition_state.h"
 #include "api/text.h"
 
+#include <algorithm>
+
 namespace api {
 
 enum class StuckCause {
-    no_leader,        ///< The partition is offline, so there is nothing to copy from.
-    target_offline,   ///< `broker` is down, frozen or fenced.
-    target_cut_off,   ///< `broker` cannot reach the leader.
-    target_disk_full, ///< `broker` cannot write.
-    throttle_too_low, ///< No progress, and producers write faster than the plan's throttle lets `broker`
-                      ///< copy.
-    no_progress,      ///< `broker` is not catching up, for example because of another tool's throttle.
+    no_leader,          ///< The partition is offline, so there is nothing to copy from.
+    target_offline,     ///< `broker` is down, frozen or fenced.
+    target_cut_off,     ///< `broker` cannot reach the leader.
+    target_disk_full,   ///< `broker` cannot write.
+    target_disk_failed, ///< `broker` has an offline log directory, and the replica is in no other.
+    throttle_too_low,   ///< No progress, and producers write faster than the plan's throttle lets `broker`
+                        ///< copy.
+    no_progress,        ///< `broker` is not catching up, for example because of another tool's throttle.
 };
 
 struct StuckMove {
     StuckCause cause{};
     std::int32_t broker = -1; ///< -1 for no_leader.
+    bool can_cancel = true;   ///< See is_rollback_safe().
     auto operator<=>(const StuckMove&) const = default;
 };
 
@@ -52,6 +56,24 @@ std::vector<std::int32_t> awaited_replicas(const Partition& partition) {
     }
     return added.empty() ? kept : added;
 }
+
+/// Whether cancelling the move keeps the records and the writes of the partition. Kafka deletes the new
+/// replicas even if that leaves fewer than min ISR in sync, or none with unclean.leader.election.enable,
+/// MSK's default.
+template <class Partition, class IsLive>
+bool is_rollback_safe(const Partition& partition, IsLive is_live) {
+    const auto is_new = [&](std::int32_t id) { return contains(partition.adding, id); };
+    if (!partition.isr.empty() && std::ranges::none_of(partition.isr, is_new)) return true;
+
+    const auto stays = [&](std::int32_t id) { return !is_new(id) && is_live(id); };
+    const std::int64_t old_replicas = std::ssize(partition.replicas) - std::ssize(partition.adding);
+    const std::int64_t needed =
+        std::min<std::int64_t>(partition.min_insync_replicas.value_or(INT32_MAX), old_replicas);
+    return partition.adding.empty() || std::ranges::count_if(partition.isr, stays) >= needed;
+}
+
+/// Whether a throttle of Riparium is set, although no plan and no move needs it.
+bool has_leftover_throttle(const RowStore& rows);
 
 /// Returns the share of the leader's log that `broker` has, from 0 to 1, or nullopt if it is unknown.
 std::optional<double> fraction_copied(const PartitionRow& row, std::int32_t broker);

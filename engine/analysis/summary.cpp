@@ -18,6 +18,7 @@ Verdict verdict_of(const Problem& problem) {
         return Verdict::writes_refused;
     case ProblemKind::no_active_controller:
         return Verdict::no_controller;
+    case ProblemKind::replicas_hidden:
     case ProblemKind::min_isr_unknown:
         return Verdict::unknown;
     case ProblemKind::records_lost:

@@ -4,6 +4,7 @@
 // folder uses them. Source: decision 0156.
 
 #include "planner/model.h"
+#include "planner/refusal.h"
 
 namespace api::planning {
 
@@ -13,6 +14,12 @@ namespace api::planning {
 /// that is no_index. The result can break a hard rule if every broker does. It is no_index if all usable
 /// brokers have the partition. `favorite` wins among the brokers that are equally safe.
 Index best_target(const Model& model, const Partition& partition, Index from, Index favorite = no_index);
+
+PlanRefusal lacks_brokers(const Model& model, const Partition& partition, std::size_t needed);
+
+/// Moves the replicas on `brokers` to their best targets. After a refusal, some may have moved.
+std::optional<PlanRefusal> evacuate(Model& model, Partition& partition, const Indexes& brokers,
+                                    Index favorite);
 
 /// Returns the replica that the partition misses least: a dead one, then one that is out of sync.
 Index most_dispensable_replica(const Model& model, const Partition& partition);
@@ -45,10 +52,19 @@ struct Deviation {
     /// Whether it is a reason for a plan. even_out_load() aims well below this, so that drift is none.
     bool is_excessive() const;
 };
+/// The distance from `mean` at which even_out_load() stops.
+double load_target(Resource resource, double mean);
+
 std::vector<Deviation> load_deviations(const Model& model);
 
 /// Whether an excessive deviation has become clearly smaller.
 bool is_clear_improvement(const std::vector<Deviation>& before, const std::vector<Deviation>& after);
+
+// ---- peer_goal.cpp
+
+/// Makes each broker share its partitions with many others, so that its failure loads them all a little. It
+/// adds no copy to the plan, and less than a tenth of its bytes.
+void spread_peers(Model& model, Copies copies);
 
 // ---- packing.cpp
 

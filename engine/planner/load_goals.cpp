@@ -442,6 +442,10 @@ bool even_out_load(Model& model, Copies copies) {
     return has_moved;
 }
 
+double load_target(Resource resource, double mean) {
+    return load_targets[resource].around(mean);
+}
+
 bool Deviation::is_excessive() const {
     return amount >= load_triggers[resource].around(mean);
 }

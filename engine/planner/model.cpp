@@ -1,5 +1,6 @@
 #include "planner/model.h"
 
+#include "analysis/log_dirs.h"
 #include "analysis/partition_state.h"
 
 namespace api::planning {
@@ -44,8 +45,15 @@ Index Model::add_broker(const Placement::Broker& source) {
     Broker& broker = brokers.emplace_back();
     broker.source = source;
     broker.topic_replicas.resize(topics.size());
-    if (source.disk_usage())
-        broker.capacity = static_cast<double>(*source.disk_size - *source.disk_used - source.incoming_bytes);
+    broker.is_closed = source.is_cordoned() || failed_log_dir(source.log_dirs);
+
+    // The volumes fill at the same pace, so the one with the least room limits them all.
+    for (const LogDirRow& log_dir : source.log_dirs) {
+        if (log_dir.size <= 0 || log_dir.cordoned) continue;
+
+        const auto free = static_cast<double>(log_dir.size - log_dir.used - source.incoming_bytes);
+        broker.capacity = std::min(broker.capacity, free * source.open_volumes);
+    }
 
     broker.az = static_cast<Index>(std::ranges::find(az_names_, source.az) - az_names_.begin());
     if (broker.az == az_names_.size()) az_names_.push_back(source.az);
@@ -131,8 +139,8 @@ bool Model::keeps_spread(const Partition& partition, Index from, Index to) const
 
 bool Model::fits(const Partition& partition, Index index) const {
     const Broker& broker = brokers[index];
-    return partition.was_on(index) ||
-           broker.source.has_room_for(broker.copied_bytes + partition.load[disk_bytes]);
+    const double size = partition.load[disk_bytes];
+    return partition.was_on(index) || broker.source.has_room_for(broker.copied_bytes + size, size);
 }
 
 bool Model::has_room(const Partition& partition, Index broker) const {

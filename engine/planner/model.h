@@ -49,6 +49,8 @@ struct Broker {
     Placement::Broker source;
     Index az = 0;
     bool is_drained = false;
+    bool is_closed = false;   ///< It is cordoned, or has an offline log directory.
+    bool is_excluded = false; ///< By the current change.
     Partitions partitions;
     std::vector<int> topic_replicas; ///< By topic.
     Load load{};
@@ -59,7 +61,7 @@ struct Broker {
     bool is_within(std::int64_t percent, double more_bytes = 0) const {
         return 100 * (load[disk_bytes] + more_bytes) <= capacity * static_cast<double>(percent);
     }
-    bool is_usable() const { return source.is_live && !is_drained; }
+    bool is_usable() const { return source.is_live && !is_drained && !is_closed && !is_excluded; }
 };
 
 /// Replicas change only through the member functions, which keep the totals right.

@@ -1,6 +1,8 @@
 #include "planner/placement.h"
 
+#include "analysis/log_dirs.h"
 #include "analysis/partition_state.h"
+#include "analysis/reassignments.h"
 #include "analysis/what_if.h"
 #include "api/rows/internal.h"
 #include "api/rows/layout.h"
@@ -8,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 namespace api {
 namespace {
@@ -22,10 +25,16 @@ Placement::Broker placed_broker(const RowStore& rows, const BrokerRow& row, cons
     broker.is_live = row.state == NodeState::online && reach.online(row.id);
     broker.is_disk_full = !reach.writes(row.id) || reach.is_volume_full(row.id);
 
-    if (row.disk_size > 0) {
-        broker.disk_used = row.disk_used;
-        broker.disk_size = row.disk_size;
-    }
+    broker.log_dirs = log_dirs_of(row);
+
+    std::vector<LogDirRow> open = broker.log_dirs;
+    std::erase_if(open, std::mem_fn(&LogDirRow::cordoned));
+    broker.open_volumes = std::max(static_cast<std::int32_t>(distinct_volumes(open).size()), 1);
+
+    const bool has_listed_all = broker.is_live && !row.log_dirs.empty() && !failed_log_dir(row.log_dirs);
+    broker.hidden_replicas = row.hidden_replicas;
+    if (!has_listed_all && hidden_replicas(rows) != 0) broker.hidden_replicas.reset();
+
     return broker;
 }
 
@@ -38,6 +47,7 @@ Placement::Partition placed_partition(const PartitionRow& row, const Reach& reac
     partition.isr = row.isr;
     partition.adding = row.adding;
     partition.removing = row.removing;
+    partition.copies = row.copies;
     partition.min_insync_replicas = row.min_insync_replicas;
 
     if (!row.size_unknown) partition.size = std::clamp<std::int64_t>(row.size, 0, max_replica_bytes);
@@ -52,23 +62,25 @@ Placement::Broker& broker_entry(Placement& placement, std::int32_t id) {
     return *placement.brokers.insert(found, {.id = id, .is_live = false});
 }
 
+/// Assumes that the replicas that come or go are divided evenly among the volumes.
+void change_disks(Placement::Broker& broker, std::optional<std::int64_t> size, int sign) {
+    for (LogDirRow& log_dir : broker.log_dirs) {
+        if (!size) log_dir.size = 0;
+        if (!size || (log_dir.cordoned && !broker.is_cordoned())) continue;
+
+        log_dir.used = std::max<std::int64_t>(log_dir.used + sign * *size / broker.open_volumes, 0);
+    }
+}
+
 void complete_move(Placement& placement, Placement::Partition& partition,
                    const std::vector<std::int32_t>& to) {
-    const auto change_disk = [&](std::int32_t id, int sign) {
-        std::optional<std::int64_t>& used = broker_entry(placement, id).disk_used;
-        if (used && partition.size)
-            used = std::max<std::int64_t>(*used + sign * *partition.size, 0);
-        else
-            used.reset();
-    };
-
     for (const std::int32_t id : partition.replicas)
-        if (!contains(to, id)) change_disk(id, -1);
+        if (!contains(to, id)) change_disks(broker_entry(placement, id), partition.size, -1);
 
     std::vector<std::int32_t> isr;
     for (const std::int32_t id : to) {
         const bool is_new = !contains(partition.replicas, id);
-        if (is_new) change_disk(id, 1);
+        if (is_new) change_disks(broker_entry(placement, id), partition.size, 1);
         if (is_new || contains(partition.isr, id)) isr.push_back(id);
     }
 
@@ -91,21 +103,39 @@ std::string known_az(const RowStore& rows, const std::string& az) {
     return is_placeholder ? std::string() : az;
 }
 
-std::optional<double> Placement::Broker::disk_usage(double more_bytes) const {
-    if (!disk_used || disk_size.value_or(0) <= 0) return std::nullopt;
-    return (static_cast<double>(*disk_used) + more_bytes) / static_cast<double>(*disk_size);
-}
-
-bool Placement::Broker::has_room_for(double bytes) const {
+bool stays_within(DiskLimit limit, const LogDirRow& log_dir, double more_bytes) {
     constexpr double ample_free_bytes = 2.0 * (1 << 30), negligible_share = 0.02;
-    if (is_disk_full) return false;
+    if (log_dir.size <= 0) return true;
 
-    const double added = bytes + static_cast<double>(incoming_bytes);
-    if (disk_usage(added).value_or(0) <= max_planned_disk_percent / 100.0) return true;
+    const double strictness = limit == DiskLimit::planned ? 1 : 0.5;
+    const auto free = static_cast<double>(log_dir.size - log_dir.used);
+    const double reserve = static_cast<double>(log_dir.size) * (100 - max_planned_disk_percent) / 100;
+    if (free - more_bytes >= strictness * reserve) return true;
 
     // Apache Kafka reports its whole file system, which other files may keep above the limit for good.
-    const double free = static_cast<double>(*disk_size) - static_cast<double>(*disk_used);
-    return free >= ample_free_bytes && added <= negligible_share * free;
+    return free >= strictness * ample_free_bytes && strictness * more_bytes <= negligible_share * free;
+}
+
+std::optional<double> Placement::Broker::disk_usage() const {
+    std::optional<double> fullest;
+    for (const LogDirRow& log_dir : log_dirs)
+        if (log_dir.size > 0) fullest = std::max(fullest.value_or(0), volume_usage(log_dir));
+
+    return fullest;
+}
+
+bool Placement::Broker::is_cordoned() const {
+    return !log_dirs.empty() && std::ranges::all_of(log_dirs, &LogDirRow::cordoned);
+}
+
+double Placement::Broker::demand_per_volume(double total, double size) const {
+    return static_cast<double>(incoming_bytes) + std::max(total / open_volumes, size);
+}
+
+const LogDirRow* Placement::Broker::overfilled_log_dir(double demand) const {
+    for (const LogDirRow& log_dir : log_dirs)
+        if (!log_dir.cordoned && !stays_within(DiskLimit::planned, log_dir, demand)) return &log_dir;
+    return nullptr;
 }
 
 const Placement::Broker* Placement::find_broker(std::int32_t id) const {
@@ -128,6 +158,7 @@ Placement placement_of(const RowStore& rows) {
     placement.is_local = rows.cluster.capabilities.local_cluster;
     placement.layout = rows.cluster.layout;
     placement.created_by_msk = rows.cluster.created_by_msk;
+    if (rows.cluster.external) placement.hidden_moves = rows.cluster.external->hidden_moves;
 
     const Reach reach(rows);
     for (const auto& [key, row] : rows.brokers) placement.brokers.push_back(placed_broker(rows, row, reach));
@@ -148,8 +179,10 @@ Placement placement_of(const RowStore& rows) {
 
         for (const std::int32_t id : row.replicas) {
             Placement::Broker& broker = broker_entry(placement, id);
-            if (contains(row.adding, id) && !contains(row.isr, id))
-                broker.incoming_bytes += partition.size.value_or(0);
+            if (!contains(row.adding, id)) continue;
+
+            const double missing = 1 - fraction_copied(row, id).value_or(0);
+            broker.incoming_bytes += std::llround(missing * static_cast<double>(partition.size.value_or(0)));
         }
     }
     return placement;
@@ -161,7 +194,7 @@ std::vector<Placement::Broker> brokers_with(const Placement& placement, const st
     for (const NewBroker& broker : added) {
         if (placement.find_broker(broker.id)) continue;
         brokers.push_back(
-            {.id = broker.id, .az = broker.az, .disk_used = 0, .disk_size = add_to_layout(layout, broker)});
+            {.id = broker.id, .az = broker.az, .log_dirs = {{.size = add_to_layout(layout, broker)}}});
     }
 
     std::ranges::sort(brokers, {}, &Placement::Broker::id);

@@ -10,18 +10,26 @@ namespace api {
 struct Placement {
     struct Broker {
         std::int32_t id = 0;
-        std::string az{};    ///< Empty if it has no rack, or if that is unknown.
-        bool is_live = true; ///< It is online and reachable.
-        std::optional<std::int64_t> disk_used{};
-        std::optional<std::int64_t> disk_size{};
-        bool is_disk_full = false;       ///< It takes no writes, whatever `disk_used` says.
-        std::int64_t incoming_bytes = 0; ///< What reassignments in progress may still copy to it.
+        std::string az{};                  ///< Empty if it has no rack, or if that is unknown.
+        bool is_live = true;               ///< It is online and reachable.
+        std::vector<LogDirRow> log_dirs{}; ///< Empty if they are unknown.
+        std::int32_t open_volumes = 1;     ///< The volumes among which Kafka divides new replicas.
+        bool is_disk_full = false;         ///< It takes no writes, whatever `log_dirs` says.
+        std::int64_t incoming_bytes = 0;   ///< What reassignments in progress may still copy to it.
+        std::optional<std::int32_t> hidden_replicas = 0; ///< Unset if ACLs may hide some.
 
-        /// The used share of the disk with that many more bytes, where 1 is full.
-        std::optional<double> disk_usage(double more_bytes = 0) const;
-        /// Whether the disk stays within max_planned_disk_percent, or has 2 GiB free and loses at most 2 %
-        /// of its free space. True if it reports no size.
-        bool has_room_for(double bytes) const;
+        /// The used share of the fullest volume, where 1 is full.
+        std::optional<double> disk_usage() const;
+        bool is_cordoned() const;
+
+        /// What one volume must have room for if the broker gets `total` bytes, including a replica of
+        /// `size`. Kafka chooses the directory by its number of partitions, so any may get that replica.
+        double demand_per_volume(double total, double size) const;
+        /// Returns a directory that takes new replicas and has no room for `demand`, or null.
+        const LogDirRow* overfilled_log_dir(double demand) const;
+        bool has_room_for(double total, double size) const {
+            return !is_disk_full && !overfilled_log_dir(demand_per_volume(total, size));
+        }
     };
 
     struct Controller {
@@ -42,6 +50,7 @@ struct Placement {
         std::optional<std::int32_t> min_insync_replicas;
         std::optional<std::int64_t> size; ///< The size of one replica on a broker's disk.
         double bytes_in_rate = 0;
+        std::vector<ReplicaCopy> copies{};
 
         bool is_moving() const { return !adding.empty() || !removing.empty(); }
     };
@@ -53,12 +62,21 @@ struct Placement {
     IndirectLayout layout;               ///< Only of a local cluster.
     bool has_rates = true;               ///< False if every `bytes_in_rate` is unknown.
     bool created_by_msk = false;         ///< Its AZs are fixed.
+    std::int32_t hidden_moves = 0;       ///< See ExternalRow.
 
     bool is_live(std::int32_t id) const;
     /// These return null if there is none.
     const Broker* find_broker(std::int32_t id) const;
     const Partition* find_partition(const PartitionKey& key) const;
 };
+
+enum class DiskLimit {
+    planned, ///< For starting a copy: max_planned_disk_percent.
+    running, ///< For continuing one: half of that reserve.
+};
+
+/// Whether the volume stays within the limit with that many more bytes. True if its size is unknown.
+bool stays_within(DiskLimit limit, const LogDirRow& log_dir, double more_bytes);
 
 Placement placement_of(const RowStore& rows);
 

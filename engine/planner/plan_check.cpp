@@ -1,7 +1,9 @@
 #include "planner/plan_check.h"
 
 #include "analysis/layout_edit.h"
+#include "analysis/log_dirs.h"
 #include "analysis/partition_state.h"
+#include "analysis/reassignments.h"
 
 #include <algorithm>
 #include <cmath>
@@ -31,8 +33,9 @@ AzSpread az_spread_of(const CountsByAz& replicas) {
 class MoveChecker {
 public:
     /// Partitions come from `placement`, and brokers from `cluster`, which includes the plan's new ones.
-    MoveChecker(const Placement& placement, const Placement& cluster, SpreadCheck spread)
-        : placement_(placement), cluster_(cluster), spread_(spread) {}
+    MoveChecker(const Placement& placement, const Placement& cluster, SpreadCheck spread,
+                const std::vector<std::int32_t>& drained)
+        : placement_(placement), cluster_(cluster), spread_(spread), drained_(drained) {}
 
     base::Result<const Placement::Partition*, PlanRefusal> check(const PartitionMove& move) {
         const Placement::Partition* partition = placement_.find_partition(move.key);
@@ -114,8 +117,10 @@ private:
     /// keeps.
     AzSpread best_spread(const Ids& to) const {
         CountsByAz brokers;
-        for (const Placement::Broker& broker : cluster_.brokers)
-            if (!broker.az.empty() && (broker.is_live || contains(to, broker.id))) ++brokers[broker.az];
+        for (const Placement::Broker& broker : cluster_.brokers) {
+            const bool is_available = broker.is_live && !contains(drained_, broker.id);
+            if (!broker.az.empty() && (is_available || contains(to, broker.id))) ++brokers[broker.az];
+        }
 
         CountsByAz replicas;
         std::size_t unplaced = to.size();
@@ -141,7 +146,7 @@ private:
         return live_azs(to) < live_azs(from);
     }
 
-    /// The spread may fall only as far as fewer replicas or dead brokers force it to.
+    /// The spread may fall only as far as fewer replicas, or dead or drained brokers, force it to.
     Refused check_spread(const Placement::Partition& partition, const Ids& to) const {
         if (spread_ == SpreadCheck::skipped) return std::nullopt;
 
@@ -169,12 +174,16 @@ private:
             if (contains(partition.replicas, id)) continue;
 
             const Placement::Broker& broker = *cluster_.find_broker(id);
+            if (const LogDirRow* failed = failed_log_dir(broker.log_dirs))
+                return PlanRefusal{log_dir_failed, partition.key, id, failed->path};
+            if (broker.is_cordoned()) return PlanRefusal{broker_cordoned, partition.key, id};
             if (!partition.size && broker.disk_usage()) return PlanRefusal{size_unknown, partition.key, id};
 
             double& copied = copied_bytes_[id];
-            copied += static_cast<double>(partition.size.value_or(0));
-            if (!broker.has_room_for(copied))
-                return disk_refusal(partition.key, broker, copied, max_planned_disk_percent);
+            const auto size = static_cast<double>(partition.size.value_or(0));
+            copied += size;
+            if (!broker.has_room_for(copied, size))
+                return disk_refusal(partition.key, broker, copied, size, max_planned_disk_percent);
         }
         return std::nullopt;
     }
@@ -182,6 +191,7 @@ private:
     const Placement& placement_;
     const Placement& cluster_;
     const SpreadCheck spread_;
+    const Ids& drained_;
     std::map<std::int32_t, double> copied_bytes_;
 };
 
@@ -258,12 +268,49 @@ std::optional<PlanRefusal> check_brokers(const Placement& placement, const Clust
     return std::nullopt;
 }
 
-PlanRefusal disk_refusal(const PartitionKey& key, const Placement::Broker& broker, double bytes,
+PlanRefusal disk_refusal(const PartitionKey& key, const Placement::Broker& broker, double total, double size,
                          std::int64_t limit_percent) {
-    const double usage = broker.disk_usage(bytes + static_cast<double>(broker.incoming_bytes)).value_or(1);
-    const double percent = broker.is_disk_full ? 100 : std::ceil(std::min(100 * usage, 1e6));
-    return {PlanRefusal::Reason::disk_full,     key,          broker.id, {},
-            static_cast<std::int64_t>(percent), limit_percent};
+    PlanRefusal refusal{PlanRefusal::Reason::disk_full, key, broker.id, {}, 100, limit_percent};
+    if (broker.is_disk_full) return refusal;
+
+    refusal.value = 0;
+    for (const LogDirRow& log_dir : broker.log_dirs) {
+        if (log_dir.cordoned || log_dir.size <= 0) continue;
+
+        const double used = static_cast<double>(log_dir.used) + broker.demand_per_volume(total, size);
+        const auto percent =
+            std::llround(std::ceil(std::min(100 * used / static_cast<double>(log_dir.size), 1e6)));
+        if (percent <= refusal.value) continue;
+
+        refusal.value = percent;
+        if (broker.log_dirs.size() > 1) refusal.name = log_dir.path;
+    }
+
+    return refusal;
+}
+
+std::optional<PlanRefusal> check_rollback(const Placement& placement, const Placement::Partition& partition) {
+    if (is_rollback_safe(partition, [&](std::int32_t id) { return placement.is_live(id); }))
+        return std::nullopt;
+
+    PlanRefusal refusal{PlanRefusal::Reason::unsafe_rollback, partition.key};
+    for (const std::int32_t id : partition.replicas) {
+        if (contains(partition.adding, id)) continue;
+
+        if (contains(partition.isr, id) && placement.is_live(id))
+            ++refusal.value;
+        else
+            refusal.broker = id;
+    }
+
+    return refusal;
+}
+
+std::optional<PlanRefusal> check_all_visible(const Placement::Broker& broker) {
+    if (broker.hidden_replicas == 0) return std::nullopt;
+    return PlanRefusal{.reason = PlanRefusal::Reason::replicas_hidden,
+                       .broker = broker.id,
+                       .value = broker.hidden_replicas.value_or(0)};
 }
 
 base::Result<ClusterPlan, PlanRefusal> check_plan(const Placement& placement, ClusterPlan plan,
@@ -273,7 +320,7 @@ base::Result<ClusterPlan, PlanRefusal> check_plan(const Placement& placement, Cl
 
     Placement grown;
     grown.brokers = brokers_with(placement, plan.added_brokers);
-    MoveChecker checker(placement, grown, spread);
+    MoveChecker checker(placement, grown, spread, plan.drained_brokers);
 
     std::vector<PartitionMove> requested = std::exchange(plan.moves, {});
     std::vector<const PartitionMove*> move_by_partition(placement.partitions.size());
@@ -301,8 +348,8 @@ base::Result<ClusterPlan, PlanRefusal> check_plan(const Placement& placement, Cl
 }
 
 std::optional<PlanRefusal> check_move(const Placement& placement, const PartitionMove& move,
-                                      SpreadCheck spread) {
-    const auto checked = MoveChecker(placement, placement, spread).check(move);
+                                      SpreadCheck spread, const std::vector<std::int32_t>& drained_brokers) {
+    const auto checked = MoveChecker(placement, placement, spread, drained_brokers).check(move);
     if (!checked) return checked.error();
     return std::nullopt;
 }

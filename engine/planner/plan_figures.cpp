@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace api {
 namespace {
@@ -149,11 +150,12 @@ struct CopyStream {
     double total_rate = 0;
     double highest_rate = 0;
 
-    void add(const Placement::Partition& partition) {
+    /// `rate` is the traffic of new records that the throttle counts.
+    void add(const Placement::Partition& partition, double rate) {
         ++copies;
         bytes += static_cast<double>(partition.size.value_or(0));
-        total_rate += partition.bytes_in_rate;
-        highest_rate = std::max(highest_rate, partition.bytes_in_rate);
+        total_rate += rate;
+        highest_rate = std::max(highest_rate, rate);
     }
 
     /// New records use a part of the throttle (KIP-73). Returns nullopt if they use all of it.
@@ -236,11 +238,17 @@ PlanCost cost_of(const Placement& placement, const ClusterPlan& plan, const Plan
     bool knows_all_sizes = true;
     for (const PartitionMove& move : plan.moves) {
         const Placement::Partition* partition = placement.find_partition(move.key);
+        bool is_first_copy = true;
         for (const std::int32_t id : move.to) {
             if (!partition || contains(partition->replicas, id)) continue;
 
-            streams[{partition->leader, Direction::sent}].add(*partition);
-            streams[{id, Direction::received}].add(*partition);
+            // A leader's throttle also counts what the in-sync followers fetch.
+            const double rate = partition->bytes_in_rate;
+            const std::size_t fetchers = std::exchange(is_first_copy, false) ? partition->isr.size() : 1;
+            streams[{partition->leader, Direction::sent}].add(*partition,
+                                                              rate * static_cast<double>(fetchers));
+            streams[{id, Direction::received}].add(*partition, rate);
+
             bytes += partition->size.value_or(0);
             knows_all_sizes &= partition->size.has_value();
 

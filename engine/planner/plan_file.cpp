@@ -13,6 +13,7 @@ namespace api {
 namespace {
 
 constexpr std::size_t max_planned_topic_length = 249;
+constexpr std::size_t max_drained_brokers = 500;
 /// Enough for 250,000 partitions. A value of two bytes can take 50 bytes of memory.
 constexpr std::ptrdiff_t max_plan_values = 4'000'000;
 
@@ -74,7 +75,8 @@ std::optional<std::vector<std::int32_t>> parse_plan_ids(const base::JsonObject& 
     return ids;
 }
 
-base::Result<PartitionMove> parse_plan_entry(const base::Json& value, std::size_t position) {
+base::Result<PartitionKey> parse_plan_key(const base::Json& value, std::string_view list,
+                                          std::size_t position) {
     static const base::JsonObject no_members;
     const base::JsonObject& entry = value.is_object() ? value.get_object() : no_members;
 
@@ -82,11 +84,19 @@ base::Result<PartitionMove> parse_plan_entry(const base::Json& value, std::size_
     const auto partition = parse_plan_id(entry.if_contains("partition"));
     if (topic.empty() || topic.size() > max_planned_topic_length || !partition) {
         return malformed_plan(fmt::format(
-            R"(Entry {} of "partitions" needs a "topic" name and a "partition" number.)", position));
+            R"(Entry {} of "{}" needs a "topic" name and a "partition" number.)", position, list));
     }
 
+    return PartitionKey{topic, *partition};
+}
+
+base::Result<PartitionMove> parse_plan_entry(const base::Json& value, std::size_t position) {
+    const auto key = parse_plan_key(value, "partitions", position);
+    if (!key) return key.error();
+    const base::JsonObject& entry = value.get_object();
+
     const auto refuse = [&](std::string_view reason) {
-        return malformed_plan(fmt::format("{}-{}: {}", topic, *partition, reason));
+        return malformed_plan(fmt::format("{}-{}: {}", key->topic, key->partition, reason));
     };
 
     const auto to = parse_plan_ids(entry, "replicas");
@@ -94,7 +104,7 @@ base::Result<PartitionMove> parse_plan_entry(const base::Json& value, std::size_
     if (!to) return refuse(R"("replicas" must be a list of broker IDs.)");
     if (!from) return refuse(R"("current_replicas" must be a list of broker IDs.)");
 
-    PartitionMove move{{topic, *partition}, {}, *from, *to, {}};
+    PartitionMove move{*key, {}, *from, *to, {}};
     if (const auto refusal = check_replica_list(move.key, move.to))
         return malformed_plan(refusal_text(*refusal).english());
 
@@ -120,6 +130,12 @@ base::Result<> parse_plan_brokers(const base::JsonObject& root, ClusterPlan& pla
     const auto removed = parse_plan_ids(root, "remove_brokers");
     if (!removed) return malformed_plan(R"("remove_brokers" must be a list of broker IDs.)");
     plan.removed_brokers = *removed;
+
+    const auto drained = parse_plan_ids(root, "drain_brokers");
+    if (!drained || drained->size() > max_drained_brokers)
+        return malformed_plan(R"("drain_brokers" must be a list of broker IDs.)");
+    plan.drained_brokers = *drained;
+    plan.drains_some_topics = root.contains("some_topics") && root.at("some_topics") == true;
 
     const base::Error error =
         malformed_plan(R"("add_brokers" must be a list of objects with "id" and "az".)");
@@ -148,6 +164,17 @@ std::string plan_file_text(const ClusterPlan& plan) {
     if (!plan.removed_brokers.empty())
         text += fmt::format(R"("remove_brokers":[{}],)", fmt::join(plan.removed_brokers, ","));
 
+    if (!plan.drained_brokers.empty())
+        text += fmt::format(R"("drain_brokers":[{}],)", fmt::join(plan.drained_brokers, ","));
+    if (plan.drains_some_topics) text += R"("some_topics":true,)";
+
+    std::vector<std::string> left_out;
+    for (const PartitionKey& key : plan.left_out) {
+        left_out.push_back(
+            fmt::format(R"({{"topic":{},"partition":{}}})", plan_string(key.topic), key.partition));
+    }
+    if (!left_out.empty()) text += fmt::format(R"("left_out":[{}],)", fmt::join(left_out, ","));
+
     std::vector<std::string> entries;
     for (const PartitionMove& move : plan.moves) entries.push_back("\n  " + plan_entry_text(move));
     return text + fmt::format("\"partitions\":[{}]}}\n", fmt::join(entries, ","));
@@ -165,6 +192,12 @@ base::Result<ClusterPlan> parse_plan_file(std::string_view text) {
 
     ClusterPlan plan;
     if (const auto parsed = parse_plan_brokers(*root, plan); !parsed) return parsed.error();
+
+    for (const base::Json& entry : base::array_at(*root, "left_out")) {
+        const auto key = parse_plan_key(entry, "left_out", plan.left_out.size() + 1);
+        if (!key) return key.error();
+        plan.left_out.push_back(*key);
+    }
 
     std::set<PartitionKey> seen;
     for (const base::Json& entry : base::array_at(*root, "partitions")) {

@@ -23,7 +23,7 @@ public:
             return refusal;
 
         auto checked = check_plan(placement_, net_plan());
-        if (!checked) return with_drained_az(checked.error());
+        if (!checked) return checked.error();
 
         proposal_.plan = std::move(*checked);
         proposal_.effects.back().counts = count_changes();
@@ -31,7 +31,11 @@ public:
     }
 
     Proposal take_proposal() {
-        for (const auto& [key, reason] : left_out_) proposal_.left_out.push_back(reason);
+        for (const auto& [key, reason] : left_out_) {
+            proposal_.left_out.push_back(reason);
+            proposal_.plan.left_out.push_back(key);
+        }
+
         return std::move(proposal_);
     }
 
@@ -48,7 +52,7 @@ private:
     // ---- changes
 
     Refused apply(const change::Balance& change) {
-        const auto selected = select(change.topics);
+        const auto selected = select(change.topics, change.excluded);
         if (!selected) return selected.error();
 
         if (!balance(*selected)) return std::nullopt;
@@ -60,7 +64,7 @@ private:
 
     Refused apply(const change::Drain& change, Index favorite = no_index) {
         if (change.then_remove && !placement_.is_local) return PlanRefusal{not_local};
-        const auto selected = select(change.topics);
+        const auto selected = select(change.topics, change.excluded);
         if (!selected) return selected.error();
 
         Indexes drained;
@@ -70,30 +74,28 @@ private:
 
             drained.push_back(broker);
             model_.brokers[broker].is_drained = true;
-            if (change.then_remove) removed_.insert(id);
+            (change.then_remove ? removed_ : drained_).insert(id);
         }
         if (auto refusal = check_brokers(placement_, broker_changes())) return refusal;
 
-        for (Partition* partition : largest_first(*selected)) {
-            for (const Index from : drained) {
-                if (!partition->is_on(from)) continue;
-                if (auto refusal = check_movable(*partition->source)) return refusal;
+        drains_some_topics_ |= !change.topics.empty();
 
-                const Index to = best_target(model_, *partition, from, favorite);
-                if (to == no_index) return lacks_brokers(*partition, partition->replicas.size());
-                model_.move(*partition, from, to);
-                partition->is_movable = true;
-            }
+        const std::vector<PlanRefusal> obstacles = drain(change, *selected, drained, favorite);
+        if (!obstacles.empty() && (change.then_remove || changed_partitions().empty()))
+            return obstacles.front();
+        for (const PlanRefusal& obstacle : obstacles) leave_out(obstacle);
+
+        if (favorite == no_index) {
+            even_out_load(model_, Copies::redirect_only);
+            spread_peers(model_, Copies::redirect_only);
         }
-
-        if (favorite == no_index) even_out_load(model_, Copies::redirect_only);
         replace_lost_leaders();
         return std::nullopt;
     }
 
     Refused apply(const change::SetReplicationFactor& change) {
         if (change.factor < 1) return PlanRefusal{no_replicas};
-        const auto selected = select(change.topics);
+        const auto selected = select(change.topics, change.excluded);
         if (!selected) return selected.error();
 
         for (Partition* partition : largest_first(*selected)) {
@@ -157,7 +159,7 @@ private:
             if (auto refusal = check_brokers(placement_, broker_changes())) return refusal;
 
             const std::int64_t disk_size = add_to_layout(layout_, broker);
-            model_.add_broker({.id = broker.id, .az = az, .disk_used = 0, .disk_size = disk_size});
+            model_.add_broker({.id = broker.id, .az = az, .log_dirs = {{.size = disk_size}}});
             proposal_.effects.back().added_brokers.push_back(broker);
         }
         return std::nullopt;
@@ -185,6 +187,43 @@ private:
         proposal_.effects.emplace_back();
     }
 
+    /// Returns why replicas stay on the `drained` brokers.
+    std::vector<PlanRefusal> drain(const change::Drain& change, const Partitions& selected,
+                                   const Indexes& drained, Index favorite) {
+        Placement scope;
+        scope.brokers = brokers_with(placement_, added_);
+        const std::vector<std::int32_t> all_drained(drained_.begin(), drained_.end());
+
+        std::vector<PlanRefusal> obstacles;
+        for (Partition* partition : largest_first(selected)) {
+            if (std::ranges::find_first_of(drained, partition->replicas) == drained.end()) continue;
+
+            Refused refusal = evacuate(model_, *partition, drained, favorite);
+            scope.partitions = {*partition->source};
+            const PartitionMove move{.key = partition->source->key, .to = model_.ids_of(partition->replicas)};
+            if (!refusal) refusal = check_move(scope, move, SpreadCheck::enforced, all_drained);
+
+            partition->is_movable = !refusal;
+            if (!refusal) continue;
+
+            model_.assign(*partition, previous_of(*partition).replicas);
+            obstacles.push_back(change.then_remove ? with_drained_az(*refusal) : *refusal);
+        }
+
+        for (const Index index : change.topics.empty() ? drained : Indexes()) {
+            const Broker& broker = model_.brokers[index];
+            if (const auto hidden = check_all_visible(broker.source)) obstacles.push_back(*hidden);
+
+            for (const Partition* partition : broker.partitions) {
+                const PartitionKey& key = partition->source->key;
+                if (std::ranges::count(change.excluded.topics, key.topic) > 0)
+                    obstacles.push_back({topic_excluded, key, broker.source.id});
+            }
+        }
+
+        return obstacles;
+    }
+
     /// Returns whether it changed anything.
     bool balance(const Partitions& selected) {
         for (Partition* partition : selected) {
@@ -195,6 +234,7 @@ private:
         }
 
         bool has_changed = balance_replicas();
+        if (has_changed) spread_peers(model_, Copies::may_add);
         restore_order();
         has_changed |= even_out_leaders(model_);
 
@@ -219,7 +259,7 @@ private:
             broker.is_drained = model_.brokers[model_.index_of(broker.source.id)].is_drained;
 
         next.begin_change();
-        if (!next.balance(*next.select(change.topics))) return false;
+        if (!next.balance(*next.select(change.topics, change.excluded))) return false;
 
         const std::vector<PartitionMove> moves = next.net_plan().moves;
         for (const PartitionMove& move : moves) assign(move.key, move.to);
@@ -300,8 +340,8 @@ private:
 
         for (const auto& [index, partition] : full_brokers) {
             const Broker& broker = model_.brokers[index];
-            leave_out(disk_refusal(partition->source->key, broker.source,
-                                   broker.copied_bytes + partition->load[disk_bytes],
+            const double size = partition->load[disk_bytes];
+            leave_out(disk_refusal(partition->source->key, broker.source, broker.copied_bytes + size, size,
                                    preferred_disk_percent));
         }
 
@@ -325,7 +365,7 @@ private:
                 std::erase(replicas, dropped);
             } else {
                 replicas.push_back(best_target(model_, partition, no_index));
-                if (replicas.back() == no_index) return lacks_brokers(partition, factor);
+                if (replicas.back() == no_index) return lacks_brokers(model_, partition, factor);
             }
             model_.assign(partition, replicas);
         }
@@ -414,16 +454,26 @@ private:
         return partition;
     }
 
-    base::Result<Partitions, PlanRefusal> select(const std::vector<std::string>& topics) const {
-        std::set<std::string> missing(topics.begin(), topics.end());
+    /// Also marks the excluded brokers. A misspelt exclusion would move what must stay, so it is refused.
+    base::Result<Partitions, PlanRefusal> select(const std::vector<std::string>& topics,
+                                                 const change::Exclusions& excluded) {
+        for (Broker& broker : model_.brokers)
+            broker.is_excluded = contains(excluded.brokers, broker.source.id);
+        for (const std::int32_t id : excluded.brokers)
+            if (model_.index_of(id) == no_index) return PlanRefusal{.reason = unknown_broker, .broker = id};
 
+        std::set<std::string> wanted(topics.begin(), topics.end());
+        std::set<std::string> unwanted(excluded.topics.begin(), excluded.topics.end());
         Partitions selected;
         for (const Partitions& topic : model_.topics) {
-            if (topics.empty() || missing.erase(topic.front()->source->key.topic) > 0)
+            const std::string& name = topic.front()->source->key.topic;
+            const bool is_wanted = topics.empty() || wanted.erase(name) > 0;
+            if (unwanted.erase(name) == 0 && is_wanted)
                 selected.insert(selected.end(), topic.begin(), topic.end());
         }
 
-        if (!missing.empty()) return PlanRefusal{.reason = unknown_topic, .name = *missing.begin()};
+        wanted.merge(unwanted);
+        if (!wanted.empty()) return PlanRefusal{.reason = unknown_topic, .name = *wanted.begin()};
         return selected;
     }
 
@@ -436,13 +486,6 @@ private:
     }
 
     // ---- results
-
-    PlanRefusal lacks_brokers(const Partition& partition, std::size_t needed) const {
-        return {.reason = too_few_brokers,
-                .partition = partition.source->key,
-                .value = static_cast<std::int64_t>(needed),
-                .limit = std::ssize(model_.usable_brokers())};
-    }
 
     /// Names the broker if the spread gets worse because the plan drains the last live brokers of an AZ.
     PlanRefusal with_drained_az(PlanRefusal refusal) {
@@ -460,7 +503,10 @@ private:
 
     void leave_out(PlanRefusal reason) {
         reason.change = proposal_.effects.size() - 1;
-        left_out_[*reason.partition] = reason;
+        if (reason.partition)
+            left_out_[*reason.partition] = reason;
+        else
+            proposal_.left_out.push_back(reason);
     }
 
     std::int32_t leader_of(const Partition& partition) const {
@@ -477,6 +523,9 @@ private:
             if (removed.erase(broker.id) == 0) plan.added_brokers.push_back(broker);
 
         plan.removed_brokers.assign(removed.begin(), removed.end());
+
+        plan.drained_brokers.assign(drained_.begin(), drained_.end());
+        plan.drains_some_topics = drains_some_topics_;
         return plan;
     }
 
@@ -511,6 +560,8 @@ private:
     ClusterLayout layout_; ///< With the added brokers. Removed ones stay, because they are removed last.
     std::vector<NewBroker> added_;
     std::set<std::int32_t> removed_;
+    std::set<std::int32_t> drained_; ///< Those that are not removed.
+    bool drains_some_topics_ = false;
     std::vector<Previous> previous_;
     std::map<PartitionKey, PlanRefusal> left_out_;
     Proposal proposal_;

@@ -11,22 +11,36 @@ namespace api {
 
 namespace change {
 
+struct Exclusions {
+    std::vector<std::int32_t> brokers; ///< They get no new replicas or leaders.
+    std::vector<std::string> topics;   ///< They do not move.
+
+    bool operator==(const Exclusions&) const = default;
+};
+
 /// In all changes, empty `topics` means every topic.
 struct Balance {
     std::vector<std::string> topics;
+    Exclusions excluded{};
+
     bool operator==(const Balance&) const = default;
 };
-/// Later changes do not use these brokers either.
+/// Later changes do not use these brokers either. It leaves out what cannot move, and is refused if that is
+/// everything, or anything with `then_remove`.
 struct Drain {
     std::vector<std::int32_t> brokers;
     std::vector<std::string> topics;
     bool then_remove = false;
+    Exclusions excluded{};
+
     bool operator==(const Drain&) const = default;
 };
 /// Changes an internal topic only if `topics` names it.
 struct SetReplicationFactor {
     std::int32_t factor = 0;
     std::vector<std::string> topics;
+    Exclusions excluded{};
+
     bool operator==(const SetReplicationFactor&) const = default;
 };
 struct MoveReplica {
@@ -70,7 +84,7 @@ struct ChangeEffect {
 
 struct Proposal {
     ClusterPlan plan;
-    std::vector<PlanRefusal> left_out; ///< What a balance could not move, such as offline partitions.
+    std::vector<PlanRefusal> left_out; ///< What could not move, such as offline partitions.
     std::vector<ChangeEffect> effects; ///< One for each change.
 };
 

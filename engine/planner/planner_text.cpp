@@ -1,6 +1,7 @@
 #include "planner/planner_text.h"
 
 #include "analysis/text/cluster_text.h"
+#include "planner/plan_check.h"
 
 namespace api {
 
@@ -113,6 +114,30 @@ std::vector<Text> cost_warnings(const PlanCost& cost) {
     return lines;
 }
 
+Text remaining_work_text(const Placement& placement, const ClusterPlan& plan) {
+    std::vector<Text> sentences;
+
+    std::vector<std::string> left_out;
+    for (const PartitionKey& key : plan.left_out) left_out.push_back(partition_text(key).english());
+    if (!left_out.empty()) sentences.push_back(Text("Left out: %1.", first_names_text(left_out)));
+
+    for (const Placement::Broker& broker : placement.brokers) {
+        if (plan.drains_some_topics || !contains(plan.drained_brokers, broker.id)) continue;
+
+        std::vector<std::string> held;
+        for (const Placement::Partition& partition : placement.partitions)
+            if (contains(partition.replicas, broker.id))
+                held.push_back(partition_text(partition.key).english());
+
+        if (!held.empty())
+            sentences.push_back(
+                Text("Broker %1 is not empty: it has %2.", broker.id, first_names_text(held)));
+        if (const auto hidden = check_all_visible(broker)) sentences.push_back(refusal_text(*hidden));
+    }
+
+    return Text::join(sentences);
+}
+
 Text plan_state_text(const PlanProgress& progress) {
     switch (progress.state) {
     case PlanState::running:
@@ -128,6 +153,8 @@ Text plan_state_text(const PlanProgress& progress) {
         return Text("Plan cancelled");
     case PlanState::completed:
         return Text("Plan completed");
+    case PlanState::incomplete:
+        return Text("Plan incomplete");
     case PlanState::failed:
         return Text("Plan failed");
     }
@@ -157,8 +184,10 @@ std::vector<Text> plan_progress_texts(const PlanProgress& progress) {
 }
 
 Text plan_limits_text(const PlanProgress& progress) {
-    const std::int64_t rate = progress.limits.throttle;
-    const Text throttle = rate > 0 ? Text("%1/s", Text::bytes(rate)) : Text("no throttle");
+    const std::int64_t rate = progress.actual_throttle.value_or(progress.limits.throttle);
+    const Text throttle = rate > 0    ? Text("%1/s", Text::bytes(rate))
+                          : rate == 0 ? Text("no throttle")
+                                      : Text("a throttle that Kafka hides");
 
     return Text::plural(progress.limits.moves_per_broker, "Per broker: %1, %n move at a time",
                         "Per broker: %1, %n moves at a time", throttle);

@@ -16,6 +16,10 @@ Text survival_text(const Survival& survival);
 /// What the user should know before the plan runs.
 std::vector<Text> cost_warnings(const PlanCost& cost);
 
+/// Says what the plan has left out, and which drained broker is not empty. `placement` is the one after the
+/// plan. Empty if the plan has reached its goal.
+Text remaining_work_text(const Placement& placement, const ClusterPlan& plan);
+
 /// "Moving replicas", "Plan paused".
 Text plan_state_text(const PlanProgress& progress);
 /// The moves, the bytes and the time left.

@@ -40,6 +40,54 @@ Text temporary_refusal_text(PlanRefusal::Reason reason, const Text& partition, s
     }
 }
 
+Text broker_refusal_text(const PlanRefusal& refusal, const Text& partition, std::int32_t broker) {
+    using enum PlanRefusal::Reason;
+
+    switch (refusal.reason) {
+    case disk_full:
+        return Text("%1 would fill %2 of broker %3 to %4%, and the limit is %5%. Add storage or brokers, or "
+                    "delete data first.",
+                    partition, refusal.name.empty() ? Text("the disk") : Text::verbatim(refusal.name), broker,
+                    refusal.value, refusal.limit);
+
+    case broker_cordoned:
+        return Text("%1 cannot use broker %2, which is cordoned. Choose another broker, or clear its "
+                    "cordoned.log.dirs.",
+                    partition, broker);
+
+    case log_dir_failed:
+        return Text("%1 cannot use broker %2, whose log directory %3 is offline. Repair it first.", partition,
+                    broker, refusal.name);
+
+    case topic_excluded:
+        return Text("%1 stays on broker %2, because its topic is excluded.", partition, broker);
+
+    case replicas_hidden:
+        if (refusal.value == 0) {
+            return Text("Broker %1 may keep replicas that ACLs hide. Draining it needs Describe on the "
+                        "cluster and all topics.",
+                        broker);
+        }
+        return Text::plural(
+            refusal.value,
+            "Broker %1 keeps %n replica that ACLs hide. Draining it needs Describe on all topics.",
+            "Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.", broker);
+
+    case unsafe_rollback:
+        if (refusal.value == 0) {
+            return Text("%1 cannot be rolled back yet: none of its old replicas is in sync, so records could "
+                        "be lost. Start their brokers.",
+                        partition);
+        }
+        return Text("%1 cannot be rolled back yet: it would fall below min.insync.replicas, and writes would "
+                    "fail. Bring broker %2 back in sync first.",
+                    partition, broker);
+
+    default:
+        return {};
+    }
+}
+
 Text worse_spread_text(const PlanRefusal& refusal, const Text& partition) {
     const Text cause = Text::plural(
         refusal.limit, "%1 would have %2 of its %n replica in AZ %3, which worsens its spread over AZs.",
@@ -49,7 +97,7 @@ Text worse_spread_text(const PlanRefusal& refusal, const Text& partition) {
         return Text::join({cause, Text("Use or add a broker in the AZ that would lose a replica.")});
 
     return Text::join({cause, Text("Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, "
-                                   "stop its brokers and then drain them.",
+                                   "drain its brokers before you remove them.",
                                    *refusal.broker)});
 }
 
@@ -107,10 +155,6 @@ Text refusal_text(const PlanRefusal& refusal) {
                     partition, refusal.value, refusal.limit);
     case worse_az_spread:
         return worse_spread_text(refusal, partition);
-    case disk_full:
-        return Text("%1 would fill the disk of broker %2 to %3%, and the limit is %4%. Add storage or "
-                    "brokers, or delete data first.",
-                    partition, broker, refusal.value, refusal.limit);
     case drops_healthy_replica:
         return Text("%1 would drop a healthy replica and keep the one on broker %2, which is offline or out "
                     "of sync. Drop that one instead.",
@@ -129,7 +173,8 @@ Text refusal_text(const PlanRefusal& refusal) {
     case invalid_layout:
         return Text::verbatim(refusal.name);
     default:
-        return temporary_refusal_text(refusal.reason, partition, broker);
+        if (refusal.is_temporary()) return temporary_refusal_text(refusal.reason, partition, broker);
+        return broker_refusal_text(refusal, partition, broker);
     }
 }
 

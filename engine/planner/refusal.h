@@ -1,5 +1,5 @@
 #pragma once
-// Why a change or a plan is refused, or why a balance left a partition out.
+// Why a change or a plan is refused, or why a change left a partition out.
 // Values only; any thread. Source: decision 0156.
 
 #include "api/rows/rows.h"
@@ -35,12 +35,18 @@ struct PlanRefusal {
         size_unknown,       ///< `partition` may not fit on `broker`, because its size has not been read.
         min_isr_unknown,    ///< `partition` would lose replicas, and min.insync.replicas has not been read.
 
-        broker_drained,        ///< `partition` would get a replica on `broker`, which the plan drains.
-        too_few_brokers,       ///< `partition` needs `value` brokers, and only `limit` can be used.
-        below_min_isr,         ///< `partition` would have `value` replicas, with a min ISR of `limit`.
-        worse_az_spread,       ///< `partition` would have `value` of its `limit` replicas in the AZ `name`.
-                               ///< `broker` is set if the plan drains all of that broker's AZ.
-        disk_full,             ///< `partition` would fill `broker` to `value` percent; `limit` is allowed.
+        broker_drained,  ///< `partition` would get a replica on `broker`, which the plan drains.
+        broker_cordoned, ///< `partition` would get a replica on `broker`, which is cordoned (KIP-1066).
+        log_dir_failed,  ///< Likewise, but its log directory `name` is offline.
+        topic_excluded,  ///< A drain left `partition` on `broker`, because its topic is excluded.
+        replicas_hidden, ///< A drain cannot see `value` replicas of `broker`, or an unknown number if 0.
+        unsafe_rollback, ///< See is_rollback_safe(). `partition` would keep `value` replicas in sync.
+        too_few_brokers, ///< `partition` needs `value` brokers, and only `limit` can be used.
+        below_min_isr,   ///< `partition` would have `value` replicas, with a min ISR of `limit`.
+        worse_az_spread, ///< `partition` would have `value` of its `limit` replicas in the AZ `name`.
+                         ///< `broker` is set if the plan removes all of that broker's AZ.
+        disk_full,       ///< `partition` would fill `broker` to `value` percent; `limit` is allowed.
+                         ///< `name` is the log directory, if there are several.
         drops_healthy_replica, ///< `partition` would drop a good replica and keep the failing one on
                                ///< `broker`.
 

@@ -1,5 +1,7 @@
 #include "planner/goals.h"
 
+#include "planner/plan_check.h"
+
 #include <tuple>
 
 namespace api::planning {
@@ -181,6 +183,36 @@ Index best_target(const Model& model, const Partition& partition, Index from, In
         best_rank = rank;
     }
     return best;
+}
+
+PlanRefusal lacks_brokers(const Model& model, const Partition& partition, std::size_t needed) {
+    return {.reason = PlanRefusal::Reason::too_few_brokers,
+            .partition = partition.source->key,
+            .value = static_cast<std::int64_t>(needed),
+            .limit = std::ssize(model.usable_brokers())};
+}
+
+std::optional<PlanRefusal> evacuate(Model& model, Partition& partition, const Indexes& brokers,
+                                    Index favorite) {
+    if (auto refusal = check_movable(*partition.source)) return refusal;
+
+    for (const Index from : brokers) {
+        if (!partition.is_on(from)) continue;
+
+        const Index to = best_target(model, partition, from, favorite);
+        if (to == no_index) return lacks_brokers(model, partition, partition.replicas.size());
+
+        const Broker& target = model.brokers[to];
+        const double size = partition.load[disk_bytes];
+        if (!model.fits(partition, to)) {
+            return disk_refusal(partition.source->key, target.source, target.copied_bytes + size, size,
+                                max_planned_disk_percent);
+        }
+
+        model.move(partition, from, to);
+    }
+
+    return std::nullopt;
 }
 
 Index most_dispensable_replica(const Model& model, const Partition& partition) {

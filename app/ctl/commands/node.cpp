@@ -247,7 +247,7 @@ Commands node_commands() {
 
         {"broker list",
          "",
-         "List the brokers with their state and replicas",
+         "List the brokers with their state, replicas and log directories",
          Target::any_cluster,
          broker_list,
          {output_option},

@@ -9,6 +9,7 @@
 #include "app/ctl/reassignment_text.h"
 #include "app/ctl/table.h"
 #include "planner/plan_check.h"
+#include "planner/planner_text.h"
 #include "platform/signals.h"
 #include "session/local/control/rows_json.h"
 
@@ -49,8 +50,10 @@ int refuse_no_wait() {
         "--no-wait cannot be used here: on an external cluster, this command itself runs the plan.");
 }
 
+enum class UnsafeRollback { waits, fails };
+
 /// Shows the progress, and returns the plan once it has ended.
-base::Result<api::PlanProgress> await_plan_end(BlockingSession& cluster) {
+base::Result<api::PlanProgress> await_plan_end(BlockingSession& cluster, UnsafeRollback unsafe_rollback) {
     constexpr auto aborted = base::ErrorCategory::aborted;
     const std::int64_t plan_id = current_plan_id(cluster);
     std::optional<ProgressLine> line(std::in_place);
@@ -73,6 +76,9 @@ base::Result<api::PlanProgress> await_plan_end(BlockingSession& cluster) {
                 aborted, "The plan has ended, and another has replaced its result. See 'reassign list'.");
         }
 
+        if (row.plan->awaits_safe_rollback && unsafe_rollback == UnsafeRollback::fails)
+            return base::Error(aborted, printable(row.plan->detail) + " No other move starts.");
+
         // A cause gets a line of its own, because it is too long to be redrawn.
         if (row.plan->is_blocked && std::exchange(shown_detail, row.plan->detail) != row.plan->detail) {
             line.emplace();
@@ -88,6 +94,11 @@ base::Result<api::PlanProgress> await_plan_end(BlockingSession& cluster) {
 
 std::string plan_result_text(std::string lead, const api::PlanProgress& plan) {
     if (!plan.detail.empty()) lead += ' ' + printable(plan.detail);
+    if (plan.has_leftover_throttle) {
+        lead +=
+            " An offline or busy broker keeps the throttle. Later, 'ripariumctl reassign cancel' removes it.";
+    }
+
     return lead;
 }
 
@@ -101,14 +112,16 @@ std::string cancelled_plan_text(const api::PlanProgress& plan) {
 
 /// Returns 0 only if the whole plan was carried out.
 int follow_plan(BlockingSession& cluster, const std::string& confirmation) {
-    const auto plan = await_plan_end(cluster);
+    const auto plan = await_plan_end(cluster, UnsafeRollback::waits);
     if (!plan) return report_failure(plan.error().detail);
 
     if (plan->state == api::PlanState::completed) return report_done(plan_result_text(confirmation, *plan));
     if (plan->state == api::PlanState::cancelled) return report_failure(cancelled_plan_text(*plan));
-    return report_failure(plan_result_text(
-        fmt::format("The plan failed, with {} of {} done.", plan->moves_done, pluralize(plan->moves, "move")),
-        *plan));
+    return report_failure(
+        plan_result_text(fmt::format("The plan {}, with {} of {} done.",
+                                     plan->state == api::PlanState::failed ? "failed" : "is incomplete",
+                                     plan->moves_done, pluralize(plan->moves, "move")),
+                         *plan));
 }
 
 int report_nothing_to_move(const Invocation& call) {
@@ -140,13 +153,19 @@ int review_and_start_plan(const Invocation& call, BlockingSession& cluster, cons
         }
     }
 
-    const api::Placement placement = api::placement_of(cluster.rows());
+    const api::Placement placement = measured_placement(cluster);
     const auto checked = api::check_plan(placement, plan, api::spread_check_of(plan));
     if (!checked) {
         return report_failure(printable(api::refusal_text(checked.error()).english()) +
                               " Nothing was changed.");
     }
-    if (checked->empty()) return report_nothing_to_move(call);
+
+    if (checked->empty()) {
+        const api::Text remaining = api::remaining_work_text(placement, *checked);
+        if (remaining.empty()) return report_nothing_to_move(call);
+        return report_failure("The plan has nothing to move, and is incomplete. " +
+                              printable(remaining.english()));
+    }
 
     const api::ExecutePlan command{*checked, limits};
     std::cerr << printable_lines(plan_text(placement, command.plan, limits));
@@ -232,7 +251,7 @@ int reassign_pause(const Invocation& call) {
 }
 
 int reassign_dismiss(const Invocation& call) {
-    return BlockingSession(call).execute(api::DismissPlan{}, "Dismissed the failed plan.");
+    return BlockingSession(call).execute(api::DismissPlan{}, "Dismissed the plan.");
 }
 
 int reassign_resume(const Invocation& call) {
@@ -256,7 +275,7 @@ int cancel_own_plan(const Invocation& call, BlockingSession& cluster) {
         return exit_failed;
     if (!cluster.send_request(command)) return cluster.exit_code();
 
-    const auto plan = await_plan_end(cluster);
+    const auto plan = await_plan_end(cluster, UnsafeRollback::fails);
     return plan ? report_done(cancelled_plan_text(*plan)) : report_failure(plan.error().detail);
 }
 
@@ -274,6 +293,8 @@ int cancel_listed_moves(const Invocation& call, std::optional<std::int32_t> part
 
     if (command.partitions.empty() && names_topic)
         return report_failure("No such reassignment is in progress. 'reassign list' shows them all.");
+    if (command.partitions.empty() && api::has_leftover_throttle(cluster.rows()))
+        return cluster.execute(api::RemovePlanThrottle{}, "Removed the throttle that a plan had left.");
     if (command.partitions.empty()) return report_done("No reassignment is in progress.");
 
     // A script that cancels its plan just after it has ended must not hit the moves of others.
@@ -285,7 +306,12 @@ int cancel_listed_moves(const Invocation& call, std::optional<std::int32_t> part
 
     const std::string question = fmt::format("Roll back {}{}?", count, names_topic ? "" : " of other tools");
     if (!confirm(call, question, {command.impact()})) return exit_failed;
-    return cluster.execute(command, fmt::format("Cancelled {}.", count));
+    if (const int code = cluster.execute(command, fmt::format("Cancelled {}.", count)); code != 0)
+        return code;
+
+    // The moves may be those of a plan on another machine. If its throttle stays, `reassign list` shows it.
+    if (!names_topic) (void)cluster.request(api::RemovePlanThrottle{});
+    return 0;
 }
 
 int reassign_cancel(const Invocation& call) {
@@ -304,10 +330,8 @@ int reassign_cancel(const Invocation& call) {
     if (plan && !api::has_ended(plan->state)) {
         const int code = cancel_own_plan(call, cluster);
         if (code != 0 || !call.has("--all")) return code;
-    } else if (plan && plan->has_leftover_throttle && !call.has("--all")) {
-        return cluster.execute(api::CancelPlan{}, "Removed the rest of the last plan's throttle. No move was "
-                                                  "cancelled: --all cancels those of other tools.");
     }
+
     return cancel_listed_moves(call, std::nullopt);
 }
 
@@ -365,8 +389,8 @@ Commands reassign_commands() {
          Target::any_cluster,
          reassign_cancel,
          {{"--all", "", "Cancel the plan and the reassignments of all other tools"}, yes_option},
-         "Moves in progress are rolled back, and completed ones stay. Another tool's throttle is not "
-         "removed.\n"
+         "Moves in progress are rolled back, and completed ones stay. It also removes the throttle that a "
+         "plan of any machine has left, but never that of another tool.\n"
          "  ripariumctl reassign cancel\n"
          "  ripariumctl reassign cancel orders 0"},
 
@@ -380,7 +404,7 @@ Commands reassign_commands() {
 
         {"reassign dismiss",
          "",
-         "Clear the warning about a failed plan",
+         "Clear the warning about a failed or incomplete plan",
          Target::any_cluster,
          reassign_dismiss,
          {},

@@ -40,31 +40,34 @@ bool check_rows_complete(const api::RowStore& rows) {
 
 // ---- reassign plan
 
-/// The least time between the two readings of the log sizes, and the longest wait for the second.
-constexpr std::chrono::milliseconds traffic_sample_time{1'000};
-constexpr std::chrono::milliseconds traffic_sample_timeout{15'000};
-
 /// Returns nullopt after printing a usage error.
+std::optional<std::vector<std::int32_t>> broker_ids_option(const Invocation& call, const char* option) {
+    if (!call.has(option)) return std::vector<std::int32_t>();
+
+    const auto brokers = parse_id_list(fmt::format("{}", fmt::join(call.values(option), ",")));
+    if (!brokers) usage_error(fmt::format("{} requires broker IDs, e.g. 4 or 4,5,6.", option));
+    return brokers;
+}
+
+/// Likewise.
 std::optional<std::vector<api::PlacementChange>> requested_placement_changes(const Invocation& call) {
+    const auto drained = broker_ids_option(call, "--drain");
+    const auto excluded_brokers = broker_ids_option(call, "--exclude-broker");
+    if (!drained || !excluded_brokers) return std::nullopt;
+
+    const api::change::Exclusions excluded{*excluded_brokers, call.values("--exclude-topic")};
     const std::vector<std::string> topics = call.values("--topic");
     std::vector<api::PlacementChange> changes;
 
     if (call.has("--replication-factor")) {
         const auto factor = positive_int_option(call, "--replication-factor", 1);
         if (!factor) return std::nullopt;
-        changes.emplace_back(api::change::SetReplicationFactor{*factor, topics});
+        changes.emplace_back(api::change::SetReplicationFactor{*factor, topics, excluded});
     }
 
-    if (call.has("--drain")) {
-        const auto brokers = parse_id_list(fmt::format("{}", fmt::join(call.values("--drain"), ",")));
-        if (!brokers) {
-            usage_error("--drain requires broker IDs, e.g. 4 or 4,5,6.");
-            return std::nullopt;
-        }
-        changes.emplace_back(api::change::Drain{*brokers, topics});
-    }
+    if (!drained->empty()) changes.emplace_back(api::change::Drain{*drained, topics, false, excluded});
 
-    if (call.has("--balance")) changes.emplace_back(api::change::Balance{topics});
+    if (call.has("--balance")) changes.emplace_back(api::change::Balance{topics, excluded});
     if (!changes.empty()) return changes;
 
     usage_error("reassign plan requires --balance, --drain ID or --replication-factor N.");
@@ -84,49 +87,6 @@ void report_unread_plan_inputs(const api::ExternalRow& external) {
     }
 }
 
-/// Metadata omits the topics that a user may not describe, so an empty plan does not prove an empty broker.
-void report_hidden_topics(const api::ExternalRow& external) {
-    const auto acls = external.data.find(api::DataKind::acls);
-    if (acls != external.data.end() && acls->second.availability == api::Availability::unsupported) return;
-
-    report_done("The drain covers only the topics that you may describe. "
-                "Before you remove a broker, check that you have Describe on all topics.");
-}
-
-/// When the oldest of the log sizes was read, or 0.
-std::int64_t log_sizes_read_ms(const api::RowStore& rows) {
-    if (!rows.cluster.external) return 0;
-
-    const auto& statuses = rows.cluster.external->data;
-    const auto status = statuses.find(api::DataKind::log_sizes);
-    return status == statuses.end() ? 0 : status->second.observed_ms;
-}
-
-/// The traffic of an external cluster is the growth of its logs, so this waits until every broker has
-/// reported their sizes again. Returns false if one has not.
-bool sample_traffic(BlockingSession& cluster) {
-    if (log_sizes_read_ms(cluster.rows()) == 0) return false;
-
-    const auto start = std::chrono::steady_clock::now();
-    const auto elapsed = [start] { return std::chrono::steady_clock::now() - start; };
-    while (elapsed() < traffic_sample_time) cluster.await_rows();
-
-    const std::int64_t requested_ms = base::SystemClock().wall_ms();
-    if (!cluster.request(api::RefreshCluster{})) return false;
-
-    while (log_sizes_read_ms(cluster.rows()) < requested_ms) {
-        if (elapsed() > traffic_sample_timeout) return false;
-        cluster.await_rows();
-    }
-    return true;
-}
-
-/// The rates of only some brokers would make the others seem idle.
-void discard_rates(api::Placement& placement) {
-    placement.has_rates = false;
-    for (api::Placement::Partition& partition : placement.partitions) partition.bytes_in_rate = 0;
-}
-
 /// Prints one example for each cause.
 void report_left_out(const std::vector<api::PlanRefusal>& left_out) {
     using Cause = std::pair<api::PlanRefusal::Reason, std::optional<std::int32_t>>;
@@ -135,8 +95,11 @@ void report_left_out(const std::vector<api::PlanRefusal>& left_out) {
         by_cause[{refusal.reason, refusal.broker}].push_back(&refusal);
 
     for (const auto& [cause, refusals] : by_cause) {
-        report_done(printable(fmt::format("Left out {}: {}", pluralize(std::ssize(refusals), "partition"),
-                                          api::refusal_text(*refusals.back()).english())));
+        const api::PlanRefusal& example = *refusals.back();
+        const std::string lead =
+            example.partition ? fmt::format("Left out {}: ", pluralize(std::ssize(refusals), "partition"))
+                              : "";
+        report_done(printable(lead + api::refusal_text(example).english()));
     }
 }
 
@@ -147,21 +110,9 @@ int print_reassignment_plan(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
 
-    const bool needs_sample = cluster.is_external() && call.has("--balance");
-    const bool has_sample = needs_sample && sample_traffic(cluster);
+    const api::Placement placement = measured_placement(cluster);
     if (!check_rows_complete(cluster.rows())) return exit_failed;
-
-    if (const auto& external = cluster.rows().cluster.external) {
-        report_unread_plan_inputs(*external);
-        if (call.has("--drain") && !call.has("--topic")) report_hidden_topics(*external);
-    }
-
-    api::Placement placement = api::placement_of(cluster.rows());
-    placement.has_rates |= has_sample;
-    if (needs_sample && !has_sample) {
-        discard_rates(placement);
-        report_done("The plan ignores traffic, because not every broker reported its log sizes.");
-    }
+    if (const auto& external = cluster.rows().cluster.external) report_unread_plan_inputs(*external);
 
     const auto proposal = api::plan_changes(placement, *changes);
     if (!proposal) return report_failure(printable(api::refusal_text(proposal.error()).english()));
@@ -397,6 +348,8 @@ Commands reassign_plan_commands() {
           {"--replication-factor", "N",
            "Add or drop replicas; skips internal topics unless --topic names them"},
           {"--topic", "TOPIC", "Move only this topic", true},
+          {"--exclude-topic", "TOPIC", "Do not move this topic", true},
+          {"--exclude-broker", "ID", "Give this broker no new replicas or leaders", true},
           output_option},
          "Changes nothing. With -o json, prints the file that 'reassign execute' and "
          "kafka-reassign-partitions.sh read. "

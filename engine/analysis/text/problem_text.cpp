@@ -95,6 +95,11 @@ Description describe_node_problem(const Problem& problem, std::int64_t now_ms) {
         out.detail = Text("it rejects new records");
         break;
 
+    case ProblemKind::log_dir_failed:
+        out.title = Text("Log directory %1 of broker %2 is offline", problem.detail, problem.node->id);
+        out.detail = Text("free or replace its disk, and restart the broker");
+        break;
+
     case ProblemKind::disk_slow:
         out.title = Text("The disk of %1 is slow", node);
         break;
@@ -130,6 +135,7 @@ Description describe_volume_problem(const Problem& problem, const ClusterRow& cl
                       "increase storage or reduce retention; unlike MSK, the broker keeps accepting records");
     }
 
+    out.detail = Text::join({Text::verbatim(problem.detail), out.detail}, " · ");
     return out;
 }
 
@@ -332,6 +338,15 @@ Description describe_group_problem(const Problem& problem) {
     return {Text("Groups %1 are %2", first_names_text(names, problem.total), state.title), state.detail};
 }
 
+Description describe_hidden_replicas(std::int64_t count) {
+    if (count == 0)
+        return {Text("ACLs may hide topics"),
+                Text("checking that needs the permission Describe on the cluster")};
+
+    return {Text::plural(count, "%n replica is not visible", "%n replicas are not visible"),
+            Text("their health is unknown without the permission Describe on all topics")};
+}
+
 bool is_plan_cancelling(const ClusterRow& cluster) {
     return cluster.plan && cluster.plan->state == PlanState::cancelling;
 }
@@ -349,7 +364,14 @@ Description describe_plan_problem(const Problem& problem, const ClusterRow& clus
                 Text("No further move starts, and its throttle stays on the cluster")};
 
     case ProblemKind::plan_failed:
+        if (cluster.plan && cluster.plan->state == PlanState::incomplete)
+            return {Text("The last plan is incomplete"), cause};
         return {Text("The last plan failed"), cause};
+
+    case ProblemKind::throttle_left:
+        return {Text("A plan has left a replication throttle"),
+                Text("it can slow down replicas that catch up")};
+
     default:
         return {Text("The reassignment of %1 is stuck", partition_set_text(problem.partitions)),
                 Text("%1. %2", stuck_text(*problem.stuck), stuck_advice(*problem.stuck))};
@@ -366,9 +388,11 @@ std::vector<Remedy> client_remedies(const ClientHealth& health) {
 std::vector<Remedy> stuck_move_remedies(const StuckMove& stuck, const ClusterRow& cluster) {
     const bool is_slow =
         stuck.cause == StuckCause::throttle_too_low || stuck.cause == StuckCause::no_progress;
-    if (is_slow && cluster.plan && !has_ended(cluster.plan->state))
-        return {Remedy::plan_throttle, Remedy::cancel_moves};
-    return {Remedy::cancel_moves};
+
+    std::vector<Remedy> remedies;
+    if (is_slow && cluster.plan && !has_ended(cluster.plan->state)) remedies.push_back(Remedy::plan_throttle);
+    if (stuck.can_cancel) remedies.push_back(Remedy::cancel_moves);
+    return remedies;
 }
 
 } // namespace
@@ -417,6 +441,7 @@ Description describe_problem(const Problem& problem, const ClusterRow& cluster, 
     case broker_lost:
     case controller_lost:
     case disk_full:
+    case log_dir_failed:
     case disk_slow:
         return describe_node_problem(problem, now_ms);
     case disk_nearly_full:
@@ -450,7 +475,11 @@ Description describe_problem(const Problem& problem, const ClusterRow& cluster, 
     case plan_blocked:
     case plan_interrupted:
     case plan_failed:
+    case throttle_left:
         return describe_plan_problem(problem, cluster);
+    case replicas_hidden:
+        return describe_hidden_replicas(problem.records);
+
     case hanging_transaction:
         return {
             Text("Hanging transaction in %1", partition_set_text(problem.partitions)),
@@ -511,6 +540,8 @@ std::vector<Remedy> remedies_for(const Problem& problem, const ClusterRow& clust
         return {Remedy::resume_plan, Remedy::cancel_plan};
     case plan_failed:
         return {Remedy::dismiss_plan};
+    case throttle_left:
+        return {Remedy::remove_throttle};
     case hanging_transaction:
         return {Remedy::transactions};
     case restart_due:

@@ -24,6 +24,7 @@ enum class Remedy {
     resume_plan,
     cancel_plan,
     dismiss_plan,
+    remove_throttle,
     service,      ///< Opens the page of Problem::service.
     grow_storage, ///< Opens the dialog that grows the storage of Problem::node.
     storage,      ///< Opens the Storage tab of the only affected topic, or else the Storage page.

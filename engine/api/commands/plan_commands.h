@@ -30,6 +30,12 @@ struct ClusterPlan {
     std::vector<std::int32_t> removed_brokers;
     bool is_revert = false; ///< It may restore a worse spread over AZs.
 
+    /// They get no replicas, so the spread may lose their AZs. They must end empty, unless
+    /// `drains_some_topics`.
+    std::vector<std::int32_t> drained_brokers{};
+    bool drains_some_topics = false;
+    std::vector<PartitionKey> left_out{}; ///< They should move too, but cannot. The plan ends as incomplete.
+
     bool empty() const { return added_brokers.empty() && moves.empty() && removed_brokers.empty(); }
     bool operator==(const ClusterPlan&) const = default;
 };
@@ -63,7 +69,16 @@ struct CancelPlan {
     Refresh refresh() const { return {{PollKind::metadata, PollKind::reassignments}}; }
 };
 
-/// Acknowledges a failed plan, so that it is no longer a problem. It can still be reverted.
+/// Removes the throttle that a plan of any machine has left. Fails while a plan has not ended, or if a part
+/// has to stay.
+struct RemovePlanThrottle {
+    static constexpr Permissions permissions{.cluster = "AlterConfigs"};
+    static constexpr Effect effect = Effect::changes;
+
+    Refresh refresh() const { return {{PollKind::topic_configs}, std::string()}; }
+};
+
+/// Acknowledges an unsuccessful plan, so that it is no longer a problem. It can still be reverted.
 struct DismissPlan {
     static constexpr Effect effect = Effect::reads;
 };
@@ -85,8 +100,8 @@ struct CancelReassignments {
     Refresh refresh() const { return {{PollKind::metadata, PollKind::reassignments}}; }
 };
 
-using PlanCommands = base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, DismissPlan,
-                                    GetRevertPlan, CancelReassignments>;
+using PlanCommands = base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, RemovePlanThrottle,
+                                    DismissPlan, GetRevertPlan, CancelReassignments>;
 template <base::ListedIn<PlanCommands> T>
 inline constexpr bool is_command<T> = true;
 

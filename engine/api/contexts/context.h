@@ -24,6 +24,10 @@ struct Context {
     std::vector<std::uint16_t> prometheus_ports; ///< Scraped on every broker's host. MSK uses 11001.
     bool read_only = true;
     bool production = false; ///< A command with Effect::destroys then requires a typed name.
+
+    std::string
+        ssh_host{}; ///< "[user@]host[:port]", through which OpenSSH reaches the brokers. Empty for none.
+    bool independent = false; ///< Other contexts with the same cluster ID do not restrict it.
     bool operator==(const Context&) const = default;
 };
 

@@ -54,6 +54,7 @@ struct ExternalRow {
     std::string kafka_version;     ///< Estimated from the brokers' APIs, such as "3.9". Empty if unknown.
     bool uses_zookeeper = false;   ///< The controller is then one of the brokers, and there is no quorum.
     std::map<DataKind, DataStatus> data; ///< A missing kind has not been tried yet.
+    std::int32_t hidden_moves = 0;       ///< Reassignments of partitions that the metadata does not list.
     bool operator==(const ExternalRow&) const = default;
 };
 

@@ -38,7 +38,12 @@ struct LinkState {
     bool operator==(const LinkState&) const = default;
 };
 
-enum class DiskState { ok, slow, full };
+enum class DiskState {
+    ok,
+    slow,
+    full,
+    failed, ///< A log directory of an external broker is offline. It cannot be injected.
+};
 enum class RemoteStoreState { ok, slow, unavailable };
 
 /// Makes brokers delay or fail matching client requests. An empty filter field matches everything.

@@ -23,12 +23,17 @@ enum class PlanState {
     cancelling,
     cancelled,
     completed,
-    failed, ///< Also if it has skipped a move. `detail` has the cause.
+    incomplete, ///< It has left out or skipped a move, or a drained broker is not empty. See `detail`.
+    failed,     ///< `detail` has the cause.
 };
+
+constexpr bool is_unsuccessful(PlanState state) {
+    return state == PlanState::incomplete || state == PlanState::failed;
+}
 
 /// Until then, the cluster accepts no other plan.
 constexpr bool has_ended(PlanState state) {
-    return state == PlanState::cancelled || state == PlanState::completed || state == PlanState::failed;
+    return state == PlanState::cancelled || state == PlanState::completed || is_unsuccessful(state);
 }
 
 enum class PlanPhase { adding_brokers, moving_replicas, electing_leaders, removing_brokers };
@@ -48,11 +53,15 @@ struct PlanProgress {
     std::optional<std::int64_t> remaining_ms; ///< An estimate; unset while nothing advances.
     std::vector<std::int32_t> added_brokers;
     std::vector<std::int32_t> removed_brokers;
-    std::string detail;        ///< Why it waits, has skipped moves or has failed, and the next step.
-    bool is_blocked = false;   ///< It cannot finish without help, for the reason in `detail`.
-    bool is_dismissed = false; ///< Its failure is no longer a problem.
-    /// It has ended while a throttled broker was offline. CancelPlan then removes that broker's rate.
-    bool has_leftover_throttle = false;
+    std::string detail;                 ///< Why it waits, has skipped moves or has failed, and the next step.
+    bool is_blocked = false;            ///< It cannot finish without help, for the reason in `detail`.
+    bool is_dismissed = false;          ///< Its failure is no longer a problem.
+    bool has_leftover_throttle = false; ///< It has ended, and RemovePlanThrottle has work to do.
+    bool awaits_safe_rollback = false;  ///< It is being cancelled, but a move has to stay for now.
+    /// The highest rate of the brokers that are copying, as last read; -1 if Kafka hides it. Unset without a
+    /// throttled copy.
+    std::optional<std::int64_t> actual_throttle{};
+
     bool operator==(const PlanProgress&) const = default;
 };
 

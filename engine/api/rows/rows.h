@@ -146,6 +146,17 @@ struct ClientTraffic {
     std::string throttled_by;     ///< The quota that was exceeded, such as "producer_byte_rate".
 };
 
+/// A log directory of an external broker. Source: KIP-113, KIP-827, KIP-1066.
+struct LogDirRow {
+    std::string path{};
+    std::int64_t used = 0; ///< Of its volume, which other files and directories may share.
+    std::int64_t size = 0; ///< Of its volume; 0 if unknown.
+    std::string error{};   ///< Kafka's error name if it is offline.
+    bool cordoned = false; ///< It takes no new replicas.
+
+    bool operator==(const LogDirRow&) const = default;
+};
+
 struct BrokerRow {
     static constexpr std::size_t max_clients = 20;
     std::int32_t id = 0;
@@ -155,7 +166,7 @@ struct BrokerRow {
     std::int32_t leaders = 0;
     std::int32_t replicas = 0;
     std::int32_t connections = 0;
-    std::int64_t disk_used = 0;
+    std::int64_t disk_used = 0; ///< With several volumes, this and `disk_size` are those of the fullest.
     std::int64_t disk_size = 0;
     std::int64_t bytes_in_total = 0;
     std::int64_t bytes_out_total = 0;
@@ -171,6 +182,10 @@ struct BrokerRow {
     std::int32_t session_ms = 0; ///< For session_expired: the time without a heartbeat.
     bool volume_full = false;    ///< The disk is full because of ClusterLayout::enforce_volume_size.
     std::vector<std::uint16_t> exporter_ports{11001, 11002}; ///< Of the JMX exporter and the node exporter.
+
+    std::vector<LogDirRow> log_dirs{}; ///< Empty for a local broker, and until they have been read.
+    bool cordoned = false;             ///< No log directory takes new replicas.
+    std::int32_t hidden_replicas = 0;  ///< Of topics that the principal may not describe. Not in `replicas`.
 };
 
 enum class QuorumRole { unknown, unattached, prospective, candidate, voted, follower, leader, resigned };
@@ -214,6 +229,7 @@ struct TopicRow {
     std::int64_t local_retention_bytes = -2; ///< Likewise, local.retention.bytes.
     /// Set if a partition's value is unknown. `records` or `size` is then only the sum of the others.
     bool records_unknown = false, size_unknown = false;
+    bool has_plan_throttle = false; ///< Only set on an external cluster. The plan may be another machine's.
 };
 
 struct PartitionKey {
@@ -238,6 +254,15 @@ struct RecordLoss {
     std::int64_t end = 0;         ///< The offset after the last lost committed record.
     std::int64_t at_ms = 0;       ///< wall time of the last loss
     bool operator==(const RecordLoss&) const = default;
+};
+
+/// What a new replica on an external broker has copied so far.
+struct ReplicaCopy {
+    std::int32_t broker = -1;
+    std::int64_t bytes = 0;
+    std::string log_dir;
+
+    bool operator==(const ReplicaCopy&) const = default;
 };
 
 struct PartitionRow {
@@ -269,7 +294,8 @@ struct PartitionRow {
     bool offsets_unknown = false, size_unknown = false;
     /// In a local cluster: the offsets and `lost` are still those of an earlier leader epoch.
     bool awaits_leader_report = false;
-    bool move_stalled = false; ///< The replicas in `adding` are not catching up; see CatchUpWatch.
+    bool move_stalled = false;         ///< The replicas in `adding` are not catching up; see CatchUpWatch.
+    std::vector<ReplicaCopy> copies{}; ///< Of the replicas in `adding` that their brokers have reported.
 };
 
 /// Row keys, also used to report removed rows.

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "kafka/broker/broker.h"
+#include "kafka/broker/reporter.h"
 #include "kafka/broker/tiered/remote_log_manager.h"
 #include "kafka/node/disk_pool.h"
 
@@ -152,7 +153,10 @@ void Broker::apply_cordon() {
     const auto folders = metadata::parse_list(listed);
     const bool cordoned = std::ranges::find(folders, "*") != folders.end();
     // The controller places new replicas, so notify it of the change immediately.
-    if (std::exchange(cordoned_, cordoned) != cordoned) channel_->send_heartbeat_now();
+    if (std::exchange(cordoned_, cordoned) == cordoned) return;
+
+    channel_->send_heartbeat_now();
+    if (reporter_) reporter_->mark_dirty();
 }
 
 void Broker::apply_throttle_rates() {

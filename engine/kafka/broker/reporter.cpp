@@ -238,6 +238,7 @@ void Reporter::report() {
     report.disk_used = volume_.used_bytes();
     report.volume_full = volume_.full();
     report.disk_full = broker_.disk_full();
+    report.cordoned = broker_.replicas().cordoned();
     observer_.broker(report);
     const bool waits = std::ranges::any_of(
         report.clients, [](const api::ClientTraffic& client) { return client.throttle_ms > 0; });

@@ -12,6 +12,7 @@
 #include "platform/peers.h"
 
 #include <boost/asio/awaitable.hpp>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -60,6 +61,8 @@ struct ConnectionOptions {
     std::shared_ptr<LoginProvider> login_provider;
     /// A SOCKS5 proxy without authentication. It also resolves the broker's name.
     std::optional<net::Endpoint> socks_proxy;
+    /// If set, it says why the proxy does not respond, or returns an empty string.
+    std::function<std::string()> proxy_failure;
     /// If set, negotiate() refuses a broker that does not report this cluster ID (decision 0145).
     std::string cluster_id;
 

@@ -107,6 +107,9 @@ Awaitable<std::string> socks_exchange(tcp::socket& socket, const std::string& re
 
 base::Error Connection::State::dial_error(SetupProblem problem, std::string_view why) {
     if (!options.socks_proxy) return setup_error(problem, why);
+
+    const std::string cause = options.proxy_failure ? options.proxy_failure() : "";
+    if (!cause.empty()) return setup_error(problem, cause);
     return setup_error(problem, fmt::format("SOCKS5 proxy {}: {}", options.socks_proxy->text(), why));
 }
 

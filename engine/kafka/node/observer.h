@@ -85,6 +85,7 @@ struct BrokerReport {
     std::int64_t disk_used = 0;
     bool disk_full = false;   ///< Writes fail for lack of space, whatever filled the disk.
     bool volume_full = false; ///< The logs have reached the enforced storage size.
+    bool cordoned = false;
     std::int64_t bytes_in_total = 0;
     std::int64_t bytes_out_total = 0;
     std::int64_t records_in_total = 0;

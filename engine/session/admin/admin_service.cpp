@@ -12,7 +12,6 @@
 #include "session/admin/config_admin.h"
 #include "session/admin/group_admin.h"
 #include "session/admin/offset_reset.h"
-#include "session/admin/plans/plan_rounds.h"
 #include "session/admin/quota_admin.h"
 #include "session/admin/record_admin.h"
 #include "session/admin/resources/apply_log.h"
@@ -194,7 +193,6 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_query<api::CreateTopics>(router, create_many_topics);
     add_query<api::DeleteTopics>(router, delete_many_topics);
     add_action<api::DeleteRecords>(router, delete_records);
-    add_action<api::CancelReassignments>(router, cancel_reassignments);
     add_action<api::ElectLeaders>(router, elect_leaders);
 
     add_query<api::DescribeConfig>(router, describe_config);

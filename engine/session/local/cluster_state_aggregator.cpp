@@ -509,6 +509,7 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
         broker.count_leaders();
         row.connections = report.connections;
         row.disk_used = report.disk_used;
+        row.cordoned = report.cordoned;
         row.volume_full = report.volume_full;
         row.disk = report.disk_full ? api::DiskState::full : broker.injected_disk;
         row.bytes_in_total = report.bytes_in_total;

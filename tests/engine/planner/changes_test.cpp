@@ -174,7 +174,7 @@ private slots:
         Cluster cluster("--");
         cluster.add_many("t", 4, {1});
         for (auto& partition : cluster.partitions) partition.size.reset();
-        for (auto& broker : cluster.brokers) broker.disk_size.reset();
+        for (auto& broker : cluster.brokers) broker.log_dirs.clear();
 
         QCOMPARE(per_broker(balanced(cluster)), (Ids{2, 2}));
         QCOMPARE(plan(cluster, {change::Balance{}})->plan.moves[0].bytes, std::nullopt);
@@ -183,7 +183,7 @@ private slots:
     void a_small_disk_gets_less_and_a_full_one_is_relieved() {
         for (const auto& [held, expected] : {std::pair(0, 80), {84, 84}, {86, 80}}) {
             Cluster cluster("aa");
-            cluster.broker(2).disk_size = 100 * mb;
+            cluster.broker(2).log_dirs[0].size = 100 * mb;
             cluster.add_many("t", 200, {1}, mb);
             cluster.add_many("t", held, {2}, mb);
 
@@ -196,7 +196,7 @@ private slots:
 
     void a_balance_says_when_a_second_one_can_use_the_freed_space() {
         Cluster cluster("aa");
-        cluster.broker(1).disk_size = 100 * mb;
+        cluster.broker(1).log_dirs[0].size = 100 * mb;
         cluster.add_many("t", 4, {1}, 20 * mb);
         cluster.add_many("u", 2, {2}, 20 * mb);
 
@@ -219,8 +219,8 @@ private slots:
             {"aba", 1000, 1}, {"abb", 1000, 0}, {"ab", 1000, 0}, {"aba", 10, 0}};
         for (const auto& [azs, last_disk, copies] : cases) {
             Cluster cluster(azs);
-            cluster.broker(1).disk_size = 100;
-            cluster.brokers.back().disk_size = last_disk;
+            cluster.broker(1).log_dirs[0].size = 100;
+            cluster.brokers.back().log_dirs[0].size = last_disk;
             cluster.add("large", {1, 2}, 10);
             cluster.add("small", {1, 2}, 9);
             cluster.add("other", {1}, 70);
@@ -228,7 +228,7 @@ private slots:
 
             const ClusterPlan relief = plan(cluster, {change::Balance{{"large", "small"}}})->plan;
             const Placement after = placement_after(cluster, relief);
-            FOR_CASE(azs, QCOMPARE(after.brokers[0].disk_used, 89 - 10 * copies));
+            FOR_CASE(azs, QCOMPARE(after.brokers[0].log_dirs[0].used, 89 - 10 * copies));
         }
     }
 

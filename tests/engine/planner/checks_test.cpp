@@ -104,7 +104,7 @@ private slots:
     }
 
     void a_large_disk_above_the_limit_takes_only_a_negligible_copy() {
-        api::Placement::Broker broker{.disk_used = 920'000 * mb, .disk_size = 1'000'000 * mb};
+        api::Placement::Broker broker{.log_dirs = {{.used = 920'000 * mb, .size = 1'000'000 * mb}}};
         QVERIFY(broker.has_room_for(5e6));
         QVERIFY(!broker.has_room_for(2e9));
 
@@ -112,7 +112,7 @@ private slots:
         QVERIFY(!broker.has_room_for(5e6));
 
         broker.incoming_bytes = 0;
-        broker.disk_used = 999'000 * mb;
+        broker.log_dirs[0].used = 999'000 * mb;
         QVERIFY(!broker.has_room_for(5e6));
     }
 

@@ -42,7 +42,7 @@ private slots:
 
         const Placement placement = placement_of(rows);
         QCOMPARE(placement.partitions[0].bytes_in_rate, 5);
-        QCOMPARE(placement.brokers[0].disk_size, std::nullopt);
+        QCOMPARE(placement.brokers[0].disk_usage(), std::nullopt);
         QCOMPARE(placement.brokers.back().id, 9);
         QVERIFY(!placement.find_broker(8));
         QVERIFY(!placement.is_live(8));
@@ -213,7 +213,7 @@ private slots:
         }
 
         cluster.partitions[0].size.reset();
-        cluster.broker(2).disk_size.reset();
+        cluster.broker(2).log_dirs.clear();
         QCOMPARE(cost_of(cluster, raise, {}).duration_ms, std::nullopt);
         QVERIFY(cost_of(cluster, raise, {}).has_unchecked_disks);
     }

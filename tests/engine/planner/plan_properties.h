@@ -45,7 +45,8 @@ inline std::int32_t random_broker(const Cluster& cluster, base::Rng& rng) {
 /// Adds nearly full disks, lagging replicas and perhaps a dead broker.
 inline void damage(Cluster& cluster, base::Rng& rng) {
     for (auto& broker : cluster.brokers)
-        if (rng.chance(1, 4)) broker.disk_size = *broker.disk_used + std::llround(uniform(rng, 1, 2e9));
+        if (rng.chance(1, 4))
+            broker.log_dirs[0].size = broker.log_dirs[0].used + std::llround(uniform(rng, 1, 2e9));
     for (auto& partition : cluster.partitions)
         if (partition.isr.size() > 1 && rng.chance(1, 20)) partition.isr.pop_back();
     if (rng.chance(1, 2)) cluster.kill(random_broker(cluster, rng));
@@ -77,7 +78,8 @@ inline std::string broken_hard_rule(const api::Placement& placement, const api::
             const auto& broker = *placement.find_broker(id);
             copied[id] += *old.size;
             if (!broker.is_live) return "uses a dead broker";
-            if (10 * (*broker.disk_used + copied[id]) > 9 * *broker.disk_size) return "overfills a disk";
+            if (10 * (broker.log_dirs[0].used + copied[id]) > 9 * broker.log_dirs[0].size)
+                return "overfills a disk";
         }
         if (in_sync < std::min(old.isr.size(), move.to.size())) return "drops an in-sync replica first";
     }

@@ -79,7 +79,7 @@ private slots:
             Cluster cluster = skewed_cluster({Skew::random, 12, 300, 24}, seed);
             const ClusterPlan drain = plan(cluster, {change::Drain{{1}}})->plan;
 
-            QCOMPARE(std::llround(copied_bytes(cluster, drain)), *cluster.broker(1).disk_used);
+            QCOMPARE(std::llround(copied_bytes(cluster, drain)), cluster.broker(1).log_dirs[0].used);
             QCOMPARE(figures_of(placement_after(cluster, drain)).brokers[0].replicas, 0);
         }
     }

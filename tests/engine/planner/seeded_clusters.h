@@ -26,7 +26,7 @@ struct Cluster : api::Placement {
 
         for (const char letter : azs) {
             const auto id = static_cast<std::int32_t>(brokers.size() + 1);
-            brokers.push_back({id, std::string(letter == '-' ? 0 : 1, letter), true, 0, disk_size});
+            brokers.push_back({id, std::string(letter == '-' ? 0 : 1, letter), true, {{.size = disk_size}}});
             api::add_to_layout(*layout, {id, brokers.back().az});
         }
     }
@@ -37,7 +37,7 @@ struct Cluster : api::Placement {
     Partition& add(const std::string& topic, const Ids& replicas, std::int64_t size = 0) {
         const auto same = std::ranges::equal_range(partitions, topic, {},
                                                    [](const Partition& other) { return other.key.topic; });
-        for (const std::int32_t id : replicas) *broker(id).disk_used += size;
+        for (const std::int32_t id : replicas) broker(id).log_dirs[0].used += size;
 
         Partition partition;
         partition.key = {topic, static_cast<std::int32_t>(same.size())};

@@ -36,6 +36,8 @@ QString remedyLabel(Remedy remedy, const api::Problem& problem) {
     case Remedy::dismiss:
     case Remedy::dismiss_plan:
         return Problems::tr("Dismiss");
+    case Remedy::remove_throttle:
+        return Problems::tr("Remove");
     case Remedy::restart:
         return Problems::tr("Restart");
     case Remedy::keys:

@@ -1,5 +1,7 @@
 #include "ui/features/brokers/brokers_page.h"
 
+#include "analysis/log_dirs.h"
+#include "ui/core/models/translated.h"
 #include "ui/features/brokers/node_rows.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
@@ -28,6 +30,7 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
         beginPage(this, tr("Brokers"), {summaryLabel_}, {new OngoingMovesLink(cluster_, this), addButton_});
     column->addLayout(filterBar(filter_, {}, {copyButton_, actionsButton_}));
     column->addWidget(list_, 1);
+    column->addWidget(logDirs_ = makeNote("logDirs", style::Tone::normal, this));
     setFocusProxy(&list_->table());
     addButton_->setVisible(!cluster_.isExternal());
 
@@ -44,6 +47,7 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
 void BrokersPage::connectTable() {
     DataTable* table = &list_->table();
     connect(list_, &TableCard::selectionChanged, this, &BrokersPage::refreshButtons);
+    connect(list_, &TableCard::selectionChanged, this, &BrokersPage::showLogDirs);
     connect(table, &DataTable::rowActivated, this, [this] {
         if (const auto node = selectedNode(); node && node->kind == api::NodeKind::broker)
             cluster_.go(u"partitions"_s, {u"broker"_s, QString::number(node->id)});
@@ -74,6 +78,18 @@ void BrokersPage::refresh() {
         bridge.brokers(), [&](const auto& entry) { return bridge.reach().online(entry.first.id); });
     summaryLabel_->setText(tr("%1 of %2 online").arg(online).arg(bridge.brokers().size()));
     refreshButtons();
+    showLogDirs();
+}
+
+void BrokersPage::showLogDirs() {
+    QStringList lines;
+    if (const auto node = selectedNode(); node && node->kind == api::NodeKind::broker) {
+        for (const api::LogDirRow& logDir : cluster_.bridge().brokers().at({node->id}).log_dirs)
+            lines << translated(api::log_dir_text(logDir));
+        if (!lines.isEmpty()) lines.prepend(tr("Log directories of broker %1").arg(node->id));
+    }
+
+    setOptionalText(logDirs_, lines.join(u'\n'));
 }
 
 void BrokersPage::refreshButtons() {

@@ -22,6 +22,7 @@ private:
     void connectTable();
     void refresh();
     void refreshButtons();
+    void showLogDirs();
     std::optional<api::NodeRef> selectedNode() const;
     /// Empty if no node is selected or it has no address.
     QString selectedAddress() const;
@@ -36,6 +37,7 @@ private:
     QPushButton* copyButton_ = nullptr;
     QPushButton* actionsButton_ = nullptr;
     TableCard* list_ = nullptr;
+    QLabel* logDirs_ = nullptr;
 };
 
 } // namespace ui

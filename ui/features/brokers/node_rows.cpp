@@ -29,10 +29,11 @@ LineCell nodeStateCell(const api::RowStore& rows, const Row& node) {
 
     bool isVolumeFull = false;
     if constexpr (std::is_same_v<Row, api::BrokerRow>) isVolumeFull = node.volume_full;
-    const QString text = node.disk == api::DiskState::full   ? NodeRows::tr("%1, disk full").arg(state)
-                         : isVolumeFull                      ? NodeRows::tr("%1, volume full").arg(state)
-                         : node.disk == api::DiskState::slow ? NodeRows::tr("%1, slow disk").arg(state)
-                                                             : state;
+    const QString text = node.disk == api::DiskState::full     ? NodeRows::tr("%1, disk full").arg(state)
+                         : node.disk == api::DiskState::failed ? NodeRows::tr("%1, disk failed").arg(state)
+                         : isVolumeFull                        ? NodeRows::tr("%1, volume full").arg(state)
+                         : node.disk == api::DiskState::slow   ? NodeRows::tr("%1, slow disk").arg(state)
+                                                               : state;
 
     const bool isHealthy = node.state == api::NodeState::online && !node.frozen && !isCut &&
                            node.disk == api::DiskState::ok && !isVolumeFull;
@@ -83,7 +84,14 @@ Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker, const a
 
     line[NodeColumn::leaders] = splitCountCell(counts.leaders);
     line[NodeColumn::replicas] = splitCountCell(counts.replicas);
+    if (broker.hidden_replicas > 0)
+        line[NodeColumn::replicas].text += NodeRows::tr(" + %1 not visible").arg(broker.hidden_replicas);
+
     line[NodeColumn::disk] = {used, qint64{broker.disk_used}, disk};
+    if (broker.log_dirs.size() > 1 && broker.disk_size > 0)
+        line[NodeColumn::disk].text =
+            NodeRows::tr("%1 (fullest of %2)").arg(used).arg(broker.log_dirs.size());
+
     line[NodeColumn::bytesIn] = rate(isBytesInKnown(rows.cluster), broker.bytes_in_rate);
     line[NodeColumn::bytesOut] = rate(isBytesOutKnown(rows.cluster), broker.bytes_out_rate);
     return line;

@@ -1,5 +1,6 @@
 #include "ui/features/home/cluster_totals.h"
 
+#include "analysis/log_dirs.h"
 #include "analysis/text/cluster_text.h"
 #include "api/rows/internal.h"
 #include "ui/core/bridge/data_status.h"
@@ -47,8 +48,12 @@ Totals totalsOf(const api::RowStore& rows) {
     for (const auto& [key, row] : rows.brokers) {
         t.in += row.bytes_in_rate;
         t.out += row.bytes_out_rate;
-        t.used += row.disk_used;
-        t.size += row.disk_size;
+
+        if (row.disk_size == 0) t.used += row.disk_used;
+        for (const api::LogDirRow& volume : api::distinct_volumes(api::log_dirs_of(row))) {
+            t.used += volume.used;
+            t.size += volume.size;
+        }
         t.isSizeKnown &= row.disk_size > 0 || row.state == api::NodeState::offline;
     }
 

@@ -46,7 +46,7 @@ void PlanActivity::closeResult() {
     if (!lastPlan_ || unfinishedPlan()) return;
 
     closedPlanMs_ = lastPlan_->started_ms;
-    if (lastPlan_->state == api::PlanState::failed) bridge_.submit(api::DismissPlan{});
+    if (api::is_unsuccessful(lastPlan_->state)) bridge_.submit(api::DismissPlan{});
     emit changed();
 }
 
@@ -59,7 +59,7 @@ void PlanActivity::refresh() {
     const std::optional<api::PlanProgress>& plan = bridge_.cluster().plan;
     const bool isOldResult =
         plan && !lastPlan_ && api::has_ended(plan->state) && plan->started_ms < createdMs_;
-    if (isOldResult && plan->state != api::PlanState::failed) closedPlanMs_ = plan->started_ms;
+    if (isOldResult && !api::is_unsuccessful(plan->state)) closedPlanMs_ = plan->started_ms;
 
     // A broker that is empty after the user's own moves needs no offer.
     if (plan && plan != lastPlan_ && !isOldResult && plan->state == api::PlanState::completed &&

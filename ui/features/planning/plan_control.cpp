@@ -155,7 +155,7 @@ void PlanProgressView::setProgress(const api::PlanProgress& progress) {
     limits_->setVisible(!hasEnded && progress.moves > 0);
 
     const bool isFinishingMoves = progress.state == api::PlanState::paused && progress.moves_in_progress > 0;
-    const bool needsHelp = progress.is_blocked || progress.state == api::PlanState::failed;
+    const bool needsHelp = progress.is_blocked || api::is_unsuccessful(progress.state);
     setOptionalText(detail_, progress.detail.empty() && isFinishingMoves
                                  ? tr("Moves in progress continue, and no others start.")
                                  : withLineBreakHints(qt(progress.detail)));

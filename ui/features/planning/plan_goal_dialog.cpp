@@ -17,7 +17,7 @@ namespace {
 
 QListWidget* makeGoalList(const char* name) {
     auto* list = withName(new QListWidget, name);
-    list->setFixedHeight(8 * list->fontMetrics().height());
+    list->setFixedHeight(5 * list->fontMetrics().height());
     list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list->setTextElideMode(Qt::ElideMiddle);
     list->setSpacing(2);
@@ -58,6 +58,7 @@ PlanGoalDialog::PlanGoalDialog(ClusterContext& cluster, Goal goal, const std::ve
     factor_ = withName(fields_->addNumber(tr("Replication factor"), {1, brokerCount}, 3), "factor");
     addTopicFields(*fields_, topics);
     addBrokerFields(*fields_);
+    addExclusionField(*fields_);
 
     auto* top = new QHBoxLayout;
     top->setSpacing(24);
@@ -73,7 +74,7 @@ PlanGoalDialog::PlanGoalDialog(ClusterContext& cluster, Goal goal, const std::ve
 
     connect(&previewer_, &PlanPreviewer::changed, this, &PlanGoalDialog::refresh);
     connect(&changes_, &PlannedChanges::changed, this, &PlanGoalDialog::refresh);
-    for (const QListWidget* list : {topics_, brokers_})
+    for (const QListWidget* list : {topics_, brokers_, excluded_})
         connect(list, &QListWidget::itemChanged, this, &PlanGoalDialog::replan);
     fields_->onChange([this] { replan(); });
 }
@@ -97,6 +98,16 @@ void PlanGoalDialog::addBrokerFields(FormLayout& fields) {
 
     thenRemove_ = withName(fields.addCheck(tr("Then remove them from the cluster")), "thenRemove");
     enableUnless(thenRemove_, membershipDisabledReason(cluster_));
+}
+
+void PlanGoalDialog::addExclusionField(FormLayout& fields) {
+    excluded_ = fields.add(tr("Exclude"), makeGoalList("goalExclusions"));
+    excluded_->setToolTip(tr("An excluded broker gets no new replicas, and an excluded topic does not move"));
+
+    for (const api::Placement::Broker& broker : changes_.placement().brokers)
+        addGoalItem(*excluded_, placedBrokerText(broker), broker.id, false);
+    for (const auto& [key, row] : cluster_.bridge().topics())
+        addGoalItem(*excluded_, qt(key.name), qt(key.name), false);
 }
 
 QWidget* PlanGoalDialog::buildOutcome() {
@@ -132,8 +143,16 @@ QString PlanGoalDialog::missingInput() const {
 }
 
 api::PlacementChange PlanGoalDialog::chosenChange() const {
+    api::change::Exclusions excluded;
+    for (const QVariant& item : checkedGoalItems(*excluded_)) {
+        if (item.typeId() == QMetaType::QString)
+            excluded.topics.push_back(item.toString().toStdString());
+        else
+            excluded.brokers.push_back(item.toInt());
+    }
+
     if (goal() == Goal::drain) {
-        api::change::Drain drain{.then_remove = thenRemove_->isChecked()};
+        api::change::Drain drain{.then_remove = thenRemove_->isChecked(), .excluded = excluded};
         for (const QVariant& id : checkedGoalItems(*brokers_)) drain.brokers.push_back(id.toInt());
         return drain;
     }
@@ -144,16 +163,15 @@ api::PlacementChange PlanGoalDialog::chosenChange() const {
             topics.push_back(name.toString().toStdString());
     }
 
-    if (goal() == Goal::balance) return api::change::Balance{topics};
-    return api::change::SetReplicationFactor{factor_->value(), topics};
+    if (goal() == Goal::balance) return api::change::Balance{topics, excluded};
+    return api::change::SetReplicationFactor{factor_->value(), topics, excluded};
 }
 
 void PlanGoalDialog::replan() {
     const bool drains = goal() == Goal::drain;
     fields_->setFieldVisible(factor_, goal() == Goal::replicationFactor);
     fields_->setFieldVisible(allTopics_, !drains);
-    fields_->setFieldVisible(topics_, !drains);
-    topics_->setEnabled(choosesTopics());
+    fields_->setFieldVisible(topics_, choosesTopics());
     fields_->setFieldVisible(brokers_, drains);
     fields_->setFieldVisible(thenRemove_, drains && !cluster_.isExternal());
 

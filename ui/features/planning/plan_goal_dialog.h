@@ -27,6 +27,7 @@ public:
 private:
     void addTopicFields(FormLayout& fields, const std::vector<std::string>& topics);
     void addBrokerFields(FormLayout& fields);
+    void addExclusionField(FormLayout& fields);
     QWidget* buildOutcome();
     void addButtons();
 
@@ -47,6 +48,7 @@ private:
     QCheckBox* allTopics_ = nullptr;
     QListWidget* topics_ = nullptr;
     QListWidget* brokers_ = nullptr;
+    QListWidget* excluded_ = nullptr; ///< A broker's item has its ID, and a topic's its name.
     QCheckBox* thenRemove_ = nullptr;
 
     PlanFiguresView* figures_ = nullptr;

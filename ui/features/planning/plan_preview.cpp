@@ -14,8 +14,12 @@ std::int64_t totalPartitionBytes(const api::Placement& placement) {
 }
 
 bool isSameBrokerForPlanning(const api::Placement::Broker& a, const api::Placement::Broker& b) {
+    const auto isSameLogDir = [](const api::LogDirRow& one, const api::LogDirRow& other) {
+        return one.size == other.size && one.error == other.error && one.cordoned == other.cordoned;
+    };
+
     return a.id == b.id && a.az == b.az && a.is_live == b.is_live && a.is_disk_full == b.is_disk_full &&
-           a.disk_size == b.disk_size;
+           a.hidden_replicas == b.hidden_replicas && std::ranges::equal(a.log_dirs, b.log_dirs, isSameLogDir);
 }
 
 bool isSameAssignmentForPlanning(const api::Placement::Partition& a, const api::Placement::Partition& b) {

@@ -26,19 +26,29 @@ public:
                                  : tr("%Ln topic(s)", nullptr, static_cast<int>(names.size()));
     }
 
+    static QString withExclusions(const QString& title, const api::change::Exclusions& excluded) {
+        QStringList names;
+        if (!excluded.topics.empty()) names << topics(excluded.topics);
+        for (const std::int32_t id : excluded.brokers) names << translated(api::Text("broker %1", id));
+
+        return names.isEmpty() ? title : tr("%1, excluding %2").arg(title, names.join(u", "_s));
+    }
+
     static QString title(const api::change::Balance& change) {
-        return tr("Balance %1").arg(topics(change.topics));
+        return withExclusions(tr("Balance %1").arg(topics(change.topics)), change.excluded);
     }
 
     static QString title(const api::change::Drain& change) {
         const int count = static_cast<int>(change.brokers.size());
         const QString text = change.then_remove ? tr("Drain and remove broker(s) %1", nullptr, count)
                                                 : tr("Drain broker(s) %1", nullptr, count);
-        return text.arg(brokerList(change.brokers));
+        return withExclusions(text.arg(brokerList(change.brokers)), change.excluded);
     }
 
     static QString title(const api::change::SetReplicationFactor& change) {
-        return tr("Replication factor %1 for %2").arg(change.factor).arg(topics(change.topics));
+        return withExclusions(
+            tr("Replication factor %1 for %2").arg(change.factor).arg(topics(change.topics)),
+            change.excluded);
     }
 
     static QString title(const api::change::MoveReplica& change) {
@@ -170,10 +180,12 @@ QString planWarningsText(const PlanPreview& preview, const api::PlanCost& cost) 
     if (preview.isReplanned)
         lines << PlanText::tr("The cluster has changed, so the moves were planned again.");
     for (const api::Text& warning : api::cost_warnings(cost)) lines << translated(warning);
-    if (const int count = static_cast<int>(preview.leftOut.size()); count > 0) {
-        lines << PlanText::tr("%Ln partition(s) left out. %1", nullptr, count)
-                     .arg(translated(api::refusal_text(preview.leftOut.front())));
-    }
+    const auto example = std::ranges::find_if(
+        preview.leftOut, [](const api::PlanRefusal& it) { return it.partition.has_value(); });
+    if (const api::Text remaining = api::remaining_work_text(preview.after, preview.plan); !remaining.empty())
+        lines << PlanText::tr("The plan will end as incomplete. %1").arg(translated(remaining));
+    if (example != preview.leftOut.end()) lines << translated(api::refusal_text(*example));
+
     return lines.join(u'\n');
 }
 

@@ -130,6 +130,8 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         return runPlanAction(cluster, u"plan.resume"_s, window);
     case Remedy::cancel_plan:
         return runPlanAction(cluster, u"plan.cancel"_s, window);
+    case Remedy::remove_throttle:
+        return submitOrReport(cluster, api::RemovePlanThrottle{}, window);
     case Remedy::dismiss_plan:
         return submitOrReport(cluster, api::DismissPlan{}, window);
     case Remedy::dismiss:

@@ -82,33 +82,6 @@ OngoingReassignments reassignments_in(const wire::ListPartitionReassignmentsResp
     return ongoing;
 }
 
-LogSizes log_sizes_in(const wire::DescribeLogDirsResponse& response) {
-    const auto limited = [](std::int64_t bytes) {
-        return std::clamp<std::int64_t>(bytes, 0, LogSizes::max_bytes);
-    };
-
-    LogSizes sizes;
-    std::set<std::pair<std::int64_t, std::int64_t>> volumes; // Directories can share a volume.
-    for (const auto& directory : response.results) {
-        for (const auto& topic : directory.topics) {
-            for (const auto& log : topic.partitions) {
-                if (!log.is_future_key) {
-                    sizes.by_partition[{topic.name, log.partition_index}] = limited(log.partition_size);
-                }
-            }
-        }
-        if (directory.usable_bytes >= 0 &&
-            directory.total_bytes >= std::max<std::int64_t>(directory.usable_bytes, 1))
-            volumes.emplace(limited(directory.total_bytes), limited(directory.usable_bytes));
-    }
-
-    for (const auto& [total, usable] : volumes) {
-        sizes.disk_size = limited(sizes.disk_size.value_or(0) + total);
-        sizes.disk_used = limited(sizes.disk_used.value_or(0) + total - usable);
-    }
-    return sizes;
-}
-
 } // namespace
 
 Awaitable<base::Result<PartitionRejections>> alter_reassignments(const ClusterClient& cluster,
@@ -160,29 +133,27 @@ Awaitable<base::Result<OngoingReassignments>> try_list_reassignments(const Clust
     co_return reassignments_in(response);
 }
 
-Awaitable<base::Result<LogSizes>>
-describe_log_sizes(const ClusterClient& cluster, std::int32_t broker,
-                   const std::set<ClusterClient::TopicPartition>& partitions) {
-    wire::DescribeLogDirsRequest request;
-    auto& topics = request.topics.emplace();
-    for (const auto& [topic, partition] : partitions) {
-        if (topics.empty() || topics.back().topic != topic) topics.emplace_back().topic = topic;
-        topics.back().partitions.push_back(partition);
+Awaitable<base::Result<>> call_cluster(const ClusterClient& cluster, const wire::Message& request,
+                                       wire::Message& response) {
+    bool was_sent = false;
+    co_return co_await send_admin_request(cluster.state(), std::nullopt, request, response, was_sent);
+}
+
+Awaitable<base::Result<>> call_broker(const ClusterClient& cluster, std::int32_t broker,
+                                      const wire::Message& request, wire::Message& response) {
+    const auto state = cluster.state();
+    const std::vector<std::string> no_topics;
+    if (!state->endpoint_of(broker)) {
+        const auto metadata = co_await state->refresh_metadata(no_topics);
+        if (!metadata) co_return metadata.error();
     }
 
-    // Another broker would answer with its own logs, so there is no failover.
-    const auto state = cluster.state();
     const auto endpoint = state->endpoint_of(broker);
     if (!endpoint) co_return endpoint.error();
     const auto connection = co_await state->connection_to(*endpoint);
     if (!connection) co_return connection.error();
 
-    wire::DescribeLogDirsResponse response;
-    const auto done =
-        co_await (*connection)->call(request, response, state->options.connection.connect_timeout);
-    if (!done) co_return done.error();
-    if (response.error_code != 0) co_return broker_error(response.error_code);
-    co_return log_sizes_in(response);
+    co_return co_await (*connection)->call(request, response, state->options.connection.connect_timeout);
 }
 
 Awaitable<base::Result<>>

@@ -34,18 +34,12 @@ Awaitable<base::Result<>>
 request_preferred_leaders(const ClusterClient& cluster,
                           const std::vector<ClusterClient::TopicPartition>& partitions);
 
-struct LogSizes {
-    static constexpr std::int64_t max_bytes = std::int64_t{1} << 55; ///< Larger values are cut to this.
+/// For a caller that interprets the response itself. Makes one attempt, at the controller if necessary.
+Awaitable<base::Result<>> call_cluster(const ClusterClient& cluster, const wire::Message& request,
+                                       wire::Message& response);
 
-    std::map<ClusterClient::TopicPartition, std::int64_t> by_partition;
-    std::optional<std::int64_t> disk_size, disk_used; ///< Brokers report them since Kafka 3.3 (KIP-827).
-
-    LogSizes() = default;
-};
-
-/// Makes one short attempt. REQUIRES: the client's last metadata lists the broker.
-Awaitable<base::Result<LogSizes>>
-describe_log_sizes(const ClusterClient& cluster, std::int32_t broker,
-                   const std::set<ClusterClient::TopicPartition>& partitions);
+/// Likewise, with one short attempt at this broker, because another would answer about itself.
+Awaitable<base::Result<>> call_broker(const ClusterClient& cluster, std::int32_t broker,
+                                      const wire::Message& request, wire::Message& response);
 
 } // namespace client

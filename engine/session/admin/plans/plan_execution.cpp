@@ -1,7 +1,9 @@
 #include "session/admin/plans/plan_execution.h"
 
+#include "analysis/log_dirs.h"
 #include "analysis/partition_state.h"
 #include "planner/planner.h"
+#include "planner/planner_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -46,8 +48,47 @@ std::optional<api::StuckMove> obstacle_of(const api::Placement& placement, const
         const api::Placement::Broker* broker = placement.find_broker(id);
         if (broker && broker->is_disk_full) return api::StuckMove{api::StuckCause::target_disk_full, id};
         if (!broker || !broker->is_live) return api::StuckMove{api::StuckCause::target_offline, id};
+
+        const bool has_copy = std::ranges::count(partition.copies, id, &api::ReplicaCopy::broker) > 0;
+        if (api::failed_log_dir(broker->log_dirs) && !has_copy)
+            return api::StuckMove{api::StuckCause::target_disk_failed, id};
     }
     return std::nullopt;
+}
+
+/// Names a disk that the copies of the partition would fill, or returns an empty string.
+std::string endangered_disk(const api::Placement& placement, const PlacedPartition& partition) {
+    for (const std::int32_t id : partition.adding) {
+        const api::Placement::Broker* broker = placement.find_broker(id);
+        if (!broker || !broker->is_live || api::contains(partition.isr, id)) continue;
+
+        const auto copy = std::ranges::find(partition.copies, id, &api::ReplicaCopy::broker);
+        for (const api::LogDirRow& log_dir : broker->log_dirs) {
+            const bool may_hold_it =
+                copy == partition.copies.end() ? !log_dir.cordoned : copy->log_dir == log_dir.path;
+            const auto incoming = static_cast<double>(broker->incoming_bytes);
+            if (may_hold_it && !api::stays_within(api::DiskLimit::running, log_dir, incoming))
+                return fmt::format("{} of broker {}", log_dir.path.empty() ? "the disk" : log_dir.path, id);
+        }
+    }
+
+    return {};
+}
+
+/// Counts the copies of the move that the observation does not show yet.
+void reserve_space(std::vector<api::Placement::Broker>& brokers, const api::PartitionMove& move,
+                   const PlacedPartition& partition) {
+    for (api::Placement::Broker& broker : brokers) {
+        if (api::contains(move.to, broker.id) && !api::contains(partition.replicas, broker.id))
+            broker.incoming_bytes += partition.size.value_or(0);
+    }
+}
+
+/// Unlike has_target(), this also holds while the metadata is older than the list of reassignments.
+bool is_caused_by(const PlacedPartition& partition, const api::PartitionMove& move) {
+    const auto is_target = [&](std::int32_t id) { return api::contains(move.to, id); };
+    return std::ranges::all_of(partition.adding, is_target) &&
+           std::ranges::none_of(partition.removing, is_target);
 }
 
 /// A broker may report any size, so sums are doubles until they are shown.
@@ -63,14 +104,36 @@ std::vector<std::int32_t> new_replicas_of(const api::PartitionMove& move) {
     return added;
 }
 
-base::Result<> check_rollback(const PlacedPartition& partition) {
-    const auto is_old = [&](std::int32_t id) { return !api::contains(partition.adding, id); };
-    if (partition.adding.empty() || std::ranges::any_of(partition.isr, is_old)) return {};
+ClusterObservation observation_of(const api::RowStore& rows) {
+    ClusterObservation cluster{.placement = api::placement_of(rows)};
+    for (const api::OngoingMove& move : api::ongoing_moves(rows))
+        if (move.copied) cluster.copied[move.key] = *move.copied;
 
-    return base::Error(base::ErrorCategory::refused,
-                       fmt::format("{}-{} cannot be rolled back yet: none of its old replicas is in sync, so "
-                                   "records could be lost. Start their brokers.",
-                                   partition.key.topic, partition.key.partition));
+    return cluster;
+}
+
+ForeignMoves::ForeignMoves(const api::Placement& placement, const api::ClusterPlan& plan)
+    : has_hidden_(placement.hidden_moves > 0) {
+    std::set<const PlacedPartition*> own;
+    for (const api::PartitionMove& move : plan.moves) {
+        const PlacedPartition* partition = partition_of(placement, move);
+        if (partition && partition->is_moving() && is_caused_by(*partition, move)) own.insert(partition);
+    }
+
+    if (has_hidden_) example_ = "a partition that ACLs hide";
+    for (const PlacedPartition& partition : placement.partitions) {
+        if (!partition.is_moving() || own.contains(&partition)) continue;
+
+        brokers_.insert(partition.replicas.begin(), partition.replicas.end());
+        topics_.insert(partition.key.topic);
+        example_ = move_name({.key = partition.key});
+    }
+}
+
+std::string ForeignMoves::refusal() const {
+    return fmt::format("Another tool or machine is reassigning {}, and a broker has only one throttle. Wait "
+                       "for that, or cancel it.",
+                       example_);
 }
 
 PlanRecord new_plan_record(const api::Placement& placement, api::ClusterPlan plan, api::PlanLimits limits,
@@ -185,7 +248,7 @@ PlanExecution::PlanExecution(PlanRecord record)
 void PlanExecution::apply(const PlanControl& control) {
     api::PlanProgress& progress = record_.status.progress;
     progress.remaining_ms.reset();
-    progress.is_blocked = false;
+    progress.is_blocked = progress.awaits_safe_rollback = false;
     progress.detail.clear();
     samples_.clear();
 
@@ -199,21 +262,21 @@ void PlanExecution::apply(const PlanControl& control) {
 
 PlanStep PlanExecution::advance(const ClusterObservation& cluster, std::int64_t now_ms) {
     api::PlanProgress& progress = record_.status.progress;
-    if (api::has_ended(progress.state)) return {.is_last = true};
+    if (api::has_ended(progress.state)) return {.is_last = true, .foreign = {cluster.placement, {}}};
 
     now_ms_ = now_ms;
     requested_.clear();
-    progress.is_blocked = false;
+    progress.is_blocked = progress.awaits_safe_rollback = false;
     progress.detail.clear();
 
-    PlanStep step;
+    PlanStep step{.foreign = {cluster.placement, record_.plan}};
     for (std::size_t index = 0; index < watches_.size(); ++index) follow(index, cluster, step);
 
     const api::Placement& placement = cluster.placement;
     const bool has_moves_left = count(MoveState::done) + count(MoveState::skipped) < std::ssize(watches_);
     if (progress.state == PlanState::cancelling || !record_.status.failure.empty()) {
         cancel_moves(placement, step);
-    } else if (add_brokers(placement, step)) {
+    } else if (!protect_disks(placement, step) && add_brokers(placement, step)) {
         if (has_moves_left)
             start_moves(placement, step);
         else
@@ -291,6 +354,7 @@ void PlanExecution::follow_copy(std::size_t index, const Partition& partition,
     if (watch.catch_up.is_stalled() && !awaited.empty())
         stuck = api::StuckMove{api::StuckCause::no_progress, awaited.front()};
     if (stuck) {
+        stuck->can_cancel = !api::check_rollback(cluster.placement, partition);
         block(fmt::format("{} is stuck: {}. {}", move_name(move), api::stuck_text(*stuck).english(),
                           api::stuck_advice(*stuck).english()));
     }
@@ -348,11 +412,15 @@ void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step)
     progress.phase = only_elects ? PlanPhase::electing_leaders : PlanPhase::moving_replicas;
     if (progress.state != PlanState::running) return;
 
+    // The brokers as they will be with the copies so far, and the one partition that is being checked.
+    api::Placement scope{.brokers = placement.brokers, .is_local = placement.is_local};
+
     // A move that waits for a dead broker loads no broker, so it must not hold up the others.
     Slots slots(progress.limits);
     for (const api::PartitionMove& move : step.copying) {
         const Partition& partition = *partition_of(placement, move);
         if (!partition.is_moving() || !obstacle_of(placement, partition)) slots.take(move, partition);
+        reserve_space(scope.brokers, move, partition);
     }
 
     for (std::size_t index = 0; index < watches_.size(); ++index) {
@@ -361,7 +429,14 @@ void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step)
 
         const api::PartitionMove& move = record_.plan.moves[index];
         const Partition* partition = partition_of(placement, move);
-        if (!partition || !slots.has_room(move, *partition) || !may_start(index, placement)) continue;
+        if (!partition || !slots.has_room(move, *partition)) continue;
+
+        scope.partitions = {*partition};
+        if (!may_start(index, scope)) continue;
+        if (!step.foreign.empty() && !new_replicas_of(move).empty()) {
+            block(step.foreign.refusal());
+            continue;
+        }
 
         if (move.from == move.to) {
             set_state(index, MoveState::electing);
@@ -370,6 +445,7 @@ void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step)
         }
 
         slots.take(move, *partition);
+        reserve_space(scope.brokers, move, *partition);
         requested_.push_back(index);
         step.start.push_back(move);
         if (!new_replicas_of(move).empty()) step.copying.push_back(move);
@@ -386,13 +462,48 @@ bool PlanExecution::may_start(std::size_t index, const api::Placement& placement
     if (refusal->reason == Reason::unknown_broker && !placement.is_local)
         refusal->reason = Reason::broker_offline;
 
-    if (refusal->is_temporary()) {
+    // The copies in progress count against every volume, so there can be room once they are done.
+    if (refusal->reason == Reason::disk_full && placement.find_broker(*refusal->broker)->incoming_bytes > 0) {
+        watches_[index].waits_since_ms.reset();
+    } else if (refusal->is_temporary()) {
         watches_[index].waits_since_ms.reset();
         block(api::refusal_text(*refusal).english());
     } else if (has_waited(index, settle_ms)) {
         skip(index, api::refusal_text(*refusal).english());
     }
     return false;
+}
+
+/// Returns why the move has to stay, or an empty string.
+std::string PlanExecution::roll_back(std::size_t index, const api::Placement& placement, PlanStep& step) {
+    const api::PartitionMove& move = record_.plan.moves[index];
+    if (const auto refusal = api::check_rollback(placement, *partition_of(placement, move)))
+        return api::refusal_text(*refusal).english();
+
+    requested_.push_back(index);
+    step.cancel.push_back(move.key);
+    return {};
+}
+
+/// Returns whether it rolls a move back. That move is then pending, and is skipped unless it fits again.
+bool PlanExecution::protect_disks(const api::Placement& placement, PlanStep& step) {
+    for (std::size_t index = 0; index < watches_.size() && step.cancel.size() < max_batch; ++index) {
+        if (record_.status.moves[index] != MoveState::copying) continue;
+
+        const api::PartitionMove& move = record_.plan.moves[index];
+        const Partition* partition = partition_of(placement, move);
+        if (!partition || !has_target(*partition, move)) continue;
+
+        const std::string disk = endangered_disk(placement, *partition);
+        if (disk.empty()) continue;
+
+        const std::string refusal = roll_back(index, placement, step);
+        record_.status.progress.is_blocked = false; // This cause is the most urgent.
+        block(fmt::format("{} would fill {}. {}", move_name(move), disk,
+                          refusal.empty() ? "It is rolled back." : refusal));
+    }
+
+    return !step.cancel.empty();
 }
 
 void PlanExecution::cancel_moves(const api::Placement& placement, PlanStep& step) {
@@ -406,13 +517,11 @@ void PlanExecution::cancel_moves(const api::Placement& placement, PlanStep& step
         const api::PartitionMove& move = record_.plan.moves[index];
         const Partition* partition = partition_of(placement, move);
         if (!partition || !partition->is_moving() || !has_target(*partition, move)) continue;
-        if (const auto safe = check_rollback(*partition); !safe) {
-            block(safe.error().detail);
-            continue;
-        }
+        const std::string refusal = roll_back(index, placement, step);
+        if (refusal.empty()) continue;
 
-        requested_.push_back(index);
-        step.cancel.push_back(move.key);
+        block(refusal);
+        record_.status.progress.awaits_safe_rollback = true;
     }
 
     step.is_last = count(MoveState::copying) + count(MoveState::restoring) + count(MoveState::electing) == 0;
@@ -422,7 +531,7 @@ void PlanExecution::remove_brokers(const api::Placement& placement, PlanStep& st
     std::vector<std::int32_t> leaving = record_.plan.removed_brokers;
     std::erase_if(leaving, [&](std::int32_t id) { return !placement.find_broker(id); });
     if (leaving.empty()) {
-        note_refilled_brokers(placement);
+        note_remaining_work(placement);
         step.is_last = true;
         return;
     }
@@ -471,13 +580,15 @@ void PlanExecution::drain_again(const api::Placement& placement, const std::vect
     watches_.resize(record_.plan.moves.size());
 }
 
-/// The user may be about to shut down a broker that the plan has only drained.
-void PlanExecution::note_refilled_brokers(const api::Placement& placement) {
-    refill_note_.clear();
-    const std::set<std::int32_t> used = brokers_with_replicas(placement);
+void PlanExecution::note_remaining_work(const api::Placement& placement) {
+    remaining_work_ = api::remaining_work_text(placement, record_.plan).english();
+
+    // The file of another tool does not say that it is a drain, but the user may be about to shut the broker
+    // down.
+    api::ClusterPlan presumed;
     for (const api::NewBroker& broker : record_.emptied_brokers)
-        if (used.contains(broker.id)) refill_note_ += fmt::format("Broker {} is not empty. ", broker.id);
-    if (!refill_note_.empty()) refill_note_ += "Drain again before a shutdown.";
+        presumed.drained_brokers.push_back(broker.id);
+    refill_note_ = remaining_work_.empty() ? api::remaining_work_text(placement, presumed).english() : "";
 }
 
 // ---- the results of a round
@@ -515,6 +626,20 @@ void PlanExecution::on_cancelled(const MoveRejections& rejections) {
     count_progress();
 }
 
+void PlanExecution::hold_back(PlanStep& step, std::string cause) {
+    std::erase_if(step.copying, [&](const api::PartitionMove& move) {
+        return std::ranges::count(step.start, move.key, &api::PartitionMove::key) > 0;
+    });
+    step.start.clear();
+
+    block(std::move(cause));
+}
+
+void PlanExecution::set_throttled(ThrottledResources throttled, std::optional<std::int64_t> actual_rate) {
+    record_.status.throttled = std::move(throttled);
+    record_.status.progress.actual_throttle = actual_rate;
+}
+
 void PlanExecution::on_round_failed(const std::string& cause) {
     api::PlanProgress& progress = record_.status.progress;
     if (api::has_ended(progress.state)) return;
@@ -530,12 +655,16 @@ void PlanExecution::on_round_failed(const std::string& cause) {
 void PlanExecution::finish() {
     const PlanStatus& status = record_.status;
     api::PlanProgress& progress = record_.status.progress;
+    progress.has_leftover_throttle = !status.throttled.empty();
+    if (api::has_ended(progress.state)) return;
+
+    const bool is_complete = progress.moves_skipped == 0 && remaining_work_.empty();
     if (progress.state == PlanState::cancelling)
         progress.state = PlanState::cancelled;
-    else if (!api::has_ended(progress.state)) {
-        progress.state =
-            status.failure.empty() && progress.moves_skipped == 0 ? PlanState::completed : PlanState::failed;
-    }
+    else if (!status.failure.empty())
+        progress.state = PlanState::failed;
+    else
+        progress.state = is_complete ? PlanState::completed : PlanState::incomplete;
 
     std::vector<std::string> notes{status.failure};
     if (progress.moves_skipped > 0) {
@@ -548,15 +677,8 @@ void PlanExecution::finish() {
         notes.emplace_back(
             "Not every preferred leader could be elected. Elect them when their brokers are in sync.");
     }
-    notes.push_back(refill_note_);
-    for (const std::int32_t broker : status.throttled.brokers) {
-        notes.push_back(
-            fmt::format("Broker {} is offline and keeps a throttle rate, which applies to no replica. "
-                        "When it is back, 'ripariumctl reassign cancel' removes the rate.",
-                        broker));
-    }
+    notes.push_back(remaining_work_ + refill_note_);
 
-    progress.has_leftover_throttle = !status.throttled.brokers.empty();
     std::erase(notes, "");
     progress.detail = fmt::format("{}", fmt::join(notes, " "));
     progress.is_blocked = false;
@@ -649,7 +771,7 @@ void PlanExecution::estimate_time_left() {
 
 /// Kafka lets the first fetches exceed the throttle, so the measured rate alone promises too much.
 std::int64_t PlanExecution::throttled_time_left_ms() const {
-    const std::int64_t throttle = progress().limits.throttle;
+    const std::int64_t throttle = progress().actual_throttle.value_or(progress().limits.throttle);
     if (throttle <= 0) return 0;
 
     std::map<std::int32_t, double> incoming_bytes;

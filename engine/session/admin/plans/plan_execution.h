@@ -3,7 +3,11 @@
 // carry out the step, and report what the controller has answered. Pure; one thread. Source: decision 0157.
 //
 // Invariants:
-// - A move starts only if api::check_move() accepts it in the same round.
+// - A move starts only if api::check_move() accepts it in the same round, together with the copies in
+// progress.
+// - A move is rolled back only if api::check_rollback() accepts it in the same round.
+// - No copy starts beside a reassignment of another tool or machine.
+// - A copy that would fill its disk is rolled back.
 // - A move is done only when an observation shows it. A pending move that the cluster is carrying out, or has
 //   carried out, is taken over. So a lost response or an old record never repeats or loses a move.
 // - A reassignment with another target is never changed or cancelled.
@@ -22,6 +26,28 @@ struct ClusterObservation {
     std::map<api::PartitionKey, double> copied; ///< Of moving partitions, from 0 to 1, where it is known.
 };
 
+ClusterObservation observation_of(const api::RowStore& rows);
+
+/// The reassignments in progress that are not a plan's own. They may depend on any throttle of their brokers
+/// and topics.
+class ForeignMoves {
+public:
+    ForeignMoves() = default;
+    ForeignMoves(const api::Placement& placement, const api::ClusterPlan& plan);
+
+    bool empty() const { return example_.empty(); }
+    bool involves(std::int32_t broker) const { return has_hidden_ || brokers_.contains(broker); }
+    bool involves(const std::string& topic) const { return topics_.contains(topic); }
+    /// Names one of them, and the next step.
+    std::string refusal() const;
+
+private:
+    std::set<std::int32_t> brokers_;
+    std::set<std::string> topics_;
+    std::string example_;
+    bool has_hidden_ = false;
+};
+
 /// What one round must do, in this order.
 struct PlanStep {
     std::vector<api::PartitionKey> cancel;
@@ -34,6 +60,7 @@ struct PlanStep {
     std::vector<api::NewBroker> add_brokers;
     std::optional<std::int32_t> remove_broker;
     bool is_last = false; ///< Call finish() once the throttle is removed.
+    ForeignMoves foreign{};
 };
 
 /// The partitions for which the controller has refused a request.
@@ -52,10 +79,6 @@ base::Result<> check_control(api::PlanState state, const PlanControl& control);
 
 /// The brokers of `to` that have to copy the partition.
 std::vector<std::int32_t> new_replicas_of(const api::PartitionMove& move);
-
-/// Fails if no old replica of a moving partition is in sync. With unclean.leader.election.enable, which is
-/// MSK's default, Kafka would accept the cancellation and delete the only replicas that have all records.
-base::Result<> check_rollback(const api::Placement::Partition& partition);
 
 class PlanExecution {
 public:
@@ -80,7 +103,9 @@ public:
     /// The answers to the last step's `start` and `cancel`. After a lost response, call neither.
     void on_started(const MoveRejections& rejections);
     void on_cancelled(const MoveRejections& rejections);
-    void set_throttled(ThrottledResources throttled) { record_.status.throttled = std::move(throttled); }
+    /// Takes `start` out of the last step. A later round tries again.
+    void hold_back(PlanStep& step, std::string cause);
+    void set_throttled(ThrottledResources throttled, std::optional<std::int64_t> actual_rate);
     /// The round has failed, and the next one tries again.
     void on_round_failed(const std::string& cause);
     /// A broker could not be added or removed. The plan ends with the next step.
@@ -110,10 +135,12 @@ private:
     bool add_brokers(const api::Placement& placement, PlanStep& step);
     void start_moves(const api::Placement& placement, PlanStep& step);
     bool may_start(std::size_t index, const api::Placement& placement);
+    bool protect_disks(const api::Placement& placement, PlanStep& step);
+    std::string roll_back(std::size_t index, const api::Placement& placement, PlanStep& step);
     void cancel_moves(const api::Placement& placement, PlanStep& step);
     void remove_brokers(const api::Placement& placement, PlanStep& step);
     void drain_again(const api::Placement& placement, const std::vector<std::int32_t>& leaving);
-    void note_refilled_brokers(const api::Placement& placement);
+    void note_remaining_work(const api::Placement& placement);
 
     void set_state(std::size_t index, MoveState state);
     /// Whether the move has been waiting for `duration_ms`. The first call starts the wait.
@@ -129,6 +156,7 @@ private:
     std::vector<MoveWatch> watches_;     ///< One for each move.
     std::vector<std::size_t> requested_; ///< The moves of the last step's `start` or `cancel`.
     std::deque<WorkSample> samples_;
+    std::string remaining_work_;
     std::string refill_note_;
     std::int64_t now_ms_ = 0;
     int extra_drains_ = 0;

@@ -99,7 +99,8 @@ std::optional<PlanStatus> PlanJournal::read_status() {
 
     progress.state = api::PlanState::interrupted;
     progress.remaining_ms.reset();
-    progress.is_blocked = false;
+    progress.actual_throttle.reset();
+    progress.is_blocked = progress.awaits_safe_rollback = false;
     progress.detail.clear();
     return status;
 }

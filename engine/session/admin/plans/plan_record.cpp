@@ -8,7 +8,8 @@ namespace api {
 
 // base::JsonFields finds these by their argument.
 static constexpr auto enum_names(PlanState) {
-    return std::array{"running", "paused", "interrupted", "cancelling", "cancelled", "completed", "failed"};
+    return std::array{"running",   "paused",    "interrupted", "cancelling",
+                      "cancelled", "completed", "incomplete",  "failed"};
 }
 static constexpr auto enum_names(PlanPhase) {
     return std::array{"adding_brokers", "moving_replicas", "electing_leaders", "removing_brokers"};
@@ -49,6 +50,13 @@ struct SavedBroker : api::NewBroker {
     }
 };
 
+struct SavedPartitionKey : api::PartitionKey {
+    void fields(base::JsonFields& f) {
+        f("topic", topic);
+        f("partition", partition);
+    }
+};
+
 struct SavedMove : api::PartitionMove {
     void fields(base::JsonFields& f) {
         f("topic", key.topic);
@@ -83,6 +91,8 @@ void progress_fields(base::JsonFields& f, api::PlanProgress& progress) {
     f("detail", progress.detail);
     f("blocked", progress.is_blocked);
     f("leftover_throttle", progress.has_leftover_throttle);
+    f("awaits_safe_rollback", progress.awaits_safe_rollback);
+    f("actual_throttle", progress.actual_throttle);
     f("dismissed", progress.is_dismissed);
 }
 
@@ -94,6 +104,7 @@ void status_fields(base::JsonFields& f, PlanStatus& status) {
     f("failed_elections", status.failed_elections);
     list_field<std::int32_t>(f, "throttled_brokers", status.throttled.brokers);
     list_field<std::string>(f, "throttled_topics", status.throttled.topics);
+    list_field<std::int64_t>(f, "throttled_rates", status.throttled.rates);
 
     std::string letters;
     for (const MoveState state : status.moves) letters += static_cast<char>(state);
@@ -114,6 +125,10 @@ struct SavedRecord : PlanRecord {
         list_field<SavedMove>(f, "plan.moves", plan.moves);
         f("plan.removed_brokers", plan.removed_brokers);
         f("plan.revert", plan.is_revert);
+
+        f("plan.drained_brokers", plan.drained_brokers);
+        f("plan.drains_some_topics", plan.drains_some_topics);
+        list_field<SavedPartitionKey>(f, "plan.left_out", plan.left_out);
     }
 };
 

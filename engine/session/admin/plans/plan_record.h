@@ -22,6 +22,9 @@ enum class MoveState : char {
 struct ThrottledResources {
     std::set<std::int32_t> brokers;
     std::set<std::string> topics;
+    std::set<std::int64_t> rates; ///< The values that those brokers may have, modulo 2^31 as in the marks.
+
+    bool empty() const { return brokers.empty() && topics.empty(); }
     bool operator==(const ThrottledResources&) const = default;
 };
 

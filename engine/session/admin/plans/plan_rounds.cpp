@@ -2,6 +2,7 @@
 
 #include "api/commands/config_commands.h"
 #include "planner/plan_check.h"
+#include "planner/plan_figures.h"
 
 #include <fmt/format.h>
 
@@ -40,7 +41,7 @@ base::Result<> explain_throttle_error(const base::Result<>& result) {
     return base::Error(error, "The replication throttle cannot be changed: " + error.detail);
 }
 
-Awaitable<base::Result<>> roll_back_moves(client::ClusterClient& client, PlanRun& run, const PlanStep& step) {
+Awaitable<base::Result<>> roll_back_moves(client::ClusterClient& client, PlanRun& run, PlanStep& step) {
     if (!step.cancel.empty()) {
         const client::Assignments cancellations = cancellations_of(step.cancel);
         const auto rejections = co_await assign_replicas(client, cancellations);
@@ -55,7 +56,7 @@ Awaitable<base::Result<>> roll_back_moves(client::ClusterClient& client, PlanRun
     co_return base::Result<>();
 }
 
-Awaitable<base::Result<>> elect_new_leaders(client::ClusterClient& client, PlanRun&, const PlanStep& step) {
+Awaitable<base::Result<>> elect_new_leaders(client::ClusterClient& client, PlanRun&, PlanStep& step) {
     if (step.elect.empty()) co_return base::Result<>();
 
     std::vector<client::ClusterClient::TopicPartition> partitions;
@@ -63,27 +64,25 @@ Awaitable<base::Result<>> elect_new_leaders(client::ClusterClient& client, PlanR
     co_return co_await client::request_preferred_leaders(client, partitions);
 }
 
-Awaitable<base::Result<>> update_throttle(client::ClusterClient& client, PlanRun& run, const PlanStep& step) {
-    // For example, `kafka-reassign-partitions.sh --verify` removes the rates of all brokers.
-    constexpr std::int64_t resend_interval_ms = 30'000;
-    if (!step.start.empty() && run.now_ms - run.throttle_sent_ms >= resend_interval_ms) {
-        run.throttle.forget_sent();
-        run.throttle_sent_ms = run.now_ms;
-    }
+Awaitable<base::Result<>> update_throttle(client::ClusterClient& client, PlanRun& run, PlanStep& step) {
+    const api::Placement& placement = run.cluster.placement;
+    const std::int64_t rate = run.execution->progress().limits.throttle;
 
-    const api::PlanProgress& progress = run.execution->progress();
-    const WantedThrottle wanted(run.cluster.placement, step.copying, progress.limits.throttle);
-    base::Result<> result;
-    if (wanted.topics.empty())
-        result = co_await run.throttle.remove(client, run.cluster.placement);
-    else if (progress.state != api::PlanState::cancelling)
-        result = co_await run.throttle.set(client, wanted);
+    const WantedThrottle with_new_moves(placement, step.copying, rate);
+    const auto read = co_await run.throttle.read(client, placement, with_new_moves);
+    if (!read || run.is_abandoned) co_return explain_throttle_error(read);
 
-    run.execution->set_throttled(run.throttle.resources());
+    const std::string conflict = run.throttle.conflict(with_new_moves);
+    if (!conflict.empty())
+        run.execution->hold_back(step, step.foreign.empty() ? conflict : step.foreign.refusal());
+
+    const WantedThrottle wanted(placement, step.copying, rate);
+    const auto result = co_await run.throttle.update(client, wanted, step.foreign);
+    run.execution->set_throttled(run.throttle.resources(), run.throttle.actual_rate());
     co_return explain_throttle_error(result);
 }
 
-Awaitable<base::Result<>> start_batch(client::ClusterClient& client, PlanRun& run, const PlanStep& step) {
+Awaitable<base::Result<>> start_batch(client::ClusterClient& client, PlanRun& run, PlanStep& step) {
     // The plan may have been paused or cancelled during this round.
     if (step.start.empty() || run.execution->progress().state != api::PlanState::running)
         co_return base::Result<>();
@@ -104,12 +103,15 @@ Awaitable<base::Result<>> observe_cluster(client::ClusterClient& client, PlanRun
                                           const api::ClusterPlan& plan) {
     if (!run.reader) co_return base::Result<>();
 
-    auto cluster = co_await run.reader->read(client, plan, run.now_ms);
+    constexpr std::int64_t sweep_interval_ms = 30'000;
+    const bool is_sweep = run.now_ms >= run.next_sweep_ms;
+    const auto cluster = co_await run.reader(client, plan, is_sweep);
     if (!cluster) {
         co_return base::Error(cluster.error(),
                               "The cluster's state cannot be read: " + cluster.error().detail);
     }
-    run.cluster = std::move(*cluster);
+    if (is_sweep) run.next_sweep_ms = run.now_ms + sweep_interval_ms;
+    run.cluster = observation_of(*cluster);
     co_return base::Result<>();
 }
 
@@ -132,8 +134,12 @@ Awaitable<base::Result<>> prepare_plan(client::ClusterClient& client, PlanRun& r
                               api::refusal_text(plan.error()).english() + " Nothing was changed.");
     }
 
+    const ForeignMoves foreign(placement, api::ClusterPlan());
+    if (!foreign.empty() && api::count_moves(placement, *plan).replicas > 0)
+        co_return base::Error(base::ErrorCategory::refused, foreign.refusal() + " Nothing was changed.");
+
     const WantedThrottle wanted(placement, plan->moves, command.limits.throttle);
-    const auto can_throttle = co_await run.throttle.check(client, wanted);
+    const auto can_throttle = co_await run.throttle.check(client, placement, wanted);
     if (!can_throttle) co_return explain_throttle_error(can_throttle);
 
     run.execution.emplace(new_plan_record(placement, std::move(*plan), command.limits, started_ms));
@@ -155,21 +161,48 @@ Awaitable<base::Result<>> run_plan_round(client::ClusterClient& client, PlanRun&
     co_return base::Result<>();
 }
 
-Awaitable<base::Result<>> cancel_reassignments(client::ClusterClient& client,
+base::Error leftover_throttle_error(const ThrottledResources& left) {
+    const std::string resource = left.brokers.empty() ? "Topic " + *left.topics.begin()
+                                                      : fmt::format("Broker {}", *left.brokers.begin());
+    return {base::ErrorCategory::aborted,
+            resource +
+                " keeps its throttle, because it is offline or has a move in progress. Try again later."};
+}
+
+Awaitable<base::Result<>> remove_plan_throttle(client::ClusterClient& client, PlanRun& run) {
+    const api::ClusterPlan no_plan;
+    const auto observed = co_await observe_cluster(client, run, no_plan);
+    if (!observed) co_return observed;
+
+    const api::Placement& placement = run.cluster.placement;
+    const WantedThrottle none(placement, no_plan.moves, 0);
+    const ForeignMoves foreign(placement, no_plan);
+    base::Result<> done = co_await run.throttle.read(client, placement, none);
+    if (done) done = co_await run.throttle.update(client, none, foreign);
+
+    if (done && !run.throttle.resources().empty())
+        co_return leftover_throttle_error(run.throttle.resources());
+    co_return explain_throttle_error(done);
+}
+
+Awaitable<base::Result<>> cancel_reassignments(client::ClusterClient& client, PlanRun& run,
                                                const api::CancelReassignments& command) {
-    const auto placement = co_await read_assignments(client);
-    if (!placement) co_return placement.error();
+    const api::ClusterPlan no_plan;
+    const auto observed = co_await observe_cluster(client, run, no_plan);
+    if (!observed) co_return observed;
+    const api::Placement& placement = run.cluster.placement;
 
     // A move that has to stay does not hold up the cancellation of the others.
     base::Result<> outcome;
     std::vector<api::PartitionKey> safe;
     for (const api::PartitionKey& key : command.partitions) {
-        const api::Placement::Partition* partition = placement->find_partition(key);
-        const base::Result<> checked = partition ? check_rollback(*partition) : base::Result<>();
-        if (checked)
-            safe.push_back(key);
+        const api::Placement::Partition* partition = placement.find_partition(key);
+        if (!partition || !partition->is_moving()) continue;
+
+        if (const auto refusal = api::check_rollback(placement, *partition))
+            outcome = base::Error(base::ErrorCategory::refused, api::refusal_text(*refusal).english());
         else
-            outcome = checked;
+            safe.push_back(key);
     }
 
     const client::Assignments cancellations = cancellations_of(safe);

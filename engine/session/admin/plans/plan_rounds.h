@@ -2,7 +2,8 @@
 // The Kafka requests of a plan: the checks before it starts, and each round of PlanExecution. An operation
 // may outlive its session, so it uses only the client and its PlanRun. Thread: the client's.
 
-#include "session/admin/plans/cluster_reader.h"
+#include "api/rows/row_store.h"
+#include "session/admin/plans/plan_service.h"
 #include "session/admin/plans/reassignment_throttle.h"
 
 namespace admin {
@@ -11,10 +12,10 @@ namespace admin {
 struct PlanRun {
     std::optional<PlanExecution> execution; ///< Unset until the plan has passed its checks.
     ReassignmentThrottle throttle;
-    std::optional<ClusterReader> reader; ///< Without it, the caller sets `cluster` before each operation.
+    RowReader reader; ///< Without it, the caller sets `cluster` before each operation.
     ClusterObservation cluster;
     std::int64_t now_ms = 0; ///< From a steady clock. The caller sets it before each operation.
-    std::int64_t throttle_sent_ms = 0;
+    std::int64_t next_sweep_ms = 0;
     PlanStep step;                ///< Of the last round. The caller adds and removes its brokers.
     bool is_cluster_ready = true; ///< False while a local cluster starts or stops.
     bool is_abandoned = false;    ///< The round must change nothing more.
@@ -30,7 +31,12 @@ client::Awaitable<base::Result<>> prepare_plan(client::ClusterClient& client, Pl
 
 client::Awaitable<base::Result<>> run_plan_round(client::ClusterClient& client, PlanRun& run);
 
-client::Awaitable<base::Result<>> cancel_reassignments(client::ClusterClient& client,
+client::Awaitable<base::Result<>> remove_plan_throttle(client::ClusterClient& client, PlanRun& run);
+
+client::Awaitable<base::Result<>> cancel_reassignments(client::ClusterClient& client, PlanRun& run,
                                                        const api::CancelReassignments& command);
+
+/// Says why a part of the throttle had to stay.
+base::Error leftover_throttle_error(const ThrottledResources& left);
 
 } // namespace admin

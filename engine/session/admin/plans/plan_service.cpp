@@ -20,7 +20,7 @@ base::Error plan_is_locked() {
 }
 
 bool has_leftover_throttle(const std::optional<PlanStatus>& status) {
-    return status && status->progress.has_leftover_throttle;
+    return status && status->progress.has_leftover_throttle && !status->throttled.empty();
 }
 
 } // namespace
@@ -55,6 +55,16 @@ void PlanService::register_commands(router::CommandRouter& router, const router:
     router.add<api::CancelPlan>(is_open, [this](api::RequestId request_id, api::CancelPlan) {
         control(request_id, {Action::cancel});
     });
+
+    router.add<api::RemovePlanThrottle>(is_open, [this](api::RequestId request_id, api::RemovePlanThrottle) {
+        remove_leftover_throttle(request_id);
+    });
+    router.add<api::CancelReassignments>(
+        is_open, [this](api::RequestId request_id, const api::CancelReassignments& command) {
+            run_apart(request_id, [command](client::ClusterClient& client, PlanRun& run) {
+                return cancel_reassignments(client, run, command);
+            });
+        });
 
     router.add_immediate<api::DismissPlan>(is_open, [this](api::DismissPlan) { return dismiss(); });
     router.add<api::GetRevertPlan>(is_open, [this](api::RequestId request_id, api::GetRevertPlan) {
@@ -102,7 +112,7 @@ void PlanService::when_idle(std::function<void()> callback) {
 
 std::shared_ptr<PlanRun> PlanService::new_run() const {
     auto run = std::make_shared<PlanRun>();
-    if (!is_local()) run->reader.emplace();
+    run->reader = host_.read_rows;
     return run;
 }
 
@@ -113,9 +123,7 @@ void PlanService::update(PlanRun& run) const {
 
     const api::RowStore rows = host_.rows();
     run.is_cluster_ready = rows.cluster.state == api::ClusterState::running;
-    run.cluster = {.placement = api::placement_of(rows)};
-    for (const api::OngoingMove& move : api::ongoing_moves(rows))
-        if (move.copied) run.cluster.copied[move.key] = *move.copied;
+    run.cluster = observation_of(rows);
 }
 
 // ---- commands
@@ -165,8 +173,6 @@ void PlanService::execute(const api::ExecutePlan& command, const OperationCallba
 
 void PlanService::control(api::RequestId request_id, const PlanControl& control) {
     if (!run_) refresh();
-    if (control.action == PlanControl::Action::cancel && has_leftover_throttle(status_))
-        return remove_leftover_throttle(request_id);
 
     const api::PlanState state = status_ ? status_->progress.state : api::PlanState::completed;
     if (const auto allowed = check_control(state, control); !allowed)
@@ -204,13 +210,28 @@ base::Result<> PlanService::apply(const PlanControl& control) {
     return {};
 }
 
+void PlanService::run_apart(api::RequestId request_id, const RunOperation& operation) {
+    const std::shared_ptr<PlanRun> run = new_run();
+    run->throttle = ReassignmentThrottle(ThrottledResources());
+    update(*run);
+
+    admin_.execute([run, operation](client::ClusterClient& client) { return operation(client, *run); },
+                   [&responder = responder_, request_id](const base::Result<>& result) {
+                       responder.respond(request_id, result);
+                   });
+}
+
 void PlanService::remove_leftover_throttle(api::RequestId request_id) {
+    if (!run_) refresh();
+    if (const auto is_free = check_no_plan(); !is_free) return responder_.respond(request_id, is_free);
+    if (!run_ && !has_leftover_throttle(status_)) return run_apart(request_id, remove_plan_throttle);
+
     if (const auto taken = run_ ? base::Result<>(plan_is_locked()) : take_over(); !taken)
         return responder_.respond(request_id, taken);
 
     when_idle([this, request_id] {
         if (!has_leftover_throttle(status_)) return responder_.respond(request_id, api::Done{});
-        responder_.fail(request_id, base::ErrorCategory::aborted, status_->progress.detail);
+        responder_.fail(request_id, leftover_throttle_error(status_->throttled));
     });
 }
 
@@ -236,8 +257,9 @@ void PlanService::respond_with_revert_plan(api::RequestId request_id) {
 
 base::Result<> PlanService::dismiss() {
     if (!run_) refresh();
-    if (!status_ || status_->progress.state != api::PlanState::failed)
-        return base::Error(base::ErrorCategory::invalid_argument, "This cluster has no failed plan.");
+    if (!status_ || !api::is_unsuccessful(status_->progress.state))
+        return base::Error(base::ErrorCategory::invalid_argument,
+                           "This cluster has no failed or incomplete plan.");
     if (run_) return plan_is_locked();
     if (auto locked = lock(); !locked) return locked;
 
@@ -387,6 +409,7 @@ void PlanService::watch_journal() {
     }
 
     const bool awaits_brokers = has_leftover_throttle(status_) && host_.is_offline &&
+                                !status_->throttled.brokers.empty() &&
                                 std::ranges::all_of(status_->throttled.brokers, host_.is_offline);
     if (awaits_brokers) next_cleanup_ = clock_.now() + returned_broker_delay;
 

@@ -14,6 +14,11 @@ namespace admin {
 
 struct PlanRun;
 
+/// Brings what a plan depends on up to date, and returns the session's rows. With `is_sweep`, that includes
+/// the sizes and configs of the partitions that are not moving. The plan must outlive the operation.
+using RowReader = std::function<client::Awaitable<base::Result<api::RowStore>>(
+    client::ClusterClient&, const api::ClusterPlan&, bool is_sweep)>;
+
 /// What the session provides.
 struct PlanHost {
     std::function<void(const std::optional<api::PlanProgress>&)> publish;
@@ -21,6 +26,7 @@ struct PlanHost {
     std::function<bool()> may_clean_up;
     /// Whether a broker is known to be offline. If this is set, the removal follows the broker's return.
     std::function<bool(std::int32_t)> is_offline{};
+    RowReader read_rows{}; ///< Only an external cluster has it.
 
     /// Only a local cluster has the rest. Its rows are the controller's current state.
     std::function<api::RowStore()> rows{};
@@ -64,6 +70,9 @@ private:
 
     void control(api::RequestId request_id, const PlanControl& control);
     base::Result<> apply(const PlanControl& control);
+    using RunOperation = std::function<client::Awaitable<base::Result<>>(client::ClusterClient&, PlanRun&)>;
+    /// Runs an operation that belongs to no plan, and responds with its result.
+    void run_apart(api::RequestId request_id, const RunOperation& operation);
     void remove_leftover_throttle(api::RequestId request_id);
     void respond_with_revert_plan(api::RequestId request_id);
     base::Result<> dismiss();

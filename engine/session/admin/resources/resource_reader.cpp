@@ -7,7 +7,7 @@
 #include "kafka/client/admin/users.h"
 #include "kafka/metadata/configs/configs.h"
 #include "session/admin/config_admin.h"
-#include "session/admin/plans/reassignment_throttle.h"
+#include "session/admin/plans/throttle_rules.h"
 #include "session/admin/security_admin.h"
 
 #include <algorithm>

@@ -26,9 +26,11 @@ BOOST_DESCRIBE_STRUCT(NetworkRuleRow, (), (rule, admitted))
 BOOST_DESCRIBE_STRUCT(ClientTraffic, (),
                       (client_id, software, software_version, connections, bytes_in_rate, records_in_rate,
                        bytes_out_rate))
+BOOST_DESCRIBE_STRUCT(LogDirRow, (), (path, used, size, cordoned))
 BOOST_DESCRIBE_STRUCT(BrokerRow, (),
                       (id, az, address, state, frozen, disk, leaders, replicas, connections, disk_used,
-                       disk_size, bytes_in_rate, bytes_out_rate, clients, state_since_ms))
+                       disk_size, bytes_in_rate, bytes_out_rate, clients, state_since_ms, log_dirs, cordoned,
+                       hidden_replicas))
 BOOST_DESCRIBE_STRUCT(ControllerRow, (),
                       (id, az, address, state, active, role, epoch, frozen, disk, log_end_offset,
                        high_watermark, state_since_ms))
@@ -54,7 +56,8 @@ BOOST_DESCRIBE_STRUCT(OngoingMove, (), (from, to, adding, removing, bytes, copie
 BOOST_DESCRIBE_STRUCT(PlanLimits, (), (throttle, moves_per_broker))
 BOOST_DESCRIBE_STRUCT(PlanProgress, (),
                       (started_ms, state, phase, limits, moves, moves_done, moves_in_progress, moves_skipped,
-                       bytes, bytes_copied, remaining_ms, added_brokers, removed_brokers, detail))
+                       bytes, bytes_copied, remaining_ms, added_brokers, removed_brokers, detail,
+                       actual_throttle))
 BOOST_DESCRIBE_STRUCT(RebalanceParticipant, (),
                       (member, client_id, host, cause, stays, before, after, instance))
 
@@ -180,6 +183,11 @@ void add_derived(json::object& object, const api::ClientTraffic& client) {
     if (client.throttle_ms <= 0) return;
     object["throttle_ms"] = client.throttle_ms;
     object["throttled_by"] = client.throttled_by;
+}
+
+void add_derived(json::object& object, const api::LogDirRow& row) {
+    add_if_set(object, "error", row.error);
+    if (row.size == 0) set_unknown(object, {"used", "size"});
 }
 
 void add_derived(json::object& object, const api::BrokerRow& row) {
@@ -365,6 +373,7 @@ void set_unmeasured_values(json::object& status) {
     for (json::value& entry : status["brokers"].as_array()) {
         json::object& broker = entry.as_object();
         set_unknown(broker, {"bytes_in_rate", "bytes_out_rate", "connections"});
+        if (broker["log_dirs"].as_array().empty()) set_unknown(broker, {"hidden_replicas", "cordoned"});
         if (broker["disk_size"] != 0) continue;
 
         set_unknown(broker, {"disk_size"});
@@ -408,6 +417,7 @@ json::object reassignments_json(const api::RowStore& rows) {
     set_unknown(object, {"plan", "reassignments"});
 
     add_member(object, "plan", rows.cluster.plan);
+    object["leftover_throttle"] = api::has_leftover_throttle(rows);
     if (api::are_moves_known(rows)) add_member(object, "reassignments", api::ongoing_moves(rows));
     return object;
 }

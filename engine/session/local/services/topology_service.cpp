@@ -127,7 +127,7 @@ base::Result<> TopologyService::removal_result(std::int32_t broker) const {
     const bool is_removed = cluster_.fleet->node({api::NodeKind::broker, broker}) == nullptr;
 
     // A move that was skipped, because its topic was deleted, does not matter to the removal.
-    if (is_removed && (plan.state != api::PlanState::failed || plan.moves_skipped > 0)) return {};
+    if (is_removed && plan.state != api::PlanState::failed) return {};
     if (plan.state == api::PlanState::failed) return base::Error(aborted, plan.detail);
     if (plan.state == api::PlanState::cancelled) {
         return base::Error(aborted,
