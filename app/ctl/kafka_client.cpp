@@ -5,6 +5,7 @@
 #include "app/ctl/output.h"
 #include "base/rng.h"
 #include "session/contexts/client_options.h"
+#include "session/contexts/cluster_identity.h"
 #include "session/contexts/context_store.h"
 
 #include <fmt/format.h>
@@ -22,9 +23,16 @@ base::Result<BrokerAccess, int> external_access(const Invocation& call, const ap
     // The session names the step that fails, whereas the client would only retry until its timeout.
     const BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+    const std::string& cluster_id = cluster.rows().cluster.cluster_id;
+    for (const api::Impact& impact : impacts) {
+        if (const auto allowed = contexts::check_other_contexts(selected, cluster_id, impact.effect);
+            !allowed)
+            return report_failure(allowed.error().detail);
+    }
+
     auto context = contexts::ContextStore().with_secrets(selected);
     if (!context) return report_failure(context.error().detail);
-    return BrokerAccess{{}, std::nullopt, std::move(*context), cluster.rows().cluster.cluster_id};
+    return BrokerAccess{{}, std::nullopt, std::move(*context), cluster_id};
 }
 
 } // namespace

@@ -38,8 +38,8 @@ std::string security_text(const api::Context& context) {
 }
 
 std::string access_text(const api::Context& context) {
-    return fmt::format("{}{}", context.read_only ? "read-only" : "read-write",
-                       context.production ? ", production" : "");
+    return fmt::format("{}{}{}", context.read_only ? "read-only" : "read-write",
+                       context.production ? ", production" : "", context.independent ? ", independent" : "");
 }
 
 boost::json::object context_json(const api::Context& context, const std::string& current) {
@@ -50,6 +50,7 @@ boost::json::object context_json(const api::Context& context, const std::string&
             {"sasl_mechanism", contexts::sasl_mechanism_of(context)},
             {"read_only", context.read_only},
             {"production", context.production},
+            {"independent", context.independent},
             {"socks_proxy", context.socks_proxy},
             {"prometheus_ports", boost::json::value_from(context.prometheus_ports)},
             {"properties", boost::json::value_from(masked_properties(context))}};

@@ -69,13 +69,15 @@ bool has_context_property(const api::Context& context, const std::string& key) {
 
 base::Result<> apply_context_flags(const Invocation& call, api::Context& context) {
     for (const auto& [on, off] :
-         {std::pair("--read-write", "--read-only"), std::pair("--production", "--no-production")}) {
+         {std::pair("--read-write", "--read-only"), std::pair("--production", "--no-production"),
+          std::pair("--independent", "--no-independent")}) {
         if (call.has(on) && call.has(off))
             return context_edit_error(fmt::format("{} and {} cannot be used together.", on, off));
     }
 
     context.read_only = call.has("--read-only") || (context.read_only && !call.has("--read-write"));
     context.production = call.has("--production") || (context.production && !call.has("--no-production"));
+    context.independent = call.has("--independent") || (context.independent && !call.has("--no-independent"));
 
     if (call.has("--prometheus-port")) context.prometheus_ports.clear();
     for (const std::string& text : call.values("--prometheus-port")) {
@@ -285,12 +287,14 @@ Commands context_edit_commands() {
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
     const Option production{"--production", "",
                             "Require the typed name for every change that can lose data or lock clients out"};
+    const Option independent{"--independent", "",
+                             "Ignore read-only and production contexts that have the same cluster ID"};
 
     return {
         {"context create", "NAME", "Save the connection settings of an external cluster", Target::no_cluster,
          context_add,
          with_feature_options({servers, command_config_option, command_property_option, username, password,
-                               secret, socks_proxy_option, prometheus, read_write, production},
+                               secret, socks_proxy_option, prometheus, read_write, production, independent},
                               &Feature::context_options,
                               {{"--msk-cluster", "CLUSTER",
                                 "Take the settings from the Amazon MSK cluster with this name or ARN"},
@@ -322,6 +326,8 @@ Commands context_edit_commands() {
                                {"--read-only", "", "Refuse changes to the cluster"},
                                production,
                                {"--no-production", "", "Remove the production mark"},
+                               independent,
+                               {"--no-independent", "", "Obey those contexts again"},
                                {"--accept-cluster-id", "",
                                 "Accept the different cluster that the last connection has reported"}}),
          "--command-config replaces all client properties. "

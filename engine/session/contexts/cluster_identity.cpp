@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "platform/private_files.h"
+#include "session/contexts/client_settings.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/files.h"
 
@@ -10,6 +11,8 @@
 
 namespace contexts {
 namespace {
+
+constexpr const char* cluster_id_name = "cluster-id";
 
 /// The file has three lines: the bootstrap servers, `accepted` and `refused`.
 struct ClusterIdRecord {
@@ -33,7 +36,7 @@ std::filesystem::path cluster_id_file(const api::Context& context) {
     if (!saved) return {};
     const auto found = std::ranges::find(*saved, context.name, &api::Context::name);
     if (found == saved->end() || found->bootstrap_servers != context.bootstrap_servers) return {};
-    return store.state_folder(context.name) / "cluster-id";
+    return store.state_folder(context.name) / cluster_id_name;
 }
 
 ClusterIdRecord read_cluster_id(const std::filesystem::path& file, const api::Context& context) {
@@ -52,6 +55,29 @@ base::Result<> write_cluster_id(const std::filesystem::path& file, const api::Co
     if (const auto made = platform::make_private_folder(file.parent_path()); !made) return made;
     return platform::write_private_file(
         file, fmt::format("{}\n{}\n{}\n", context.bootstrap_servers, record.accepted, record.refused));
+}
+
+bool has_common_server(const api::Context& one, const api::Context& other) {
+    const auto servers = parse_bootstrap_servers(one.bootstrap_servers);
+    const auto other_servers = parse_bootstrap_servers(other.bootstrap_servers);
+    return servers && other_servers && std::ranges::find_first_of(*servers, *other_servers) != servers->end();
+}
+
+base::Error protected_cluster_error(const api::Context& context, const api::Context& protecting) {
+    const std::string rule =
+        protecting.read_only
+            ? fmt::format(
+                  "read-only context {0}. Allow writes with 'ripariumctl context set {0} --read-write'",
+                  protecting.name)
+            : fmt::format("production context {}. Use that context", protecting.name);
+    const std::string way_out = context.name.empty()
+                                    ? "save it with 'context create --independent'"
+                                    : fmt::format("run 'context set {} --independent'", context.name);
+
+    return {base::ErrorCategory::refused,
+            fmt::format(
+                "Nothing was changed, because this is the cluster of the {}. If it only has the same ID, {}.",
+                rule, way_out)};
 }
 
 } // namespace
@@ -95,6 +121,31 @@ base::Result<std::string> accept_refused_cluster_id(const api::Context& context)
     if (id.empty()) return id;
     if (const auto written = write_cluster_id(file, context, {id, ""}); !written) return written.error();
     return id;
+}
+
+base::Result<> check_other_contexts(const api::Context& context, const std::string& cluster_id,
+                                    api::Effect effect) {
+    if (effect == api::Effect::reads || context.independent) return {};
+
+    const ContextStore store;
+    const auto saved = store.list();
+    if (!saved) return saved.error();
+
+    const std::string id =
+        cluster_id.empty() ? recorded_cluster_id(context) : sanitized_cluster_id(cluster_id);
+    const bool lacks_confirmation = effect == api::Effect::destroys && !context.production;
+    for (const api::Context& other : *saved) {
+        if (other.name == context.name || !(other.read_only || (other.production && lacks_confirmation)))
+            continue;
+
+        const std::string other_id =
+            read_cluster_id(store.state_folder(other.name) / cluster_id_name, other).accepted;
+        const bool is_same =
+            id.empty() || other_id.empty() ? has_common_server(context, other) : id == other_id;
+        if (is_same) return protected_cluster_error(context, other);
+    }
+
+    return {};
 }
 
 } // namespace contexts

@@ -3,6 +3,7 @@
 // cluster ID of the first connection is recorded, in the context's state folder. The record applies only to
 // the bootstrap servers that it was made for. Any thread; it reads and writes small files.
 
+#include "api/commands/impact.h"
 #include "api/contexts/context.h"
 #include "base/result.h"
 
@@ -19,5 +20,11 @@ std::string recorded_cluster_id(const api::Context& context);
 /// Records the ID that check_cluster_id() has last refused, and returns it. Returns an empty string, and
 /// changes nothing, if the last check has passed.
 base::Result<std::string> accept_refused_cluster_id(const api::Context& context);
+
+/// Read-only and production belong to the cluster, however it is reached. Fails with `refused` if another
+/// saved context of this cluster is read-only, or is production while `context` is not and the effect
+/// destroys. Where an ID is not known yet, a common bootstrap server identifies the cluster.
+base::Result<> check_other_contexts(const api::Context& context, const std::string& cluster_id,
+                                    api::Effect effect);
 
 } // namespace contexts

@@ -44,6 +44,7 @@ struct ContextFile {
         f.if_set("prometheus_ports", context.prometheus_ports);
         f("read_only", context.read_only);
         f("production", context.production);
+        f.if_set("independent", context.independent);
 
         f.if_set("secrets.keys", context.secret_keys);
         f.if_set("secrets.id", secrets.id);

@@ -44,6 +44,11 @@ base::Result<client::ClusterOptions> options_of_saved_context(const std::string&
 
     const auto cluster_id = checked_context_cluster_id(*context, *options);
     if (!cluster_id) return cluster_id.error();
+
+    const api::Effect effect = mode == AccessMode::write ? api::Effect::destroys : api::Effect::reads;
+    if (const auto allowed = contexts::check_other_contexts(*context, *cluster_id, effect); !allowed)
+        return allowed.error();
+
     options->connection.cluster_id = *cluster_id;
     return options;
 }
@@ -96,7 +101,7 @@ base::Result<> check_write_access(const api::ClusterRef& cluster) {
             fmt::format("The context {} was removed or cannot be read. Add it again.", cluster.context));
     }
     if (context->read_only) return read_only_context_error(cluster.context);
-    return {};
+    return contexts::check_other_contexts(*context, {}, api::Effect::changes);
 }
 
 } // namespace local
