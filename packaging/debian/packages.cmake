@@ -19,7 +19,7 @@ string(CONCAT CPACK_DEBIAN_RIPARIUM_DESCRIPTION
     "injects faults.")
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_NAME ripariumctl)
 # libcurl checks the certificates of webhooks and JWKS endpoints against the system's CAs.
-set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_RECOMMENDS "ca-certificates, libsecret-tools, tzdata")
+set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_RECOMMENDS "ca-certificates, libsecret-tools, openssh-client, tzdata")
 # Managed components are installed with pip and Maven.
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_SUGGESTS "python3-pip, maven, java17-runtime-headless")
 string(CONCAT CPACK_DEBIAN_RIPARIUMCTL_DESCRIPTION

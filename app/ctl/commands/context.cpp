@@ -52,6 +52,7 @@ boost::json::object context_json(const api::Context& context, const std::string&
             {"production", context.production},
             {"independent", context.independent},
             {"socks_proxy", context.socks_proxy},
+            {"ssh_host", context.ssh_host},
             {"prometheus_ports", boost::json::value_from(context.prometheus_ports)},
             {"properties", boost::json::value_from(masked_properties(context))}};
 }
@@ -102,6 +103,7 @@ int context_show(const Invocation& call) {
     table.row({"Bootstrap servers:", context->bootstrap_servers});
     table.row({"Security:", security_text(*context)});
     table.row({"Access:", access_text(*context)});
+    if (!context->ssh_host.empty()) table.row({"SSH host:", context->ssh_host});
     if (!context->socks_proxy.empty()) table.row({"SOCKS5 proxy:", context->socks_proxy});
     if (!context->prometheus_ports.empty())
         table.row({"Prometheus ports:", fmt::format("{}", fmt::join(context->prometheus_ports, ", "))});

@@ -79,6 +79,7 @@ base::Result<> apply_context_flags(const Invocation& call, api::Context& context
     context.production = call.has("--production") || (context.production && !call.has("--no-production"));
     context.independent = call.has("--independent") || (context.independent && !call.has("--no-independent"));
 
+    context.ssh_host = call.value("--ssh-host").value_or(context.ssh_host);
     if (call.has("--prometheus-port")) context.prometheus_ports.clear();
     for (const std::string& text : call.values("--prometheus-port")) {
         if (text.empty()) continue;
@@ -284,6 +285,9 @@ Commands context_edit_commands() {
                         true};
     const Option prometheus{"--prometheus-port", "PORT",
                             "Read rates from this port of every broker; MSK uses 11001", true};
+    const Option ssh_host{
+        "--ssh-host", "HOST",
+        "Reach the brokers through [USER@]HOST[:PORT], with your OpenSSH configuration and agent"};
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
     const Option production{"--production", "",
                             "Require the typed name for every change that can lose data or lock clients out"};
@@ -294,7 +298,8 @@ Commands context_edit_commands() {
         {"context create", "NAME", "Save the connection settings of an external cluster", Target::no_cluster,
          context_add,
          with_feature_options({servers, command_config_option, command_property_option, username, password,
-                               secret, socks_proxy_option, prometheus, read_write, production, independent},
+                               secret, ssh_host, socks_proxy_option, prometheus, read_write, production,
+                               independent},
                               &Feature::context_options,
                               {{"--msk-cluster", "CLUSTER",
                                 "Take the settings from the Amazon MSK cluster with this name or ARN"},
@@ -309,7 +314,7 @@ Commands context_edit_commands() {
          "  ripariumctl context create staging -b kafka.example.com:9096 -X security.protocol=SASL_SSL -X "
          "sasl.mechanism=SCRAM-SHA-512 "
          "--username alice\n"
-         "  ripariumctl context create orders --msk-cluster orders --profile dev"},
+         "  ripariumctl context create orders --msk-cluster orders --profile dev --ssh-host bastion"},
 
         {"context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
          with_feature_options({servers,
@@ -319,6 +324,7 @@ Commands context_edit_commands() {
                                username,
                                password,
                                secret,
+                               ssh_host,
                                socks_proxy_option,
                                prometheus},
                               &Feature::context_options,
@@ -331,7 +337,7 @@ Commands context_edit_commands() {
                                {"--accept-cluster-id", "",
                                 "Accept the different cluster that the last connection has reported"}}),
          "--command-config replaces all client properties. "
-         "An empty --socks-proxy, --prometheus-port, --schema-registry-url, --glue-registry, "
+         "An empty --ssh-host, --socks-proxy, --prometheus-port, --schema-registry-url, --glue-registry, "
          "--connect-url, --msk-connect, --ksql-url or --sql-servers removes that setting.\n"
          "  ripariumctl context set staging --read-write"},
 

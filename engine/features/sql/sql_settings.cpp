@@ -114,7 +114,8 @@ base::Result<ServerConfig> sql_server_config(const api::Context& context, const 
     const auto client = contexts::client_settings(context);
     if (!client) return client.error();
 
-    if (client->socks_proxy) return unsupported_by_sql_server("a SOCKS5 proxy", "Reach the brokers directly");
+    if (client->socks_proxy)
+        return unsupported_by_sql_server("an SSH host or a SOCKS5 proxy", "Reach the brokers directly");
     if (std::holds_alternative<contexts::OAuthLogin>(client->login))
         return unsupported_by_sql_server("OAUTHBEARER", "Use SCRAM, PLAIN, IAM or mutual TLS");
 

@@ -4,6 +4,7 @@
 #include "session/contexts/client_options.h"
 #include "session/contexts/files.h"
 #include "session/contexts/jaas.h"
+#include "session/contexts/ssh_tunnel.h"
 
 #include <algorithm>
 #include <charconv>
@@ -303,6 +304,25 @@ base::Result<std::vector<net::Endpoint>> parse_bootstrap_servers(std::string_vie
     return servers;
 }
 
+base::Result<> check_route(const api::Context& context) {
+    if (context.socks_proxy.empty())
+        return context.ssh_host.empty() ? base::Result<>() : check_ssh_host(context.ssh_host);
+    if (!context.ssh_host.empty()) return config_error("Use either an SSH host or a SOCKS5 proxy, not both.");
+
+    const auto proxy = parse_socks_proxy(context.socks_proxy);
+    return proxy ? base::Result<>() : proxy.error();
+}
+
+base::Result<std::optional<net::Endpoint>> proxy_of(const api::Context& context) {
+    if (const auto valid = check_route(context); !valid) return valid.error();
+    if (context.socks_proxy.empty() && context.ssh_host.empty()) return std::optional<net::Endpoint>();
+
+    const auto proxy =
+        context.ssh_host.empty() ? parse_socks_proxy(context.socks_proxy) : ssh_proxy(context.ssh_host);
+    if (!proxy) return proxy.error();
+    return std::optional(*proxy);
+}
+
 base::Result<net::Endpoint> parse_socks_proxy(std::string_view text) {
     const std::string scheme = scheme_of(text);
     if (!scheme.empty() && scheme != "SOCKS5" && scheme != "SOCKS5H")
@@ -348,11 +368,10 @@ base::Result<ClientSettings> client_settings(const api::Context& context) {
     if (!bootstrap) return bootstrap.error();
     settings.bootstrap = std::move(*bootstrap);
 
-    if (!context.socks_proxy.empty()) {
-        const auto proxy = parse_socks_proxy(context.socks_proxy);
-        if (!proxy) return proxy.error();
-        settings.socks_proxy = *proxy;
-    }
+    const auto proxy = proxy_of(context);
+    if (!proxy) return proxy.error();
+    settings.socks_proxy = *proxy;
+    settings.ssh_host = context.ssh_host;
 
     if (first_set(properties, {"config.providers"})) {
         return config_error(

@@ -52,6 +52,7 @@ struct IamLogin {
 struct ClientSettings {
     std::vector<net::Endpoint> bootstrap;
     std::optional<net::Endpoint> socks_proxy;
+    std::string ssh_host; ///< If set, it provides `socks_proxy`.
     std::optional<TlsSettings> tls;
     std::string mechanism; ///< Empty without SASL.
     std::variant<std::monostate, PasswordLogin, OAuthLogin, IamLogin> login;
@@ -71,5 +72,10 @@ base::Result<IamLogin> read_aws_login(const api::ClientProperties& properties);
 base::Result<std::vector<net::Endpoint>> parse_bootstrap_servers(std::string_view text);
 /// Accepts "host:port", also after socks5:// or socks5h://.
 base::Result<net::Endpoint> parse_socks_proxy(std::string_view text);
+
+/// Checks the context's SOCKS5 proxy and SSH host.
+base::Result<> check_route(const api::Context& context);
+/// The SOCKS5 proxy that the context names, or that of its SSH host. Unset for a direct connection.
+base::Result<std::optional<net::Endpoint>> proxy_of(const api::Context& context);
 
 } // namespace contexts

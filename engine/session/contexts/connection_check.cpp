@@ -12,6 +12,7 @@
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/diagnosis.h"
 #include "session/contexts/permission_check.h"
+#include "session/contexts/ssh_tunnel.h"
 #include "session/contexts/tls_material.h"
 
 #include <algorithm>
@@ -156,12 +157,13 @@ private:
                 fmt::format("{} resolves to {}.", server.host, fmt::join(setup.addresses, ", "));
             if (setup.addresses.front() == server.host) detail = server.host + " is an IP address.";
             if (settings_.socks_proxy) detail = "The SOCKS5 proxy resolves the brokers' names.";
+            if (!settings_.ssh_host.empty()) detail = "The SSH host resolves the brokers' names.";
             report(step_passed(ConnectionStep::dns, detail));
         }
 
         if (setup.stage > SetupStage::proxy && !log_.has(ConnectionStep::tcp)) {
             const std::string route =
-                settings_.socks_proxy ? " through " + settings_.socks_proxy->text() : "";
+                settings_.socks_proxy ? " through " + context_.ssh_host + context_.socks_proxy : "";
             report(step_passed(ConnectionStep::tcp, fmt::format("Connected to {}{}.", server.text(), route)));
         }
     }
@@ -310,8 +312,7 @@ private:
         }
         return "Clients connect to the addresses in the brokers' advertised.listeners, so a single forwarded "
                "port is "
-               "not enough. Correct that setting, or run `ssh -D 1080 BASTION` and use localhost:1080 as the "
-               "SOCKS5 proxy.";
+               "not enough. Correct that setting, or give the context an SSH host.";
     }
 
     bool check_advertised(const wire::MetadataResponse& metadata, const std::vector<Attempt>& bootstrap) {
@@ -403,6 +404,8 @@ std::string iam_host_warning(const api::Context& context) {
 
 std::vector<api::ConnectionStepResult>
 test_connection(const api::Context& context, const std::stop_token& stop, const StepCallback& on_step) {
+    await_ssh(context.ssh_host, stop);
+
     const base::Instant deadline = std::chrono::steady_clock::now() + whole_test_timeout;
     StepLog log(on_step);
 
@@ -415,6 +418,11 @@ test_connection(const api::Context& context, const std::stop_token& stop, const 
 
     const ClientSettings settings = client_settings(context).value();
     log.add(check_settings(context, settings));
+    if (const std::string failure = ssh_failure(context.ssh_host); !failure.empty()) {
+        log.add({ConnectionStep::tcp, StepOutcome::failed, failure + '.', "", 0});
+        return log.finish();
+    }
+
     ConnectionCheck(context, settings, options->connection, stop, deadline, log).run();
     return log.finish();
 }

@@ -41,6 +41,7 @@ struct ContextFile {
         f("bootstrap_servers", context.bootstrap_servers);
         f("properties", context.properties);
         f.if_set("socks_proxy", context.socks_proxy);
+        f.if_set("ssh_host", context.ssh_host);
         f.if_set("prometheus_ports", context.prometheus_ports);
         f("read_only", context.read_only);
         f("production", context.production);
@@ -217,9 +218,7 @@ base::Result<> check_saveable(const api::Context& context) {
 
     if (const auto servers = parse_bootstrap_servers(context.bootstrap_servers); !servers)
         return servers.error();
-    if (!context.socks_proxy.empty())
-        if (const auto proxy = parse_socks_proxy(context.socks_proxy); !proxy) return proxy.error();
-    return {};
+    return check_route(context);
 }
 
 /// Whether saving `context` leaves the stored secrets as they are, so that the keyring is not needed.

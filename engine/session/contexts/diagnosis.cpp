@@ -14,8 +14,7 @@ using client::SetupStage;
 using Attempt = client::Probe::Attempt;
 
 constexpr const char* private_network_fix =
-    "If the brokers are in a private network, connect to its VPN, or run `ssh -D 1080 BASTION` and use "
-    "localhost:1080 as the SOCKS5 proxy.";
+    "If the brokers are in a private network, connect to its VPN, or give the context an SSH host.";
 constexpr const char* client_certificate_fix =
     "set ssl.keystore.location, or ssl.certificate.location and ssl.key.location.";
 
@@ -41,8 +40,11 @@ api::ConnectionStepResult diagnose_tcp(const Attempt& attempt, const ClientSetti
                     attempt.endpoint.port, private_network_fix);
     if (attempt.setup.problem == SetupProblem::refused)
         fix = "Nothing listens on that port. Check the port, and that the broker is running.";
-    if (settings.socks_proxy &&
-        (attempt.setup.stage == SetupStage::tcp || attempt.setup.problem == SetupProblem::foreign_protocol)) {
+    if (!settings.ssh_host.empty()) {
+        fix = "Check the broker's name and port, and that the SSH host can reach them and allows TCP "
+              "forwarding.";
+    } else if (settings.socks_proxy && (attempt.setup.stage == SetupStage::tcp ||
+                                        attempt.setup.problem == SetupProblem::foreign_protocol)) {
         fix = fmt::format("Check that a SOCKS5 proxy runs at {}. To start one, run `ssh -D {} BASTION`.",
                           settings.socks_proxy->text(), settings.socks_proxy->port);
     } else if (settings.socks_proxy) {

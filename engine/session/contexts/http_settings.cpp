@@ -14,10 +14,9 @@ bool is_http_url(std::string_view url) {
 }
 
 base::Result<std::string> proxy_url_of(const api::Context& context) {
-    if (context.socks_proxy.empty()) return std::string();
-    const auto endpoint = parse_socks_proxy(context.socks_proxy);
-    if (!endpoint) return endpoint.error();
-    return "socks5h://" + endpoint->text();
+    const auto proxy = proxy_of(context);
+    if (!proxy) return proxy.error();
+    return *proxy ? "socks5h://" + (*proxy)->text() : std::string();
 }
 
 } // namespace
