@@ -1,5 +1,6 @@
 #include "services/aws_sdk/credentials.h"
 
+#include "base/shell.h"
 #include "base/text.h"
 #include "base/times.h"
 #include "services/aws_sdk/credential_process.h"
@@ -15,13 +16,17 @@ base::Error credentials_error(std::string message) {
     return {base::ErrorCategory::unauthenticated, std::move(message)};
 }
 
-base::Error needs_aws_cli(const std::string& profile, std::string_view feature) {
-    return credentials_error(fmt::format("The AWS profile \"{0}\" uses {1}, which Riparium does not support "
-                                         "directly. Add another profile with "
-                                         "the line \"credential_process = aws configure export-credentials "
-                                         "--profile {0} --format process\", and "
-                                         "use that one.",
-                                         profile, feature));
+/// The AWS CLI keeps the sessions of interactive logins. `login` is its command that renews one.
+base::Result<Credentials> from_aws_cli(const std::string& profile, std::string_view login,
+                                       const std::stop_token& stop) {
+    const std::string command =
+        "aws configure export-credentials --format process --profile=" + base::shell_quoted(profile);
+    auto credentials = run_credential_process(command, stop);
+    if (credentials) return credentials;
+
+    return credentials_error(fmt::format("The AWS profile \"{0}\" is not signed in. Run 'aws {1} --profile "
+                                         "{0}' with version 2.9 or later of the AWS CLI. It {2}",
+                                         profile, login, credentials.error().detail));
 }
 
 std::string region_of_profile(const Settings& profile) {
@@ -127,13 +132,13 @@ private:
         }
 
         if (profile.contains("sso_session") || profile.contains("sso_start_url"))
-            return needs_aws_cli(name, "IAM Identity Center (SSO)");
-        if (profile.contains("login_session")) return needs_aws_cli(name, "'aws login'");
+            return from_aws_cli(name, "sso login", stop_);
+        if (profile.contains("login_session")) return from_aws_cli(name, "login", stop_);
         return keys_of_profile(name, profile);
     }
 
     base::Result<Credentials> from_role_profile(const std::string& name, const Settings& profile) {
-        if (profile.contains("mfa_serial")) return needs_aws_cli(name, "MFA");
+        if (profile.contains("mfa_serial")) return from_aws_cli(name, "sts get-caller-identity", stop_);
         if (profile.contains("web_identity_token_file")) return assume_role(profile, nullptr);
 
         const std::string parent = setting(profile, "source_profile"),
@@ -144,7 +149,8 @@ private:
                             "source_profile, credential_source and web_identity_token_file.",
                             name));
         }
-        if (!kind.empty() && kind != "Environment") return needs_aws_cli(name, "credential_source = " + kind);
+        if (!kind.empty() && kind != "Environment")
+            return from_aws_cli(name, "sts get-caller-identity", stop_);
 
         const auto caller = parent.empty() ? keys_of_environment() : from_profile(parent);
         if (!caller) return caller.error();
