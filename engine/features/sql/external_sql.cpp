@@ -2,6 +2,7 @@
 
 #include "base/topics/service_topics.h"
 #include "features/sql/api/sql_row.h"
+#include "session/contexts/cluster_identity.h"
 
 #include <fmt/format.h>
 
@@ -82,6 +83,10 @@ base::Result<PoolPlan> ExternalSql::make_plan() const {
     const auto count = static_cast<std::size_t>(chosen_servers_.value_or(settings_->servers));
     if (count == 0 || !is_needed_ || settings_->ksqldb) return PoolPlan();
     if (!settings_->config) return settings_->config.error();
+
+    const auto allowed =
+        contexts::check_other_contexts(options_.context, model_.cluster.cluster_id, api::Effect::changes);
+    if (!allowed) return allowed.error();
 
     ServerConfig config = *settings_->config;
     config.environment[components::cluster_id_variable] = model_.cluster.cluster_id;

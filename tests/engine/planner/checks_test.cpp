@@ -105,15 +105,15 @@ private slots:
 
     void a_large_disk_above_the_limit_takes_only_a_negligible_copy() {
         api::Placement::Broker broker{.log_dirs = {{.used = 920'000 * mb, .size = 1'000'000 * mb}}};
-        QVERIFY(broker.has_room_for(5e6));
-        QVERIFY(!broker.has_room_for(2e9));
+        QVERIFY(broker.has_room_for(5e6, 0));
+        QVERIFY(!broker.has_room_for(2e9, 0));
 
         broker.incoming_bytes = 2'000 * mb;
-        QVERIFY(!broker.has_room_for(5e6));
+        QVERIFY(!broker.has_room_for(5e6, 0));
 
         broker.incoming_bytes = 0;
         broker.log_dirs[0].used = 999'000 * mb;
-        QVERIFY(!broker.has_room_for(5e6));
+        QVERIFY(!broker.has_room_for(5e6, 0));
     }
 
     void a_disk_must_hold_its_new_replicas_before_it_loses_any() {

@@ -1,6 +1,7 @@
 #include "ui/features/canvas/broker_bars.h"
 
 #include "analysis/figures.h"
+#include "analysis/log_dirs.h"
 #include "planner/plan_figures.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/models/count_text.h"
@@ -47,8 +48,11 @@ BrokerLoad plannedLoad(const api::Placement& placement, const api::PlacementFigu
 
     const api::SplitCount leaders{found->leaders - found->internal_leaders, found->internal_leaders};
     const api::SplitCount replicas{found->replicas - found->internal_replicas, found->internal_replicas};
-    return {api::ReplicaCounts{leaders, replicas}, found->disk_usage, broker->disk_used,
-            found->bytes_in_rate};
+
+    std::optional<std::int64_t> used;
+    if (found->disk_usage) used = std::ranges::max(broker->log_dirs, {}, api::volume_usage).used;
+
+    return {api::ReplicaCounts{leaders, replicas}, found->disk_usage, used, found->bytes_in_rate};
 }
 
 BarValue countValue(const api::SplitCount& count, const QString& fullText) {

@@ -161,6 +161,8 @@ private:
 
         if (row.disk == api::DiskState::full)
             broker.notes.push_back({{CanvasText::tr("disk full"), u"!"_s}, &style::colors().bad});
+        else if (row.disk == api::DiskState::failed)
+            broker.notes.push_back({{CanvasText::tr("disk failed"), u"!"_s}, &style::colors().bad});
         else if (row.volume_full)
             broker.notes.push_back({{CanvasText::tr("volume full"), u"!"_s}, &style::colors().bad});
         else if (const style::StateColors* alert = diskAlert(usage))
