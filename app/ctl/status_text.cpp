@@ -11,6 +11,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/reassignment_text.h"
 #include "base/text.h"
+#include "kafka/capture/rules.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/control/security_json.h"
 
@@ -125,6 +126,11 @@ std::string counts_text(const ClusterStatus& status) {
                            api::split_count_text(in_state(writes_wait), "partition"));
     }
     return out + reassignment_status_text(status.rows);
+}
+
+std::string fault_text(const api::FaultRow& fault) {
+    return fault.kind == api::FaultKind::rule ? "rule: " + capture::describe_rule(fault.rule)
+                                              : api::fault_message(fault).english();
 }
 
 std::string verdict_words(api::Verdict verdict) {
@@ -329,9 +335,10 @@ std::string brokers_text(const api::RowStore& rows) {
 
     std::string log_dirs;
     for (const auto& [key, broker] : rows.brokers) {
-        for (const api::LogDirRow& log_dir : broker.log_dirs)
+        for (const api::LogDirRow& log_dir : broker.log_dirs) {
             log_dirs +=
                 fmt::format("  broker {}  {}\n", key.id, printable(api::log_dir_text(log_dir).english()));
+        }
     }
 
     return log_dirs.empty() ? table.text() : table.text() + "\nLog directories\n" + log_dirs;
@@ -376,7 +383,7 @@ std::string status_text(const api::RowStore& rows, const HealthReport& report, b
     for (const std::string& warning : cluster.watch.warnings) out += warning + '\n';
 
     if (!rows.faults.empty()) out += "Injected faults:\n";
-    for (const auto& [key, fault] : rows.faults) out += "  " + api::fault_message(fault).english() + '\n';
+    for (const auto& [key, fault] : rows.faults) out += "  " + fault_text(fault) + '\n';
     return out;
 }
 

@@ -1,1 +1,1 @@
-riparium_library(analysis LINKS riparium_api riparium_wire)
+riparium_library(analysis LINKS riparium_api)

@@ -110,9 +110,10 @@ std::optional<double> fraction_copied(const PartitionRow& row, std::int32_t brok
     if (contains(row.isr, broker)) return 1.0;
 
     const auto copy = std::ranges::find(row.copies, broker, &ReplicaCopy::broker);
-    if (copy != row.copies.end() && !row.size_unknown)
+    if (copy != row.copies.end() && !row.size_unknown) {
         return copy->bytes >= row.size ? 1.0
                                        : static_cast<double>(copy->bytes) / static_cast<double>(row.size);
+    }
 
     const auto replica = std::ranges::find(row.progress, broker, &ReplicaProgress::broker);
     if (row.offsets_unknown || replica == row.progress.end() || replica->log_end_offset < 0)

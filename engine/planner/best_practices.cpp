@@ -152,7 +152,7 @@ private:
     void check_brokers() {
         for (const Placement::Broker& broker : placement_.brokers) {
             if (broker.az.empty() && wanted_replicas_ > 1) unchecked_.insert(Practice::az_spread);
-            if (!broker.disk_size || !broker.disk_used) unchecked_.insert(Practice::disk_space);
+            if (!broker.disk_usage()) unchecked_.insert(Practice::disk_space);
         }
 
         // The layout of a local cluster is the user's own choice.

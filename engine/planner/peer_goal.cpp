@@ -46,9 +46,11 @@ public:
         }
 
         for (const double price : peer_prices) {
-            for (std::vector<Replica>& replicas : by_az)
-                for (Replica& replica : replicas)
+            for (std::vector<Replica>& replicas : by_az) {
+                for (Replica& replica : replicas) {
                     try_exchange(replica, replicas[random_() % replicas.size()], price);
+                }
+            }
         }
     }
 

@@ -125,13 +125,16 @@ Text remaining_work_text(const Placement& placement, const ClusterPlan& plan) {
         if (plan.drains_some_topics || !contains(plan.drained_brokers, broker.id)) continue;
 
         std::vector<std::string> held;
-        for (const Placement::Partition& partition : placement.partitions)
-            if (contains(partition.replicas, broker.id))
+        for (const Placement::Partition& partition : placement.partitions) {
+            if (contains(partition.replicas, broker.id)) {
                 held.push_back(partition_text(partition.key).english());
+            }
+        }
 
-        if (!held.empty())
+        if (!held.empty()) {
             sentences.push_back(
                 Text("Broker %1 is not empty: it has %2.", broker.id, first_names_text(held)));
+        }
         if (const auto hidden = check_all_visible(broker)) sentences.push_back(refusal_text(*hidden));
     }
 

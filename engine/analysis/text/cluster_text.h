@@ -21,10 +21,8 @@ Text partition_text(const PartitionKey& key);
 /// "4 partitions + 16 internal". `n` includes the internal ones.
 Text partition_count_text(std::int64_t n, std::int64_t internal = 0);
 
-/// "Broker 2 was killed".
+/// "Broker 2 was killed". Empty for a rule.
 Text fault_message(const FaultRow& fault);
-/// "Produce of orders: NOT_ENOUGH_REPLICAS, once".
-Text fault_rule_text(const FaultRule& rule);
 /// "+20 ms · 1 % loss".
 Text link_text(const LinkState& link);
 

@@ -339,9 +339,10 @@ Description describe_group_problem(const Problem& problem) {
 }
 
 Description describe_hidden_replicas(std::int64_t count) {
-    if (count == 0)
+    if (count == 0) {
         return {Text("ACLs may hide topics"),
                 Text("checking that needs the permission Describe on the cluster")};
+    }
 
     return {Text::plural(count, "%n replica is not visible", "%n replicas are not visible"),
             Text("their health is unknown without the permission Describe on all topics")};

@@ -1,5 +1,6 @@
 #include "kafka/capture/rules.h"
 
+#include "api/rows/fault_rule_text.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/registry.h"
@@ -161,6 +162,10 @@ std::string problem_of(const api::FaultRule& rule) {
     if (rule.when == api::FaultRule::When::percent && rule.amount > 100)
         return "The rule's percentage must be at most 100.";
     return {};
+}
+
+std::string describe_rule(const api::FaultRule& rule) {
+    return api::fault_rule_text(rule, wire::api_name(rule.api)).english();
 }
 
 bool ArmedRule::should_trigger(base::Rng& rng) {

@@ -18,6 +18,8 @@ std::vector<kafka::ErrorCode> error_codes();
 bool supports_error_injection(std::int16_t api);
 /// Returns why the rule is invalid, or an empty string.
 std::string problem_of(const api::FaultRule& rule);
+/// An untranslated description, such as "Produce of orders: NOT_ENOUGH_REPLICAS, every 10".
+std::string describe_rule(const api::FaultRule& rule);
 
 /// An active rule. All brokers share its counters.
 struct ArmedRule {

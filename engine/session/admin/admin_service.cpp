@@ -3,6 +3,7 @@
 #include "api/commands/fault_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "api/commands/topic_commands.h"
+#include "kafka/client/admin/reassignments.h"
 #include "kafka/client/admin/topics.h"
 #include "kafka/client/admin/users.h"
 #include "kafka/client/drop_connections.h"

@@ -1,10 +1,10 @@
 #include "session/contexts/client_options.h"
 
 #include "base/rng.h"
+#include "io/net/ssh_tunnel.h"
 #include "kafka/security/sasl.h"
 #include "session/contexts/files.h"
 #include "session/contexts/login_providers.h"
-#include "session/contexts/ssh_tunnel.h"
 #include "session/contexts/tls_material.h"
 
 namespace contexts {
@@ -55,7 +55,8 @@ base::Result<client::ClusterOptions> client_options(const api::Context& context)
     client::ConnectionOptions& connection = options.connection;
     connection.client_id = settings->client_id;
     connection.socks_proxy = settings->socks_proxy;
-    if (!context.ssh_host.empty()) connection.proxy_failure = std::bind_front(ssh_failure, context.ssh_host);
+    if (!context.ssh_host.empty())
+        connection.proxy_failure = std::bind_front(net::ssh_failure, context.ssh_host);
 
     connection.request_timeout = settings->request_timeout.value_or(connection.request_timeout);
     connection.connect_timeout = settings->connect_timeout.value_or(connection.connect_timeout);

@@ -1,10 +1,10 @@
 #include "session/contexts/client_settings.h"
 
 #include "base/text.h"
+#include "io/net/ssh_tunnel.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/files.h"
 #include "session/contexts/jaas.h"
-#include "session/contexts/ssh_tunnel.h"
 
 #include <algorithm>
 #include <charconv>
@@ -306,7 +306,7 @@ base::Result<std::vector<net::Endpoint>> parse_bootstrap_servers(std::string_vie
 
 base::Result<> check_route(const api::Context& context) {
     if (context.socks_proxy.empty())
-        return context.ssh_host.empty() ? base::Result<>() : check_ssh_host(context.ssh_host);
+        return context.ssh_host.empty() ? base::Result<>() : net::check_ssh_host(context.ssh_host);
     if (!context.ssh_host.empty()) return config_error("Use either an SSH host or a SOCKS5 proxy, not both.");
 
     const auto proxy = parse_socks_proxy(context.socks_proxy);
@@ -318,7 +318,7 @@ base::Result<std::optional<net::Endpoint>> proxy_of(const api::Context& context)
     if (context.socks_proxy.empty() && context.ssh_host.empty()) return std::optional<net::Endpoint>();
 
     const auto proxy =
-        context.ssh_host.empty() ? parse_socks_proxy(context.socks_proxy) : ssh_proxy(context.ssh_host);
+        context.ssh_host.empty() ? parse_socks_proxy(context.socks_proxy) : net::ssh_proxy(context.ssh_host);
     if (!proxy) return proxy.error();
     return std::optional(*proxy);
 }

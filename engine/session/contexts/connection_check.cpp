@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "io/crypto/certificates.h"
 #include "io/http/client.h"
+#include "io/net/ssh_tunnel.h"
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/metadata.h"
@@ -12,7 +13,6 @@
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/diagnosis.h"
 #include "session/contexts/permission_check.h"
-#include "session/contexts/ssh_tunnel.h"
 #include "session/contexts/tls_material.h"
 
 #include <algorithm>
@@ -404,7 +404,7 @@ std::string iam_host_warning(const api::Context& context) {
 
 std::vector<api::ConnectionStepResult>
 test_connection(const api::Context& context, const std::stop_token& stop, const StepCallback& on_step) {
-    await_ssh(context.ssh_host, stop);
+    net::await_ssh(context.ssh_host, stop);
 
     const base::Instant deadline = std::chrono::steady_clock::now() + whole_test_timeout;
     StepLog log(on_step);
@@ -418,7 +418,7 @@ test_connection(const api::Context& context, const std::stop_token& stop, const 
 
     const ClientSettings settings = client_settings(context).value();
     log.add(check_settings(context, settings));
-    if (const std::string failure = ssh_failure(context.ssh_host); !failure.empty()) {
+    if (const std::string failure = net::ssh_failure(context.ssh_host); !failure.empty()) {
         log.add({ConnectionStep::tcp, StepOutcome::failed, failure + '.', "", 0});
         return log.finish();
     }

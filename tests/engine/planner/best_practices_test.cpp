@@ -11,9 +11,10 @@ namespace {
 PracticeInput practice_cluster(std::string_view azs, const std::vector<std::int32_t>& replicas,
                                std::optional<std::int32_t> min_isr, int topics = 1) {
     PracticeInput input{.placement = {.is_local = true}, .recommended_partitions = 1000};
-    for (std::int32_t id = 0; const char az : azs)
+    for (std::int32_t id = 0; const char az : azs) {
         input.placement.brokers.push_back(
             {.id = ++id, .az = {az}, .log_dirs = {{.used = 0, .size = 1LL << 40}}});
+    }
 
     for (int n = 0; n < topics; ++n) {
         input.placement.partitions.push_back({.key = {"t" + std::to_string(100'000 + n), 0},

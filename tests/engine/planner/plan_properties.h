@@ -44,9 +44,11 @@ inline std::int32_t random_broker(const Cluster& cluster, base::Rng& rng) {
 
 /// Adds nearly full disks, lagging replicas and perhaps a dead broker.
 inline void damage(Cluster& cluster, base::Rng& rng) {
-    for (auto& broker : cluster.brokers)
-        if (rng.chance(1, 4))
+    for (auto& broker : cluster.brokers) {
+        if (rng.chance(1, 4)) {
             broker.log_dirs[0].size = broker.log_dirs[0].used + std::llround(uniform(rng, 1, 2e9));
+        }
+    }
     for (auto& partition : cluster.partitions)
         if (partition.isr.size() > 1 && rng.chance(1, 20)) partition.isr.pop_back();
     if (rng.chance(1, 2)) cluster.kill(random_broker(cluster, rng));

@@ -366,7 +366,7 @@ QString faultUndoneMessage(const api::FaultRow& fault) {
     case api::FaultKind::remote_store_unavailable:
         return EventText::tr("The remote store is available again");
     case api::FaultKind::rule:
-        return EventText::tr("Fault rule removed: %1").arg(translated(api::fault_message(fault)));
+        return EventText::tr("Fault rule removed: %1").arg(ruleText(fault.rule));
     }
     return {};
 }
@@ -461,7 +461,7 @@ QString nodeName(const api::NodeRef& node) {
 }
 
 QString faultMessage(const api::FaultRow& fault) {
-    return translated(api::fault_message(fault));
+    return fault.kind == api::FaultKind::rule ? ruleText(fault.rule) : translated(api::fault_message(fault));
 }
 
 QString undoFaultText(const api::FaultRow& fault) {

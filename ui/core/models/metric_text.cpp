@@ -1,11 +1,13 @@
 #include "ui/core/models/metric_text.h"
 
+#include "api/rows/fault_rule_text.h"
 #include "base/enum_names.h"
 #include "kafka/wire/api_table.h"
 #include "metrics/broker_dimension.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -98,6 +100,10 @@ QString alarmMessage(const api::AlarmChanged& event) {
     return (event.state == api::AlarmState::alarm ? MetricText::tr("Alarm %1: %2 is %3")
                                                   : MetricText::tr("Alarm %1 is OK: %2 is %3"))
         .arg(qt(event.name), what, metricText(event.series.metric, *event.value));
+}
+
+QString ruleText(const api::FaultRule& rule) {
+    return translated(api::fault_rule_text(rule, wire::api_name(rule.api)));
 }
 
 } // namespace ui

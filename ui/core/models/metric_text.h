@@ -18,5 +18,7 @@ QStringList statisticLabels();
 /// "CpuIdle < 40 % for 5 min".
 QString conditionText(const api::Alarm& alarm);
 QString alarmMessage(const api::AlarmChanged& event);
+/// "Produce of orders: NOT_ENOUGH_REPLICAS, one in 10".
+QString ruleText(const api::FaultRule& rule);
 
 } // namespace ui

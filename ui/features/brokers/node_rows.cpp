@@ -88,9 +88,10 @@ Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker, const a
         line[NodeColumn::replicas].text += NodeRows::tr(" + %1 not visible").arg(broker.hidden_replicas);
 
     line[NodeColumn::disk] = {used, qint64{broker.disk_used}, disk};
-    if (broker.log_dirs.size() > 1 && broker.disk_size > 0)
+    if (broker.log_dirs.size() > 1 && broker.disk_size > 0) {
         line[NodeColumn::disk].text =
             NodeRows::tr("%1 (fullest of %2)").arg(used).arg(broker.log_dirs.size());
+    }
 
     line[NodeColumn::bytesIn] = rate(isBytesInKnown(rows.cluster), broker.bytes_in_rate);
     line[NodeColumn::bytesOut] = rate(isBytesOutKnown(rows.cluster), broker.bytes_out_rate);

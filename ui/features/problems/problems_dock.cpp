@@ -120,8 +120,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         if (problem.node) WhatIfDialog::show(cluster, {api::LossKind::node, {}, *problem.node}, window);
         return;
     case Remedy::timeline:
-        showPanelTab(window, u"timeline"_s);
-        return;
+        return showPanelTab(window, u"timeline"_s);
     case Remedy::cancel_moves:
         return promptCancelStuckMoves(cluster, problem, window);
     case Remedy::plan_throttle:
@@ -135,8 +134,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::dismiss_plan:
         return submitOrReport(cluster, api::DismissPlan{}, window);
     case Remedy::dismiss:
-        submitOrReport(cluster, api::DismissLosses{}, window);
-        return;
+        return submitOrReport(cluster, api::DismissLosses{}, window);
     case Remedy::restart: {
         const api::ClusterRow& row = cluster.bridge().cluster();
         api::ListenerPlan plan = row.layout->listeners;
@@ -146,8 +144,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         return;
     }
     case Remedy::certificates:
-        cluster.go(u"security"_s, {u"certificates"_s});
-        return;
+        return cluster.go(u"security"_s, {u"certificates"_s});
     case Remedy::grow_storage:
         if (problem.node) growStorage(cluster, problem.node->id, window);
         return;
@@ -158,14 +155,11 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         return cluster.navigator().open({cluster.key(), service.page, service.path});
     }
     case Remedy::transactions:
-        cluster.go(u"transactions"_s, {});
-        return;
+        return cluster.go(u"transactions"_s, {});
     case Remedy::access:
-        cluster.go(u"security"_s, {u"access"_s});
-        return;
+        return cluster.go(u"security"_s, {u"access"_s});
     case Remedy::keys:
-        cluster.go(u"security"_s, {u"keys"_s});
-        return;
+        return cluster.go(u"security"_s, {u"keys"_s});
     case Remedy::client:
         return cluster.go(u"clients"_s, clientPath(problem.client->name));
     case Remedy::denied:

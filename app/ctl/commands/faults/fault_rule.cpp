@@ -1,6 +1,5 @@
 // ripariumctl fault rule ...
 
-#include "analysis/text/cluster_text.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/wire_commands.h"
 #include "app/ctl/blocking_session.h"
@@ -53,8 +52,7 @@ int rule_add(const Invocation& call) {
          static_cast<std::int32_t>(std::min(*delay, 1e9)), *error, close, when, *amount}});
     if (!added) return cluster.exit_code();
 
-    report_done(
-        fmt::format("Created fault rule: {}.", api::fault_rule_text(added->rules.at(0).rule).english()));
+    report_done(fmt::format("Created fault rule: {}.", capture::describe_rule(added->rules.at(0).rule)));
     return print(fmt::format("{}\n", added->rules.at(0).key.id));
 }
 
@@ -67,11 +65,11 @@ int rule_list(const Invocation& call) {
     Table table{"ID", "RULE", "MATCHED", "TRIGGERED"};
     for (const api::RuleStatus& it : response->rules) {
         all.push_back({{"id", it.key.id},
-                       {"rule", api::fault_rule_text(it.rule).english()},
+                       {"rule", capture::describe_rule(it.rule)},
                        {"matched", it.matched},
                        {"triggered", it.triggered}});
-        table.row({std::to_string(it.key.id), api::fault_rule_text(it.rule).english(),
-                   std::to_string(it.matched), std::to_string(it.triggered)});
+        table.row({std::to_string(it.key.id), capture::describe_rule(it.rule), std::to_string(it.matched),
+                   std::to_string(it.triggered)});
     }
 
     if (call.wants_json()) return print_json(all);

@@ -1,6 +1,5 @@
 #include "features/scenarios/run/history_recorder.h"
 
-#include "analysis/text/cluster_text.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/topic_commands.h"
 #include "api/rows/internal.h"
@@ -284,7 +283,7 @@ HistoryRecorder::Offsets HistoryRecorder::ends_of(const std::string& topic) cons
 
 std::string HistoryRecorder::unused_rule() const {
     for (const auto& [key, status] : rules_)
-        if (status.triggered == 0) return api::fault_rule_text(status.rule).english();
+        if (status.triggered == 0) return capture::describe_rule(status.rule);
     return {};
 }
 

@@ -1,6 +1,6 @@
 #include "features/scenarios/verdict/marks.h"
 
-#include "analysis/text/cluster_text.h"
+#include "kafka/capture/rules.h"
 
 #include <cmath>
 
@@ -73,7 +73,7 @@ Text fault_label(const api::FaultRow& fault) {
     case remote_store_unavailable:
         return Text("The remote store is unavailable");
     case rule:
-        return api::fault_rule_text(fault.rule);
+        return Text::verbatim(capture::describe_rule(fault.rule));
     }
     return {};
 }

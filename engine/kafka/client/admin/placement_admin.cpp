@@ -3,7 +3,7 @@
 #include "kafka/client/admin/reassignments.h"
 #include "kafka/client/admin_call.h"
 #include "kafka/wire/messages/admin/cluster.h"
-#include "kafka/wire/messages/admin/log_dirs.h"
+#include "kafka/wire/messages/admin/configs.h"
 #include "kafka/wire/messages/admin/reassignments.h"
 
 #include <fmt/format.h>
@@ -154,6 +154,36 @@ Awaitable<base::Result<>> call_broker(const ClusterClient& cluster, std::int32_t
     if (!connection) co_return connection.error();
 
     co_return co_await (*connection)->call(request, response, state->options.connection.connect_timeout);
+}
+
+Awaitable<base::Result<std::vector<TopicConfig>>>
+describe_broker_layers(const ClusterClient& cluster, std::int32_t broker,
+                       const std::vector<std::string>& keys) {
+    wire::DescribeConfigsRequest request;
+    request.include_synonyms = true;
+    auto& resource = request.resources.emplace_back();
+    resource.resource_type = ConfigResource::broker(broker).type;
+    resource.resource_name = std::to_string(broker);
+    resource.configuration_keys = keys;
+
+    wire::DescribeConfigsResponse response;
+    const auto done = co_await call_broker(cluster, broker, request, response);
+    const base::Error error = done ? first_error(response.results, "the broker") : done.error();
+    if (!done || error.code != kafka::ErrorCode::none) co_return error;
+
+    std::vector<TopicConfig> layers;
+    const auto add = [&](const auto& entry, std::int8_t source) {
+        TopicConfig& layer = layers.emplace_back();
+        layer.name = entry.name;
+        layer.value = entry.value;
+        layer.source = source;
+    };
+    for (const auto& config : response.results[0].configs) {
+        add(config, config.config_source);
+        for (const auto& synonym : config.synonyms) add(synonym, synonym.source);
+    }
+
+    co_return layers;
 }
 
 Awaitable<base::Result<>>

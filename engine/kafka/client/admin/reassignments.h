@@ -42,4 +42,10 @@ Awaitable<base::Result<>> call_cluster(const ClusterClient& cluster, const wire:
 Awaitable<base::Result<>> call_broker(const ClusterClient& cluster, std::int32_t broker,
                                       const wire::Message& request, wire::Message& response);
 
+/// Returns the name, source and value of every layer of these configs, also of a sensitive one. Makes one
+/// short attempt.
+Awaitable<base::Result<std::vector<TopicConfig>>>
+describe_broker_layers(const ClusterClient& cluster, std::int32_t broker,
+                       const std::vector<std::string>& keys);
+
 } // namespace client

@@ -1,6 +1,7 @@
 #include "session/admin/plans/plan_rounds.h"
 
 #include "api/commands/config_commands.h"
+#include "kafka/client/admin/reassignments.h"
 #include "planner/plan_check.h"
 #include "planner/plan_figures.h"
 

@@ -257,9 +257,10 @@ void PlanService::respond_with_revert_plan(api::RequestId request_id) {
 
 base::Result<> PlanService::dismiss() {
     if (!run_) refresh();
-    if (!status_ || !api::is_unsuccessful(status_->progress.state))
+    if (!status_ || !api::is_unsuccessful(status_->progress.state)) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "This cluster has no failed or incomplete plan.");
+    }
     if (run_) return plan_is_locked();
     if (auto locked = lock(); !locked) return locked;
 

@@ -4,7 +4,6 @@
 #include "kafka/client/admin/bulk.h"
 #include "kafka/client/admin/reassignments.h"
 #include "kafka/client/concurrently.h"
-#include "kafka/wire/messages/admin/configs.h"
 #include "session/admin/awaitables.h"
 #include "session/admin/plans/plan_execution.h"
 
@@ -52,30 +51,13 @@ void add_rate_layer(ThrottleRate& rate, std::int8_t source, const std::optional<
 
 client::Awaitable<base::Result<>> read_throttle_rates(client::ClusterClient& client, std::int32_t broker,
                                                       std::map<std::string, ThrottleRate>& rates) {
-    wire::DescribeConfigsRequest request;
-    request.include_synonyms = true;
-    auto& resource = request.resources.emplace_back();
-    resource.resource_type = client::ConfigResource::broker(broker).type;
-    resource.resource_name = std::to_string(broker);
-    resource.configuration_keys.emplace(throttle_rate_keys.begin(), throttle_rate_keys.end());
+    const std::vector<std::string> keys(throttle_rate_keys.begin(), throttle_rate_keys.end());
+    const auto layers = co_await client::describe_broker_layers(client, broker, keys);
+    if (!layers) co_return throttle_rate_error(broker, layers.error());
 
-    wire::DescribeConfigsResponse response;
-    const auto done = co_await client::call_broker(client, broker, request, response);
-    if (!done) co_return throttle_rate_error(broker, done.error());
-
-    const auto code = response.results.empty()
-                          ? kafka::ErrorCode::unknown_server_error
-                          : static_cast<kafka::ErrorCode>(response.results[0].error_code);
-    if (code != kafka::ErrorCode::none) co_return throttle_rate_error(broker, base::Error(code));
-
-    for (const char* key : throttle_rate_keys) rates.try_emplace(key);
-    for (const auto& config : response.results[0].configs) {
-        if (!rates.contains(config.name)) continue;
-
-        add_rate_layer(rates[config.name], config.config_source, config.value);
-        for (const auto& synonym : config.synonyms)
-            add_rate_layer(rates[config.name], synonym.source, synonym.value);
-    }
+    for (const std::string& key : keys) rates.try_emplace(key);
+    for (const client::TopicConfig& layer : *layers)
+        if (rates.contains(layer.name)) add_rate_layer(rates[layer.name], layer.source, layer.value);
 
     co_return base::Result<>();
 }
@@ -89,9 +71,11 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::read_topics(client::Clus
     for (const auto& topic : wanted.topics) needed.insert(topic.first);
 
     std::set<std::string> asked = needed;
-    if (!has_read_marks_)
-        for (const api::Placement::Partition& partition : placement.partitions)
+    if (!has_read_marks_) {
+        for (const api::Placement::Partition& partition : placement.partitions) {
             asked.insert(partition.key.topic);
+        }
+    }
 
     const std::vector<std::string> names(asked.begin(), asked.end());
     auto overrides = co_await client::describe_topic_overrides(client, names, std::nullopt);

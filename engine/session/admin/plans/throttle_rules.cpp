@@ -170,9 +170,11 @@ void ThrottleUpdate::on_rates_sent(std::int32_t broker) {
 
 std::map<std::string, ConfigEdits> ThrottleUpdate::unneeded_lists() const {
     std::map<std::string, ConfigEdits> changes;
-    for (const std::string& topic : own_.topics)
-        if (!wanted_.topics.contains(topic) && !foreign_.involves(topic))
+    for (const std::string& topic : own_.topics) {
+        if (!wanted_.topics.contains(topic) && !foreign_.involves(topic)) {
             changes[topic] = replica_lists({}, {});
+        }
+    }
 
     // One topic keeps the marks of the rates that have to stay.
     if (wanted_.topics.empty() && !own_.brokers.empty() && !changes.empty())
@@ -191,9 +193,10 @@ std::string throttle_conflict(const ThrottleConfigs& configs, const WantedThrott
                               const ThrottledResources& own) {
     for (const std::int32_t broker : wanted.brokers) {
         for (const auto& [key, rate] : configs.brokers.at(broker)) {
-            if (is_foreign_rate(broker, rate, own))
+            if (is_foreign_rate(broker, rate, own)) {
                 return conflict_text(fmt::format("broker {}", broker), throttle_rate_keys[0],
                                      throttle_rate_keys[1]);
+            }
         }
     }
 

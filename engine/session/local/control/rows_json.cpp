@@ -2,11 +2,11 @@
 
 #include "analysis/json_names.h"
 #include "analysis/summary.h"
-#include "analysis/text/cluster_text.h"
 #include "api/documents/ineffective_configs.h"
 #include "api/rows/remote_store.h"
 #include "base/enum_names.h"
 #include "base/json/reader.h"
+#include "kafka/capture/rules.h"
 #include "metrics/catalogue.h"
 #include "metrics/documents.h"
 #include "session/local/control/security_json.h"
@@ -221,7 +221,7 @@ void add_derived(json::object& object, const api::FaultRow& row) {
         object["to_az"] = row.to_az;
         add_member(object, "link", row.link);
     }
-    if (row.kind == api::FaultKind::rule) object["rule"] = api::fault_rule_text(row.rule).english();
+    if (row.kind == api::FaultKind::rule) object["rule"] = capture::describe_rule(row.rule);
     if (row.kind == api::FaultKind::disk_slow) object["disk_delay_ms"] = row.disk_delay_ms;
     if (row.kind == api::FaultKind::remote_store_slow) object["delay_ms"] = row.disk_delay_ms;
 }

@@ -6,18 +6,18 @@
 #pragma once
 
 #include "base/result.h"
-#include "io/net/endpoint.h"
+#include "io/net/address.h"
 
 #include <stop_token>
 
-namespace contexts {
+namespace net {
 
 /// Accepts only "[user@]host[:port]" with characters that mean nothing to ssh or to the shell of a
 /// ProxyCommand.
 base::Result<> check_ssh_host(const std::string& host);
 
 /// Returns the host's SOCKS5 proxy, whose address stays the same for this process. It does not start ssh.
-base::Result<net::Endpoint> ssh_proxy(const std::string& host);
+base::Result<Endpoint> ssh_proxy(const std::string& host);
 
 /// Starts ssh, and blocks until it has logged in or failed. Does nothing for an empty or invalid `host`.
 void await_ssh(const std::string& host, const std::stop_token& stop);
@@ -25,4 +25,4 @@ void await_ssh(const std::string& host, const std::stop_token& stop);
 /// Why ssh is not connected, and the next step. Empty if it is.
 std::string ssh_failure(const std::string& host);
 
-} // namespace contexts
+} // namespace net

@@ -1,4 +1,4 @@
-#include "session/contexts/ssh_tunnel.h"
+#include "io/net/ssh_tunnel.h"
 
 #include "base/text.h"
 #include "io/net/completion_token.h"
@@ -8,8 +8,6 @@
 #include "platform/peers.h"
 #include "platform/process.h"
 #include "platform/process_group.h"
-#include "session/contexts/client_settings.h"
-#include "session/contexts/files.h"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -21,7 +19,7 @@
 #include <mutex>
 #include <thread>
 
-namespace contexts {
+namespace net {
 namespace {
 
 namespace asio = boost::asio;
@@ -32,6 +30,10 @@ constexpr auto ssh_login_timeout = 30s;
 constexpr auto ssh_idle_timeout = 20s;
 /// Servers ban an address after repeated failed logins.
 constexpr auto max_ssh_retry_delay = 30s;
+
+base::Error ssh_error(std::string message) {
+    return {base::ErrorCategory::invalid_config, std::move(message)};
+}
 
 /// A host name cannot have a port, but a URI can.
 std::string ssh_destination(const std::string& host) {
@@ -60,7 +62,7 @@ public:
     base::Result<> start(const std::string& host) {
         // $TMPDIR can be too long for a socket's address, or have characters that -D interprets.
         std::string folder = "/tmp/riparium-ssh-XXXXXX";
-        if (!platform::create_unique_folder(folder)) return config_error("cannot create a folder in /tmp");
+        if (!platform::create_unique_folder(folder)) return ssh_error("cannot create a folder in /tmp");
 
         folder_ = folder;
         return group_.start(ssh_command(host, socket()), {.merge_output = true, .temporary_folder = folder_});
@@ -105,11 +107,11 @@ template <class From, class To>
 asio::awaitable<void> relay_bytes(std::shared_ptr<RelayedConnection> connection, From& from, To& to) {
     std::vector<char> buffer(64 << 10);
     for (;;) {
-        const auto [read_error, size] = co_await from.async_read_some(asio::buffer(buffer), net::awaiting);
+        const auto [read_error, size] = co_await from.async_read_some(asio::buffer(buffer), awaiting);
         if (read_error) break;
 
         const auto [write_error, written] =
-            co_await asio::async_write(to, asio::buffer(buffer, size), net::awaiting);
+            co_await asio::async_write(to, asio::buffer(buffer, size), awaiting);
         if (write_error) break;
     }
 
@@ -128,8 +130,8 @@ public:
         acceptor_.open(asio::ip::tcp::v4(), error);
         if (!error) acceptor_.bind({asio::ip::address_v4::loopback(), 0}, error);
         if (!error) acceptor_.listen(asio::socket_base::max_listen_connections, error);
-        if (!error) address_ = net::Endpoint("127.0.0.1", acceptor_.local_endpoint(error).port());
-        if (error) return config_error(fmt::format("Cannot open a port for SSH: {}.", error.message()));
+        if (!error) address_ = Endpoint("127.0.0.1", acceptor_.local_endpoint(error).port());
+        if (error) return ssh_error(fmt::format("Cannot open a port for SSH: {}.", error.message()));
 
         platform::close_on_exec(acceptor_.native_handle());
         asio::co_spawn(loop_.context(), accept_clients(), asio::detached);
@@ -137,7 +139,7 @@ public:
         return {};
     }
 
-    const net::Endpoint& address() const { return address_; }
+    const Endpoint& address() const { return address_; }
 
     void await_login(const std::stop_token& stop) {
         loop_.run([this] { start_ssh(); });
@@ -153,7 +155,7 @@ public:
 private:
     asio::awaitable<void> pause() {
         asio::steady_timer timer(loop_.context(), ssh_poll_interval);
-        co_await timer.async_wait(net::awaiting);
+        co_await timer.async_wait(awaiting);
     }
 
     bool is_own_user(const asio::ip::tcp::socket& client) const {
@@ -171,7 +173,7 @@ private:
             const auto connection =
                 std::make_shared<RelayedConnection>(asio::ip::tcp::socket(loop_.context()),
                                                     asio::local::stream_protocol::socket(loop_.context()));
-            const auto [error] = co_await acceptor_.async_accept(connection->client, net::awaiting);
+            const auto [error] = co_await acceptor_.async_accept(connection->client, awaiting);
 
             if (error)
                 co_await pause();
@@ -186,7 +188,7 @@ private:
         if (!ssh_) co_return;
 
         const asio::local::stream_protocol::endpoint socket(ssh_->socket());
-        auto [error] = co_await connection->ssh.async_connect(socket, net::awaiting);
+        auto [error] = co_await connection->ssh.async_connect(socket, awaiting);
         if (error) co_return;
 
         connection->client.set_option(asio::ip::tcp::no_delay(true), error);
@@ -238,15 +240,15 @@ private:
     }
 
     const std::string host_;
-    net::Endpoint address_;
+    Endpoint address_;
 
     mutable std::mutex mutex_;
     std::string failure_;
     std::atomic<bool> is_starting_ = false;
 
-    net::Loop loop_{"ssh"};
+    Loop loop_{"ssh"};
     asio::ip::tcp::acceptor acceptor_{loop_.context()};
-    net::Timer timer_{loop_};
+    Timer timer_{loop_};
 
     std::optional<SshProcess> ssh_;
     int connections_ = 0;
@@ -262,7 +264,7 @@ base::Result<SshTunnel*> tunnel_to(const std::string& host) {
 
     if (const auto valid = check_ssh_host(host); !valid) return valid.error();
     if (!platform::can_identify_peers())
-        return config_error("This sandbox cannot keep other users out of an SSH tunnel. Use a SOCKS5 proxy.");
+        return ssh_error("This sandbox cannot keep other users out of an SSH tunnel. Use a SOCKS5 proxy.");
 
     const std::lock_guard lock(mutex);
     if (!tunnels.contains(host)) {
@@ -290,13 +292,13 @@ base::Result<> check_ssh_host(const std::string& host) {
 
     const bool has_valid_user = at == host.npos || is_ssh_word(host.substr(0, at));
     const bool has_valid_port =
-        colon == host.npos || (is_ssh_word(address.substr(colon + 1)) && parse_socks_proxy(address));
+        colon == host.npos || (is_ssh_word(address.substr(colon + 1)) && parse_bootstrap(address));
     if (has_valid_user && has_valid_port && is_ssh_word(address.substr(0, colon))) return {};
 
-    return config_error("The SSH host must be [USER@]HOST[:PORT]. Put other settings in ~/.ssh/config.");
+    return ssh_error("The SSH host must be [USER@]HOST[:PORT]. Put other settings in ~/.ssh/config.");
 }
 
-base::Result<net::Endpoint> ssh_proxy(const std::string& host) {
+base::Result<Endpoint> ssh_proxy(const std::string& host) {
     const auto tunnel = tunnel_to(host);
     if (!tunnel) return tunnel.error();
     return (*tunnel)->address();
@@ -311,4 +313,4 @@ std::string ssh_failure(const std::string& host) {
     return tunnel ? (*tunnel)->failure() : "";
 }
 
-} // namespace contexts
+} // namespace net
