@@ -502,6 +502,34 @@
             <numerusform>%n failing connectors</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n replicas are not visible</source>
+        <translation>
+            <numerusform>%n replica is not visible</numerusform>
+            <numerusform>%n replicas are not visible</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 moves done</source>
+        <translation>
+            <numerusform>%1 of %2 move done</numerusform>
+            <numerusform>%1 of %2 moves done</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Per broker: %1, %n moves at a time</source>
+        <translation>
+            <numerusform>Per broker: %1, %n move at a time</numerusform>
+            <numerusform>Per broker: %1, %n moves at a time</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.</source>
+        <translation>
+            <numerusform>Broker %1 keeps %n replica that ACLs hide. Draining it needs Describe on all topics.</numerusform>
+            <numerusform>Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::AclsTab</name>
@@ -1277,16 +1305,6 @@
     </message>
 </context>
 <context>
-    <name>ui::PlanProgressView</name>
-    <message numerus="yes">
-        <source>Per broker: %1, %n move(s) at a time</source>
-        <translation>
-            <numerusform>Per broker: %1, %n move at a time</numerusform>
-            <numerusform>Per broker: %1, %n moves at a time</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::PlanStatusButton</name>
     <message numerus="yes">
         <source>%n planned change(s)</source>
@@ -1359,27 +1377,6 @@
         <translation>
             <numerusform>%Ln new leader</numerusform>
             <numerusform>%Ln new leaders</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) left out. %1</source>
-        <translation>
-            <numerusform>%Ln partition left out. %1</numerusform>
-            <numerusform>%Ln partitions left out. %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln partition(s) done</source>
-        <translation>
-            <numerusform>%1 of %Ln partition done</numerusform>
-            <numerusform>%1 of %Ln partitions done</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) skipped</source>
-        <translation>
-            <numerusform>%Ln partition skipped</numerusform>
-            <numerusform>%Ln partitions skipped</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -6541,24 +6541,8 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Hãy khởi động một broker có replica đồng bộ.</translation>
     </message>
     <message>
-        <source>Start that broker, or cancel the reassignment.</source>
-        <translation>Hãy khởi động broker đó, hoặc hủy việc gán lại.</translation>
-    </message>
-    <message>
-        <source>Restore the network, or cancel the reassignment.</source>
-        <translation>Hãy khôi phục mạng, hoặc hủy việc gán lại.</translation>
-    </message>
-    <message>
-        <source>Free or add storage, or cancel the reassignment.</source>
-        <translation>Hãy giải phóng hoặc thêm dung lượng, hoặc hủy việc gán lại.</translation>
-    </message>
-    <message>
         <source>Raise the throttle.</source>
         <translation>Hãy nâng giới hạn băng thông.</translation>
-    </message>
-    <message>
-        <source>Raise the replication throttle above the producers&apos; rate, or cancel the reassignment.</source>
-        <translation>Hãy nâng giới hạn băng thông sao chép lên trên tốc độ của producer, hoặc hủy việc gán lại.</translation>
     </message>
     <message>
         <source>This machine</source>
@@ -8091,10 +8075,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Hãy dùng hoặc thêm một broker trong AZ sẽ mất replica.</translation>
     </message>
     <message>
-        <source>Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, stop its brokers and then drain them.</source>
-        <translation>Hãy thêm broker vào AZ của broker %1 hoặc vào AZ mới. Để bỏ AZ đó, hãy dừng rồi dọn trống các broker của nó.</translation>
-    </message>
-    <message>
         <source>Topic %1 does not exist. Check its name.</source>
         <translation>Topic %1 không tồn tại. Hãy kiểm tra tên.</translation>
     </message>
@@ -8155,10 +8135,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>%1 sẽ có replication factor %2, thấp hơn min.insync.replicas là %3. Hãy giảm min.insync.replicas trước.</translation>
     </message>
     <message>
-        <source>%1 would fill the disk of broker %2 to %3%, and the limit is %4%. Add storage or brokers, or delete data first.</source>
-        <translation>%1 sẽ làm đĩa của broker %2 đầy đến %3 %, trong khi giới hạn là %4 %. Hãy thêm dung lượng hoặc broker, hoặc xóa dữ liệu trước.</translation>
-    </message>
-    <message>
         <source>%1 would drop a healthy replica and keep the one on broker %2, which is offline or out of sync. Drop that one instead.</source>
         <translation>%1 sẽ bỏ một replica tốt và giữ replica trên broker %2 đang ngoại tuyến hoặc chưa đồng bộ. Hãy bỏ replica đó.</translation>
     </message>
@@ -8205,6 +8181,266 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>This key has records in partition %1. Order and compaction apply only within a partition.</source>
         <translation>Khóa này có bản ghi ở partition %1. Thứ tự và compaction chỉ áp dụng trong một partition.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 của %2</translation>
+    </message>
+    <message>
+        <source>%1 from client %2</source>
+        <translation>%1 từ client %2</translation>
+    </message>
+    <message>
+        <source>%1 at broker %2</source>
+        <translation>%1 tại broker %2</translation>
+    </message>
+    <message>
+        <source>%1 delay</source>
+        <translation>trễ %1</translation>
+    </message>
+    <message>
+        <source>connection closed</source>
+        <translation>kết nối bị đóng</translation>
+    </message>
+    <message>
+        <source>response dropped</source>
+        <translation>phản hồi bị bỏ</translation>
+    </message>
+    <message>
+        <source>one in %1</source>
+        <translation>một trong mỗi %1</translation>
+    </message>
+    <message>
+        <source>number %1 only</source>
+        <translation>chỉ lần thứ %1</translation>
+    </message>
+    <message>
+        <source>always</source>
+        <translation>luôn luôn</translation>
+    </message>
+    <message>
+        <source>once</source>
+        <translation>một lần</translation>
+    </message>
+    <message>
+        <source>%1: offline (%2)</source>
+        <translation>%1: ngoại tuyến (%2)</translation>
+    </message>
+    <message>
+        <source>%1: size not reported</source>
+        <translation>%1: không báo dung lượng</translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3 used (%4%)</source>
+        <translation>%1: đã dùng %2 trên %3 (%4%)</translation>
+    </message>
+    <message>
+        <source>%1, cordoned</source>
+        <translation>%1, đã cách ly (cordon)</translation>
+    </message>
+    <message>
+        <source>a log directory of broker %1 is offline</source>
+        <translation>một thư mục log của broker %1 đang ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>%1, or cancel the reassignment.</source>
+        <translation>%1, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>%1. A cancellation would stop writes.</source>
+        <translation>%1. Nếu hủy, việc ghi sẽ bị dừng.</translation>
+    </message>
+    <message>
+        <source>Start that broker</source>
+        <translation>Hãy khởi động broker đó, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>Restore the network</source>
+        <translation>Hãy khôi phục mạng, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>Free or add storage</source>
+        <translation>Hãy giải phóng hoặc thêm dung lượng, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>Repair the disk and restart that broker</source>
+        <translation>Hãy sửa đĩa và khởi động lại broker đó</translation>
+    </message>
+    <message>
+        <source>Raise the replication throttle above the producers&apos; rate</source>
+        <translation>Hãy nâng giới hạn băng thông sao chép lên trên tốc độ của producer, hoặc hủy việc gán lại.</translation>
+    </message>
+    <message>
+        <source>Log directory %1 of broker %2 is offline</source>
+        <translation>Thư mục log %1 của broker %2 đang ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>free or replace its disk, and restart the broker</source>
+        <translation>hãy giải phóng hoặc thay đĩa, rồi khởi động lại broker</translation>
+    </message>
+    <message>
+        <source>ACLs may hide topics</source>
+        <translation>ACL có thể đang ẩn một số topic</translation>
+    </message>
+    <message>
+        <source>checking that needs the permission Describe on the cluster</source>
+        <translation>cần quyền Describe trên cụm để kiểm tra</translation>
+    </message>
+    <message>
+        <source>their health is unknown without the permission Describe on all topics</source>
+        <translation>không biết được tình trạng của chúng nếu thiếu quyền Describe trên mọi topic</translation>
+    </message>
+    <message>
+        <source>The last plan is incomplete</source>
+        <translation>Kế hoạch gần nhất chưa hoàn tất</translation>
+    </message>
+    <message>
+        <source>A plan has left a replication throttle</source>
+        <translation>Một kế hoạch đã để lại giới hạn tốc độ sao chép</translation>
+    </message>
+    <message>
+        <source>it can slow down replicas that catch up</source>
+        <translation>nó có thể làm chậm các bản sao đang bắt kịp</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replicas are not visible</source>
+        <translation>
+            <numerusform>Không thấy được %n bản sao</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Bị bỏ lại: %1.</translation>
+    </message>
+    <message>
+        <source>Broker %1 is not empty: it has %2.</source>
+        <translation>Broker %1 chưa trống: vẫn còn %2.</translation>
+    </message>
+    <message>
+        <source>Plan paused</source>
+        <translation>Kế hoạch tạm dừng</translation>
+    </message>
+    <message>
+        <source>Plan interrupted</source>
+        <translation>Kế hoạch bị gián đoạn</translation>
+    </message>
+    <message>
+        <source>Cancelling the plan</source>
+        <translation>Đang hủy kế hoạch</translation>
+    </message>
+    <message>
+        <source>Plan cancelled</source>
+        <translation>Đã hủy kế hoạch</translation>
+    </message>
+    <message>
+        <source>Plan completed</source>
+        <translation>Kế hoạch đã xong</translation>
+    </message>
+    <message>
+        <source>Plan incomplete</source>
+        <translation>Kế hoạch chưa hoàn tất</translation>
+    </message>
+    <message>
+        <source>Plan failed</source>
+        <translation>Kế hoạch thất bại</translation>
+    </message>
+    <message>
+        <source>Plan blocked</source>
+        <translation>Kế hoạch bị chặn</translation>
+    </message>
+    <message>
+        <source>Adding brokers</source>
+        <translation>Đang thêm broker</translation>
+    </message>
+    <message>
+        <source>Removing brokers</source>
+        <translation>Đang gỡ broker</translation>
+    </message>
+    <message>
+        <source>Electing leaders</source>
+        <translation>Đang bầu leader</translation>
+    </message>
+    <message>
+        <source>Moving replicas</source>
+        <translation>Đang chuyển replica</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>bỏ qua %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 copied</source>
+        <translation>Đã chép %1 trong %2</translation>
+    </message>
+    <message>
+        <source>about %1 left</source>
+        <translation>còn khoảng %1</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
+    <message>
+        <source>no throttle</source>
+        <translation>không giới hạn</translation>
+    </message>
+    <message>
+        <source>a throttle that Kafka hides</source>
+        <translation>giới hạn tốc độ bị Kafka ẩn</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 moves done</source>
+        <translation>
+            <numerusform>xong %1 trên %2 lần di chuyển</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Per broker: %1, %n moves at a time</source>
+        <translation>
+            <numerusform>Mỗi broker: %1, %n lượt chuyển cùng lúc</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 would fill %2 of broker %3 to %4%, and the limit is %5%. Add storage or brokers, or delete data first.</source>
+        <translation>%1 sẽ làm đĩa của broker %2 đầy đến %3 %, trong khi giới hạn là %4 %. Hãy thêm dung lượng hoặc broker, hoặc xóa dữ liệu trước.</translation>
+    </message>
+    <message>
+        <source>the disk</source>
+        <translation>đĩa</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, which is cordoned. Choose another broker, or clear its cordoned.log.dirs.</source>
+        <translation>%1 không thể dùng broker %2 vì broker này đã bị cách ly. Hãy chọn broker khác, hoặc xóa cordoned.log.dirs của nó.</translation>
+    </message>
+    <message>
+        <source>%1 cannot use broker %2, whose log directory %3 is offline. Repair it first.</source>
+        <translation>%1 không thể dùng broker %2 vì thư mục log %3 đang ngoại tuyến. Hãy sửa nó trước.</translation>
+    </message>
+    <message>
+        <source>%1 stays on broker %2, because its topic is excluded.</source>
+        <translation>%1 ở lại broker %2 vì topic của nó bị loại trừ.</translation>
+    </message>
+    <message>
+        <source>Broker %1 may keep replicas that ACLs hide. Draining it needs Describe on the cluster and all topics.</source>
+        <translation>Broker %1 có thể còn bản sao bị ACL ẩn. Để rút hết cần quyền Describe trên cụm và mọi topic.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be rolled back yet: none of its old replicas is in sync, so records could be lost. Start their brokers.</source>
+        <translation>Chưa thể hoàn tác %1: không bản sao cũ nào đang đồng bộ nên có thể mất bản ghi. Hãy khởi động các broker của chúng.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be rolled back yet: it would fall below min.insync.replicas, and writes would fail. Bring broker %2 back in sync first.</source>
+        <translation>Chưa thể hoàn tác %1: nó sẽ xuống dưới min.insync.replicas và việc ghi sẽ lỗi. Hãy đưa broker %2 đồng bộ trở lại trước.</translation>
+    </message>
+    <message>
+        <source>Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, drain its brokers before you remove them.</source>
+        <translation>Hãy thêm broker vào AZ của broker %1 hoặc vào AZ mới. Để bỏ AZ đó, hãy dừng rồi dọn trống các broker của nó.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.</source>
+        <translation>
+            <numerusform>Broker %1 còn %n bản sao bị ACL ẩn. Để rút hết cần quyền Describe trên mọi topic.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9861,6 +10097,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Add brokers…</source>
         <translation>Thêm broker…</translation>
     </message>
+    <message>
+        <source>Log directories of broker %1</source>
+        <translation>Thư mục log của broker %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::CanvasActions</name>
@@ -10053,6 +10293,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The topic did not exist at that time.</source>
         <translation>Topic không tồn tại vào lúc đó.</translation>
+    </message>
+    <message>
+        <source>disk failed</source>
+        <translation>đĩa hỏng</translation>
     </message>
 </context>
 <context>
@@ -13380,10 +13624,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Không bắt buộc: localhost:1080</translation>
     </message>
     <message>
-        <source>Reaches private brokers. Start one with: ssh -N -D 1080 bastion</source>
-        <translation>Dùng để tới các broker trong mạng riêng. Khởi động bằng: ssh -N -D 1080 bastion</translation>
-    </message>
-    <message>
         <source>Prometheus ports</source>
         <translation>Cổng Prometheus</translation>
     </message>
@@ -13422,6 +13662,22 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Production: red frame, and typed names for risky changes</source>
         <translation>Production: khung đỏ, và nhập tên khi thay đổi rủi ro</translation>
+    </message>
+    <message>
+        <source>SSH host</source>
+        <translation>Máy chủ SSH</translation>
+    </message>
+    <message>
+        <source>Optional: ec2-user@bastion.example.com</source>
+        <translation>Tùy chọn: ec2-user@bastion.example.com</translation>
+    </message>
+    <message>
+        <source>Reaches private brokers, with your OpenSSH configuration and agent</source>
+        <translation>Kết nối tới broker trong mạng riêng bằng cấu hình và agent OpenSSH của bạn</translation>
+    </message>
+    <message>
+        <source>A proxy that you run yourself, instead of an SSH host</source>
+        <translation>Proxy do bạn tự chạy, thay cho máy chủ SSH</translation>
     </message>
 </context>
 <context>
@@ -19746,10 +20002,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cảnh báo %1 đã OK: %2 không có dữ liệu</translation>
     </message>
     <message>
-        <source>response dropped</source>
-        <translation>phản hồi bị bỏ</translation>
-    </message>
-    <message>
         <source>Average</source>
         <translation>Trung bình</translation>
     </message>
@@ -19774,48 +20026,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cảnh báo %1: %2 là %3</translation>
     </message>
     <message>
-        <source>%1 of %2</source>
-        <translation>%1 của %2</translation>
-    </message>
-    <message>
-        <source>%1 at broker %2</source>
-        <translation>%1 tại broker %2</translation>
-    </message>
-    <message>
-        <source>connection closed</source>
-        <translation>kết nối bị đóng</translation>
-    </message>
-    <message>
-        <source>always</source>
-        <translation>luôn luôn</translation>
-    </message>
-    <message>
-        <source>once</source>
-        <translation>một lần</translation>
-    </message>
-    <message>
-        <source>one in %1</source>
-        <translation>một trong mỗi %1</translation>
-    </message>
-    <message>
-        <source>number %1 only</source>
-        <translation>chỉ lần thứ %1</translation>
-    </message>
-    <message>
         <source>Alarm %1 has insufficient data</source>
         <translation>Cảnh báo %1 không đủ dữ liệu</translation>
     </message>
     <message>
         <source>Alarm %1 is OK: %2 is %3</source>
         <translation>Cảnh báo %1 ở trạng thái OK: %2 là %3</translation>
-    </message>
-    <message>
-        <source>%1 delay</source>
-        <translation>trễ %1</translation>
-    </message>
-    <message>
-        <source>%1 from client %2</source>
-        <translation>%1 từ client %2</translation>
     </message>
 </context>
 <context>
@@ -20676,6 +20892,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>%1, volume full</source>
         <translation>%1, ổ đĩa đầy</translation>
+    </message>
+    <message>
+        <source>%1, disk failed</source>
+        <translation>%1, đĩa hỏng</translation>
+    </message>
+    <message>
+        <source> + %1 not visible</source>
+        <translation> + %1 bị ẩn</translation>
+    </message>
+    <message>
+        <source>%1 (fullest of %2)</source>
+        <translation>%1 (đầy nhất trong %2)</translation>
     </message>
 </context>
 <context>
@@ -22687,6 +22915,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Review it on Overview, together with other changes (Enter)</source>
         <translation>Xem lại ở trang Tổng quan, cùng các thay đổi khác (Enter)</translation>
     </message>
+    <message>
+        <source>Exclude</source>
+        <translation>Loại trừ</translation>
+    </message>
+    <message>
+        <source>An excluded broker gets no new replicas, and an excluded topic does not move</source>
+        <translation>Broker bị loại trừ không nhận bản sao mới, và topic bị loại trừ không di chuyển</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanLimitsEdit</name>
@@ -22769,16 +23005,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Progress of the plan</source>
         <translation>Tiến độ của kế hoạch</translation>
-    </message>
-    <message>
-        <source>no throttle</source>
-        <translation>không giới hạn</translation>
-    </message>
-    <message numerus="yes">
-        <source>Per broker: %1, %n move(s) at a time</source>
-        <translation>
-            <numerusform>Mỗi broker: %1, %n lượt chuyển cùng lúc</numerusform>
-        </translation>
     </message>
     <message>
         <source>Moves in progress continue, and no others start.</source>
@@ -22883,22 +23109,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         </translation>
     </message>
     <message>
-        <source>Adding brokers</source>
-        <translation>Đang thêm broker</translation>
-    </message>
-    <message>
-        <source>Moving replicas</source>
-        <translation>Đang chuyển replica</translation>
-    </message>
-    <message>
-        <source>Electing leaders</source>
-        <translation>Đang bầu leader</translation>
-    </message>
-    <message>
-        <source>Removing brokers</source>
-        <translation>Đang gỡ broker</translation>
-    </message>
-    <message>
         <source>Broker %1</source>
         <translation>Broker %1</translation>
     </message>
@@ -22958,40 +23168,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The cluster has changed, so the moves were planned again.</source>
         <translation>Cluster đã thay đổi, nên các lượt chuyển đã được tính lại.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) left out. %1</source>
-        <translation>
-            <numerusform>%Ln partition bị bỏ qua. %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Plan blocked</source>
-        <translation>Kế hoạch bị chặn</translation>
-    </message>
-    <message>
-        <source>Plan paused</source>
-        <translation>Kế hoạch tạm dừng</translation>
-    </message>
-    <message>
-        <source>Plan interrupted</source>
-        <translation>Kế hoạch bị gián đoạn</translation>
-    </message>
-    <message>
-        <source>Cancelling the plan</source>
-        <translation>Đang hủy kế hoạch</translation>
-    </message>
-    <message>
-        <source>Plan cancelled</source>
-        <translation>Đã hủy kế hoạch</translation>
-    </message>
-    <message>
-        <source>Plan completed</source>
-        <translation>Kế hoạch đã xong</translation>
-    </message>
-    <message>
-        <source>Plan failed</source>
-        <translation>Kế hoạch thất bại</translation>
-    </message>
     <message>
         <source>New brokers: %1</source>
         <translation>Broker mới: %1</translation>
@@ -23004,26 +23180,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Brokers to remove: %1</source>
         <translation>Broker cần gỡ: %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %Ln partition(s) done</source>
-        <translation>
-            <numerusform>Đã xong %1 trong %Ln partition</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s) skipped</source>
-        <translation>
-            <numerusform>Đã bỏ qua %Ln partition</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 copied</source>
-        <translation>Đã chép %1 trong %2</translation>
-    </message>
-    <message>
-        <source>About %1 left</source>
-        <translation>Còn khoảng %1</translation>
-    </message>
     <message>
         <source>%1 in AZ %2</source>
         <translation>%1 trong AZ %2</translation>
@@ -23033,6 +23189,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>Gỡ broker %1.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, excluding %2</source>
+        <translation>%1, trừ %2</translation>
+    </message>
+    <message>
+        <source>The plan will end as incomplete. %1</source>
+        <translation>Kế hoạch sẽ kết thúc ở trạng thái chưa hoàn tất. %1</translation>
     </message>
 </context>
 <context>
@@ -23811,6 +23975,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Create topic…</source>
         <translation>Tạo topic…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
     </message>
 </context>
 <context>
@@ -29975,6 +30143,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>
             <numerusform>%1 trên %2 controller</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Applications: %1</source>
+        <translation>Ứng dụng</translation>
     </message>
 </context>
 <context>

@@ -26,7 +26,7 @@ set(online_tests ${plugin_tests} karapace_slow test_libraries_slow
                  tiered_s3_slow wheel_slow pairs_slow compose_slow stack_tools_slow)
 # These act as another user, mount a disk, make network interfaces or listen on all addresses. The first list needs root for all
 # of its cases, and the second only for those with @needs_root (harness/root.py).
-set(root_tests access container container_network network_access other_user)
+set(root_tests ssh_host access container container_network network_access other_user)
 set(partly_root_tests cluster_account ctl_conventions forwarding helper_identity lambda revocation serve shared_address)
 # These start the desktop program.
 set(window_tests desktop)

@@ -134,7 +134,7 @@ private slots:
         QCOMPARE(std::ranges::count(rig.placement.partitions, 4, &Partition::leader), 3'000);
     }
 
-    void a_move_that_became_impossible_is_skipped_and_fails_the_plan() {
+    void a_move_that_became_impossible_is_skipped_and_leaves_the_plan_incomplete() {
         const std::pair<void (*)(Rig&), const char*> cases[] = {
             {[](Rig& rig) { rig.placement.partitions.pop_back(); }, "orders-2 was deleted."},
             {[](Rig& rig) { rig.partition(2).topic_id = base::Uuid::metadata_topic(); }, "created again"},
@@ -151,7 +151,7 @@ private slots:
             rig.run_to_end();
 
             VERIFY_CONTAINS(rig.progress().detail, cause);
-            QCOMPARE(rig.progress().state, PlanState::failed);
+            QCOMPARE(rig.progress().state, PlanState::incomplete);
             QCOMPARE(rig.progress().moves_done, 2);
         }
     }
@@ -255,7 +255,7 @@ private slots:
         QCOMPARE(revert.moves[0].to, (Ids{1, 2, 3}));
     }
 
-    void a_cancellation_waits_while_only_a_new_replica_is_in_sync() {
+    void a_cancellation_waits_until_enough_old_replicas_are_in_sync() {
         Rig rig(1);
         rig.plan.moves[0].to = {4, 5, 6};
         rig.start();
@@ -268,6 +268,10 @@ private slots:
         VERIFY_CONTAINS(rig.progress().detail, "none of its old replicas is in sync");
 
         rig.partition(0).isr = {4, 1};
+        VERIFY_EMPTY(rig.round().cancel);
+        VERIFY_CONTAINS(rig.progress().detail, "below min.insync.replicas");
+
+        rig.partition(0).isr = {4, 1, 2};
         QCOMPARE(std::ssize(rig.round().cancel), 1);
     }
 
@@ -281,6 +285,27 @@ private slots:
         rig.run_to_end();
         QCOMPARE(rig.partition(0).replicas, (Ids{1, 2, 3}));
         QCOMPARE(rig.progress().moves_skipped, 0);
+    }
+
+    void a_copy_is_rolled_back_before_it_fills_its_own_volume() {
+        Rig rig(1);
+        std::vector<api::LogDirRow>& log_dirs = rig.placement.brokers[3].log_dirs;
+        log_dirs = {{"/a", 0, 10 * gigabyte}, {"/b", 0, 10 * gigabyte}};
+        rig.start();
+        rig.round();
+        rig.partition(0).copies = {{4, 0, "/a"}};
+        rig.placement.brokers[3].incoming_bytes = gigabyte;
+
+        log_dirs[1].used = 9 * gigabyte;
+        VERIFY_EMPTY(rig.round().cancel);
+
+        std::swap(log_dirs[0].used, log_dirs[1].used);
+        QCOMPARE(std::ssize(rig.round().cancel), 1);
+
+        rig.placement.brokers[3].incoming_bytes = 0;
+        rig.run_to_end();
+        QCOMPARE(rig.progress().state, PlanState::incomplete);
+        VERIFY_CONTAINS(rig.progress().detail, "orders-0 would fill /a of broker 4");
     }
 
     void a_move_is_repeated_after_a_retriable_error() {

@@ -6,7 +6,11 @@
 #include "services/aws_sdk/credential_process.h"
 #include "support/test_program.h"
 
+#include <QScopeGuard>
+#include <QTemporaryDir>
+#include <filesystem>
 #include <fmt/format.h>
+#include <fstream>
 
 using sdk_test::AwsEnvironment;
 
@@ -82,16 +86,33 @@ private slots:
 
     void unusable_profiles_are_explained() {
         const AwsEnvironment aws(
-            "[profile sso]\nsso_session=x\n[profile mfa]\nrole_arn=r\nmfa_serial=1\n"
             "[profile a]\nrole_arn=r\nsource_profile=b\n[profile b]\nrole_arn=r\nsource_profile=a\n"
             "[profile role]\nrole_arn=r\n");
 
         VERIFY_STARTS_WITH(key_of_profile(""), u"No AWS credentials were found");
         VERIFY_CONTAINS(key_of_profile("missing"), u"aws configure --profile missing");
-        VERIFY_CONTAINS(key_of_profile("sso"), u"export-credentials --profile sso");
-        VERIFY_CONTAINS(key_of_profile("mfa"), u"export-credentials --profile mfa");
         VERIFY_CONTAINS(key_of_profile("a"), u"cycle: a -> b -> a");
         VERIFY_CONTAINS(key_of_profile("role"), u"exactly one of");
+    }
+
+    void an_sso_profile_asks_the_aws_cli_and_says_how_to_renew_its_login() {
+        const AwsEnvironment aws("[profile \"a;$(b)\"]\nsso_session=x\n");
+        const QTemporaryDir folder;
+        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", folder.path().toUtf8());
+
+        const auto install_cli =
+            [path = folder.filePath(QStringLiteral("aws")).toStdString()](const char* script) {
+                std::ofstream(path) << "#!/bin/sh\n" << script;
+                std::filesystem::permissions(path, std::filesystem::perms::owner_all);
+            };
+
+        install_cli("echo Token has expired >&2; exit 255");
+        VERIFY_CONTAINS(key_of_profile("a;$(b)"), u"aws sso login --profile");
+        VERIFY_CONTAINS(key_of_profile("a;$(b)"), u"Token has expired");
+
+        install_cli("printf '{\"Version\": 1, \"AccessKeyId\": \"%s\", \"SecretAccessKey\": \"s\"}' \"$*\"");
+        QCOMPARE(key_of_profile("a;$(b)"), u"configure export-credentials --format process --profile=a;$(b)");
     }
 
     void roles_are_assumed_with_each_kind_of_source() {

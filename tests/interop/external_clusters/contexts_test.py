@@ -44,6 +44,8 @@ class WithoutCluster(ContextTest):
                 ('context create b', 2, 'requires --bootstrap-server'), ('context create b -b h:x', 2, 'HOST:PORT'),
                 ('context create b -b h:1 -X security.protocol=TLS', 1, 'security.protocol'), ('context create b -b h:1 -X x', 2, 'PROPERTY=VALUE'),
                 ('context create b -b h:1 --username bob', 2, '--password-stdin'), ('context use b', 2, 'The contexts are: a'),
+                *((f'context create b -b h:1 --ssh-host={host}', 1, '[USER@]HOST') for host in ('-oProxyCommand=id', 'a@-F', '$(id)', 'a;b', 'a:x', 'a@b@c')),
+                ('context create b -b h:1 --ssh-host a --socks-proxy h:1', 1, 'not both'),
                 ('context create b -b h:1 --secret sasl.password=x', 2, 'only the name'),
                 ('topic ls --context a -b h:1', 2, 'cannot be used together'), ('topic ls --context a -d x', 2, 'cannot be used together'),
                 ('topic ls --context a -X bootstrap.servers=h:2', 2, 'cannot be used together'), ('topic ls -X a=b', 2, 'require --bootstrap'),

@@ -30,8 +30,9 @@ def needs(permission):
 NO_REGISTRY, NO_CONNECT, NO_SQL = (1, 'no running schema registry'), (1, 'no Kafka Connect workers'), (1, 'no SQL server')
 # Maps a command line to its exit code, and to a pattern in its output.
 EXPECTED = {
-    'status': (0, r'(?s)1 topic.*Cannot read log sizes: .*Describe on the cluster'),
-    'events': (2, 'Pass --follow'),
+    'status': (0, r'(?s)unknown.*1 topic.*Cannot read log sizes: .*Describe on the cluster'),
+    'cluster events': (2, 'Pass --follow'),
+    'broker list': (0, 'online'),
     'metrics top --once': (0, 'shared'),
     'metrics': (0, r'GlobalTopicCount +1'),
     'metrics history GlobalTopicCount': (0, 'TIME'),
@@ -42,7 +43,7 @@ EXPECTED = {
     'context test reader': (0, 'DescribeConfigs on the topics'),
     'dump': (0, r"(?s)name: shared.*SCRAM users cannot be read"),
     'apply -f topics.yaml': (1, 'configs of topic shared cannot be read.*TOPIC_AUTHORIZATION_FAILED'),
-    'compare reader topics.yaml': (1, 'configs of 1 of the topics cannot be read'),
+    'cluster compare reader topics.yaml': (1, 'configs of 1 of the topics cannot be read'),
     'cluster clone --from reader clone.yaml --records 5': (0, 'Cloned 1 topic and 1 record'),
     'copy --from reader --to local --topic .* --groups': (0, 'matches: 1 record'),
     'copy --from reader --to local --topic shared --acls': (1, 'CLUSTER_AUTHORIZATION_FAILED'),
@@ -58,7 +59,7 @@ EXPECTED = {
     'consume shared': (0, 'record'),
     'consume hidden': (1, 'hidden: Not authorized'),
     'consume shared -g billing': (1, 'billing: Group authorization failed'),
-    'workload shared --duration 3s': (1, 'authorization failed'),
+    'workload run shared --duration 3s': (1, 'authorization failed'),
     'group list': (0, 'only the groups on which you have the permission Describe'),
     'group describe billing': needs('Describe on the group'),
     'group delete-offsets billing --topic shared': needs('(Describe|Delete) on the group'),
@@ -84,16 +85,16 @@ EXPECTED = {
     'user create carol': needs('Describe on the cluster'),
     'user password bob': needs('Describe on the cluster'),
     'user delete bob': needs('Alter on the cluster'),
-    'elect-leaders': needs('Alter on the cluster'),
+    'topic elect-leaders': needs('Alter on the cluster'),
     'reassign shared 0 1': needs('Alter on the cluster'),
     **{f'reassign {verb}': (1, 'Describe') for verb in ('list', 'cancel')},
-    **{f'reassign {verb}': (1, '(?i)no (failed )?plan') for verb in ('pause', 'resume', 'revert', 'dismiss')},
+    **{f'reassign {verb}': (1, '(?i)no (failed or incomplete )?plan') for verb in ('pause', 'resume', 'revert', 'dismiss')},
     'reassign plan --balance': (0, 'Cannot read log sizes: .*Describe on the cluster'),
     'cluster what-if --broker 1': (0, 'goes offline: 1 partition'),
     'reassign execute -': (1, 'JSON'),
-    **{f'schema {line}': NO_REGISTRY for line in ('list', 'get s', 'register s s.avsc', 'delete s', 'config')},
+    **{f'schema {line}': NO_REGISTRY for line in ('list', 'describe s', 'register s s.avsc', 'delete s', 'config')},
     'schema check s s.avsc': (2, NO_REGISTRY[1]),
-    **{f'connector {line}': NO_CONNECT for line in ('list', 'classes', 'create c -c connector.class=C', 'update c -c a=b', 'status c', 'pause c',
+    **{f'connector {line}': NO_CONNECT for line in ('list', 'classes', 'create c -c connector.class=C', 'update c -c a=b', 'describe c', 'pause c',
                                                     'stop c', 'resume c', 'restart c', 'offsets c', 'delete c')},
     **{f'sql {line}': NO_SQL for line in ('-e show', 'diagnose Q', 'infer shared')},
 }
@@ -102,7 +103,7 @@ EXPECTED = {
 class ReaderOfOneTopic(unittest.TestCase):
     def test_every_command_that_takes_a_context_is_listed(self):
         commands = re.findall(r'(?m)^  ([a-z-]+(?: [a-z-]+)?)(?=[ |])', run_cli('help', 'all').stdout)
-        external = [command for command in commands if re.search(r'(?m)^ +--context ', run_cli(*command.split(), '--help').stdout)]
+        external = [command for command in commands if re.search(r'Select .*--context', run_cli(*command.split(), '--help').stdout)]
         self.assertIn('user list', external)
         self.assertEqual([command for command in external if not any(f'{line} '.startswith(f'{command} ') for line in EXPECTED)], [])
 

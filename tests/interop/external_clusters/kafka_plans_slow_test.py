@@ -57,7 +57,7 @@ class PlansOnApacheKafka(plan_case.PlanTest):
         self.kafka.kill(4)
         self.ctl('reassign resume --throttle 50MB/s')
         code, message = self.outcome(process)
-        self.assertIn('Broker 4 is offline and keeps a throttle rate', message)
+        self.assertIn('keeps the throttle', message)
         self.assertEqual(code, 0)
         self.await_targets('orders', plan)
 
