@@ -235,11 +235,7 @@ api::Verdict cluster_verdict(const api::RowStore& rows) {
 }
 
 bool is_cluster_ready(const api::RowStore& rows) {
-    std::vector<api::Problem> problems = api::problems_of(rows);
-    std::erase_if(problems,
-                  [](const api::Problem& it) { return it.kind == api::ProblemKind::replicas_hidden; });
-
-    return api::summary_of(rows, problems).verdict == api::Verdict::healthy;
+    return api::summary_of(rows, api::problems_of(rows)).verdict == api::Verdict::healthy;
 }
 
 HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options) {

@@ -26,7 +26,7 @@ struct HealthReport {
 /// The same verdict as that of read_health(), which needs no request.
 api::Verdict cluster_verdict(const api::RowStore& rows);
 
-/// Whether the cluster is healthy apart from best practices and hidden topics, which waiting cannot change.
+/// Whether the cluster is healthy apart from best practices, which waiting cannot change.
 bool is_cluster_ready(const api::RowStore& rows);
 
 struct HealthOptions {

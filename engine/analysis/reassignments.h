@@ -62,10 +62,9 @@ std::vector<std::int32_t> awaited_replicas(const Partition& partition) {
 /// MSK's default.
 template <class Partition, class IsLive>
 bool is_rollback_safe(const Partition& partition, IsLive is_live) {
-    const auto is_new = [&](std::int32_t id) { return contains(partition.adding, id); };
-    if (!partition.isr.empty() && std::ranges::none_of(partition.isr, is_new)) return true;
+    const auto stays = [&](std::int32_t id) { return !contains(partition.adding, id) && is_live(id); };
+    if (!partition.isr.empty() && std::ranges::all_of(partition.isr, stays)) return true;
 
-    const auto stays = [&](std::int32_t id) { return !is_new(id) && is_live(id); };
     const std::int64_t old_replicas = std::ssize(partition.replicas) - std::ssize(partition.adding);
     const std::int64_t needed =
         std::min<std::int64_t>(partition.min_insync_replicas.value_or(INT32_MAX), old_replicas);

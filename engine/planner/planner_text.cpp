@@ -67,6 +67,16 @@ Description finding_description(const PracticeFinding& finding) {
     return {};
 }
 
+/// Metadata omits a dead broker once its last visible replica has left.
+Placement::Broker listed_or_absent_broker(const Placement& placement, std::int32_t id) {
+    if (const Placement::Broker* listed = placement.find_broker(id)) return *listed;
+
+    Placement::Broker absent{.id = id, .is_live = false};
+    for (const Placement::Broker& other : placement.brokers)
+        if (other.hidden_replicas != 0) absent.hidden_replicas.reset();
+    return absent;
+}
+
 } // namespace
 
 Description practice_text(const PracticeFinding& finding) {
@@ -121,8 +131,10 @@ Text remaining_work_text(const Placement& placement, const ClusterPlan& plan) {
     for (const PartitionKey& key : plan.left_out) left_out.push_back(partition_text(key).english());
     if (!left_out.empty()) sentences.push_back(Text("Left out: %1.", first_names_text(left_out)));
 
-    for (const Placement::Broker& broker : placement.brokers) {
-        if (plan.drains_some_topics || !contains(plan.drained_brokers, broker.id)) continue;
+    if (plan.drains_some_topics) return Text::join(sentences);
+
+    for (const std::int32_t id : plan.drained_brokers) {
+        const Placement::Broker broker = listed_or_absent_broker(placement, id);
 
         std::vector<std::string> held;
         for (const Placement::Partition& partition : placement.partitions) {

@@ -106,7 +106,7 @@ private:
         for (const api::PartitionKey& key : step.elect)
             kafka_.partitions[key].leader = kafka_.partitions[key].replicas.front();
 
-        const std::int64_t rate = execution_->progress().limits.throttle;
+        const std::int64_t rate = step.throttle;
         const std::string conflict =
             admin::throttle_conflict(read_configs(), {cluster.placement, step.copying, rate}, own_);
         if (!conflict.empty()) execution_->hold_back(step, conflict);
@@ -157,6 +157,23 @@ private slots:
         }
 
         QCOMPARE(outcomes, harmless);
+    }
+
+    void a_list_that_somebody_has_extended_and_a_hidden_rate_are_not_written_again() {
+        SimulatedKafka kafka(1);
+        const admin::WantedThrottle wanted(api::placement_of(kafka.rows()),
+                                           {{.key = {"orders", 0}, .from = {1}, .to = {4}}}, 5);
+        admin::ThrottledResources own;
+        kafka.alter_lists(admin::ThrottleUpdate(kafka.configs(), wanted, {}, own).lists());
+
+        admin::ThrottleConfigs configs = kafka.configs();
+        configs.topics["orders"][admin::throttled_leaders_key] += ",1:1";
+        for (auto& [id, rates] : configs.brokers)
+            for (auto& [key, rate] : rates) rate = {.of_broker = admin::ThrottleRate::hidden, .last_sent = 5};
+
+        admin::ThrottleUpdate update(configs, wanted, {}, own);
+        QVERIFY(update.lists().empty());
+        QVERIFY(update.rates().empty());
     }
 
     void the_simulation_finds_the_defects_of_a_blind_executor() {

@@ -30,7 +30,7 @@ struct SimulatedKafka {
     struct Partition : api::PartitionRow {
         std::map<std::int32_t, Log> logs;
         bool is_foreign_move = false;
-        bool had_to_stay = false; ///< Its old replicas were too few for a rollback.
+        bool was_unstoppable = false; ///< A rollback was unsafe, and the throttle was not the plan's.
     };
 
     explicit SimulatedKafka(std::uint64_t seed) : rng(seed) {
@@ -96,7 +96,7 @@ struct SimulatedKafka {
         }
 
         partition.adding = partition.removing = {};
-        partition.is_foreign_move = partition.had_to_stay = false;
+        partition.is_foreign_move = partition.was_unstoppable = false;
     }
 
     // ---- the requests of the plan
@@ -142,17 +142,19 @@ struct SimulatedKafka {
         for (auto& [id, log] : partition.logs) {
             if (is_dead(id) || api::contains(partition.isr, id)) continue;
 
-            const std::int64_t copied = std::min(pick(3) * percent, partition.size - log.bytes);
+            const std::int64_t speed = brokers[id].rate == 1'000 ? 1'000 : pick(3) * percent;
+            const std::int64_t copied = std::min(speed, partition.size - log.bytes);
             log.bytes += copied;
             harm(copied > 0 && used(id, log.volume) > 100 * percent && !partition.is_foreign_move &&
-                     !partition.had_to_stay,
+                     !partition.was_unstoppable,
                  "filled a disk");
             if (log.bytes == partition.size) partition.isr.push_back(id);
         }
 
         const auto is_old = [&](std::int32_t id) { return !api::contains(partition.adding, id); };
         if (api::is_moving(partition)) {
-            partition.had_to_stay |= std::cmp_less(std::ranges::count_if(partition.isr, is_old), min_isr);
+            const bool has_to_stay = std::cmp_less(std::ranges::count_if(partition.isr, is_old), min_isr);
+            partition.was_unstoppable |= has_to_stay && needs_verify;
             if (api::awaited_replicas(partition).empty()) end_move(partition, partition.removing);
         }
 

@@ -63,6 +63,8 @@ private slots:
             remaining_work_text(placement_after(cluster, *drain), *drain).english(),
             "Left out: wide-0. Broker 3 is not empty: it has wide-0. Broker 6 keeps 39 replicas");
         QCOMPARE(plan(cluster, {change::Drain{{6}}}).error().reason, PlanRefusal::Reason::replicas_hidden);
+        VERIFY_STARTS_WITH(remaining_work_text(cluster, {.drained_brokers = {7}}).english(),
+                           "Broker 7 may keep");
     }
 
     void after_growing_each_broker_has_many_peers() {

@@ -269,13 +269,14 @@ PlanStep PlanExecution::advance(const ClusterObservation& cluster, std::int64_t 
     progress.is_blocked = progress.awaits_safe_rollback = false;
     progress.detail.clear();
 
-    PlanStep step{.foreign = {cluster.placement, record_.plan}};
+    PlanStep step{.foreign = {cluster.placement, record_.plan}, .throttle = progress.limits.throttle};
     for (std::size_t index = 0; index < watches_.size(); ++index) follow(index, cluster, step);
 
     const api::Placement& placement = cluster.placement;
     const bool has_moves_left = count(MoveState::done) + count(MoveState::skipped) < std::ssize(watches_);
     if (progress.state == PlanState::cancelling || !record_.status.failure.empty()) {
         cancel_moves(placement, step);
+        if (step.cancel.empty()) protect_disks(placement, step);
     } else if (!protect_disks(placement, step) && add_brokers(placement, step)) {
         if (has_moves_left)
             start_moves(placement, step);
@@ -432,11 +433,9 @@ void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step)
         if (!partition || !slots.has_room(move, *partition)) continue;
 
         scope.partitions = {*partition};
-        if (!may_start(index, scope)) continue;
-        if (!step.foreign.empty() && !new_replicas_of(move).empty()) {
-            block(step.foreign.refusal());
-            continue;
-        }
+        const bool must_yield = !step.foreign.empty() && !new_replicas_of(move).empty();
+        if (must_yield) block(step.foreign.refusal());
+        if (!may_start(index, scope) || must_yield) continue;
 
         if (move.from == move.to) {
             set_state(index, MoveState::electing);
@@ -485,8 +484,12 @@ std::string PlanExecution::roll_back(std::size_t index, const api::Placement& pl
     return {};
 }
 
-/// Returns whether it rolls a move back. That move is then pending, and is skipped unless it fits again.
+/// Returns whether a disk is at risk. A move that is rolled back is pending, and is skipped unless it fits
+/// again.
 bool PlanExecution::protect_disks(const api::Placement& placement, PlanStep& step) {
+    constexpr std::int64_t standstill_rate = 1'000;
+
+    bool is_at_risk = false;
     for (std::size_t index = 0; index < watches_.size() && step.cancel.size() < max_batch; ++index) {
         if (record_.status.moves[index] != MoveState::copying) continue;
 
@@ -498,12 +501,15 @@ bool PlanExecution::protect_disks(const api::Placement& placement, PlanStep& ste
         if (disk.empty()) continue;
 
         const std::string refusal = roll_back(index, placement, step);
+        if (!refusal.empty()) step.throttle = standstill_rate;
+        is_at_risk = true;
+
         record_.status.progress.is_blocked = false; // This cause is the most urgent.
         block(fmt::format("{} would fill {}. {}", move_name(move), disk,
                           refusal.empty() ? "It is rolled back." : refusal));
     }
 
-    return !step.cancel.empty();
+    return is_at_risk;
 }
 
 void PlanExecution::cancel_moves(const api::Placement& placement, PlanStep& step) {

@@ -7,7 +7,7 @@
 // progress.
 // - A move is rolled back only if api::check_rollback() accepts it in the same round.
 // - No copy starts beside a reassignment of another tool or machine.
-// - A copy that would fill its disk is rolled back.
+// - A copy that would fill its disk is rolled back, or else nearly stopped by the throttle.
 // - A move is done only when an observation shows it. A pending move that the cluster is carrying out, or has
 //   carried out, is taken over. So a lost response or an old record never repeats or loses a move.
 // - A reassignment with another target is never changed or cancelled.
@@ -61,6 +61,7 @@ struct PlanStep {
     std::optional<std::int32_t> remove_broker;
     bool is_last = false; ///< Call finish() once the throttle is removed.
     ForeignMoves foreign{};
+    std::int64_t throttle = 0; ///< For `copying`; see api::PlanLimits.
 };
 
 /// The partitions for which the controller has refused a request.

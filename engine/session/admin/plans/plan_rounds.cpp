@@ -67,7 +67,7 @@ Awaitable<base::Result<>> elect_new_leaders(client::ClusterClient& client, PlanR
 
 Awaitable<base::Result<>> update_throttle(client::ClusterClient& client, PlanRun& run, PlanStep& step) {
     const api::Placement& placement = run.cluster.placement;
-    const std::int64_t rate = run.execution->progress().limits.throttle;
+    const std::int64_t rate = step.throttle;
 
     const WantedThrottle with_new_moves(placement, step.copying, rate);
     const auto read = co_await run.throttle.read(client, placement, with_new_moves);
@@ -83,6 +83,14 @@ Awaitable<base::Result<>> update_throttle(client::ClusterClient& client, PlanRun
     co_return explain_throttle_error(result);
 }
 
+/// A throttle that may not be removed is left, so that the plan can end.
+Awaitable<base::Result<>> throttle_moves(client::ClusterClient& client, PlanRun& run, PlanStep& step) {
+    const auto done = co_await update_throttle(client, run, step);
+    const bool is_left =
+        !done && step.copying.empty() && done.error().is(base::ErrorCategory::permission_denied);
+    co_return is_left ? base::Result<>() : done;
+}
+
 Awaitable<base::Result<>> start_batch(client::ClusterClient& client, PlanRun& run, PlanStep& step) {
     // The plan may have been paused or cancelled during this round.
     if (step.start.empty() || run.execution->progress().state != api::PlanState::running)
@@ -96,7 +104,7 @@ Awaitable<base::Result<>> start_batch(client::ClusterClient& client, PlanRun& ru
     co_return base::Result<>();
 }
 
-constexpr std::array round_stages{roll_back_moves, elect_new_leaders, update_throttle, start_batch};
+constexpr std::array round_stages{roll_back_moves, elect_new_leaders, throttle_moves, start_batch};
 
 } // namespace
 
@@ -165,9 +173,8 @@ Awaitable<base::Result<>> run_plan_round(client::ClusterClient& client, PlanRun&
 base::Error leftover_throttle_error(const ThrottledResources& left) {
     const std::string resource = left.brokers.empty() ? "Topic " + *left.topics.begin()
                                                       : fmt::format("Broker {}", *left.brokers.begin());
-    return {base::ErrorCategory::aborted,
-            resource +
-                " keeps its throttle, because it is offline or has a move in progress. Try again later."};
+    return {base::ErrorCategory::aborted, resource + " keeps its throttle, because it is offline, has a move "
+                                                     "in progress, or needs the permission AlterConfigs."};
 }
 
 Awaitable<base::Result<>> remove_plan_throttle(client::ClusterClient& client, PlanRun& run) {
@@ -215,7 +222,9 @@ Awaitable<base::Result<>> cancel_reassignments(client::ClusterClient& client, Pl
         co_return base::Error(error, fmt::format("The reassignment of {}-{} was not cancelled: {}", key.topic,
                                                  key.partition, error.detail));
     }
-    co_return outcome;
+    if (outcome || safe.empty()) co_return outcome;
+    co_return base::Error(outcome.error(), fmt::format("{} Cancelled: {} of {}.", outcome.error().detail,
+                                                       safe.size(), command.partitions.size()));
 }
 
 } // namespace admin

@@ -100,15 +100,23 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::read(client::ClusterClie
     if (!topics) co_return topics;
     if (!std::exchange(has_read_marks_, true)) own_ = marked_resources(configs_, own_);
 
+    // A broker that counts as dead may only be slow, and then its rate must not be removed unread.
+    std::set<std::int32_t> brokers = own_.brokers;
+    brokers.insert(wanted.brokers.begin(), wanted.brokers.end());
     std::vector<client::Awaitable<base::Result<>>> requests;
-    for (const api::Placement::Broker& broker : placement.brokers) {
-        if (broker.is_live && (wanted.brokers.contains(broker.id) || own_.brokers.contains(broker.id)))
-            requests.push_back(read_throttle_rates(client, broker.id, configs_.brokers[broker.id]));
+    for (const std::int32_t id : brokers)
+        requests.push_back(read_throttle_rates(client, id, configs_.brokers[id]));
+    const auto results = co_await client::collect_concurrently(std::move(requests));
+
+    auto result = results.begin();
+    for (const std::int32_t id : brokers) {
+        for (auto& [key, rate] : configs_.brokers[id]) rate.last_sent = sent_rates_[id];
+
+        const base::Result<>& done = *result++;
+        if (!done && placement.is_live(id)) co_return done;
+        if (!done) configs_.brokers.erase(id);
     }
 
-    const auto results = co_await client::collect_concurrently(std::move(requests));
-    for (const base::Result<>& result : results)
-        if (!result) co_return result;
     co_return base::Result<>();
 }
 
@@ -157,6 +165,7 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::update(client::ClusterCl
     auto result = results.begin();
     for (const auto& [broker, edits] : changes.rates()) {
         const base::Result<>& done = *result++;
+        if (done) sent_rates_[broker] = wanted.bytes_per_second;
         if (done || done.error().code == kafka::ErrorCode::broker_id_not_registered)
             changes.on_rates_sent(broker);
         else if (configs_.brokers.contains(broker))
@@ -167,7 +176,9 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::update(client::ClusterCl
     const auto unneeded = changes.unneeded_lists();
     const auto cleared = co_await alter_replica_lists(client, unneeded, false);
     if (cleared) changes.on_unneeded_lists_sent();
-    co_return cleared;
+
+    // The lists of another team's plan may be out of reach. They must not hold up the moves.
+    co_return wanted.topics.empty() ? cleared : base::Result<>();
 }
 
 } // namespace admin

@@ -40,6 +40,7 @@ private:
 
     ThrottledResources own_;
     ThrottleConfigs configs_;
+    std::map<std::int32_t, std::int64_t> sent_rates_;
     std::optional<std::int64_t> actual_rate_;
     bool follows_another_ = false;
     bool has_read_marks_ = false;

@@ -1,5 +1,6 @@
 #include "session/admin/plans/throttle_rules.h"
 
+#include "base/hash.h"
 #include "base/text.h"
 
 #include <charconv>
@@ -9,7 +10,8 @@
 namespace admin {
 namespace {
 
-constexpr std::string_view broker_mark = "2147483647:", rate_mark = "2147483646:";
+constexpr std::string_view broker_mark = "2147483647:", rate_mark = "2147483646:",
+                           checksum_mark = "2147483645:";
 
 /// Kafka parses both parts of an entry as 32-bit integers.
 std::int64_t marked_form(std::int64_t rate) {
@@ -31,6 +33,30 @@ std::set<std::int32_t> marked_values(const ConfigOverrides& topic, std::string_v
     }
 
     return values;
+}
+
+/// Ignores the order, because other tools sort a list when they remove their entries from it.
+std::int32_t list_checksum(const std::string& leaders, const std::string& followers) {
+    std::uint32_t sum = 0;
+    for (const std::string& entry : base::split(leaders + ',' + followers, ',')) {
+        if (!entry.empty() && !entry.starts_with(checksum_mark))
+            sum += static_cast<std::uint32_t>(base::murmur2(base::as_bytes(entry)));
+    }
+
+    return static_cast<std::int32_t>(sum & INT32_MAX);
+}
+
+bool throttles_all(const ConfigOverrides& topic, const WantedThrottle::Replicas& replicas) {
+    const auto covers = [&](const char* key, const std::vector<std::string>& entries) {
+        const std::string list = ',' + list_at(topic, key) + ',';
+        const auto is_listed = [&](const std::string& entry) {
+            return list.find(',' + entry + ',') != list.npos;
+        };
+        return list == ",*," || std::ranges::all_of(entries, is_listed);
+    };
+
+    return covers(throttled_leaders_key, replicas.leaders) ||
+           covers(throttled_followers_key, replicas.followers);
 }
 
 bool has_foreign_lists(const ConfigOverrides& topic) {
@@ -57,9 +83,13 @@ ConfigEdits replica_lists(const ThrottledResources& marked, const WantedThrottle
     for (const std::string& replica : replicas.followers)
         if (followers.size() < max_bytes) followers += ',' + replica;
 
-    const std::string leaders = fmt::format("{}", fmt::join(replicas.leaders, ","));
+    std::string leaders = fmt::format("{}", fmt::join(replicas.leaders, ","));
+    if (leaders.size() >= max_bytes) leaders = "*";
+    if (!followers.empty())
+        followers += fmt::format(",{}{}", checksum_mark, list_checksum(leaders, followers));
+
     ConfigEdits edits{{throttled_leaders_key, std::nullopt}, {throttled_followers_key, std::nullopt}};
-    if (!leaders.empty()) edits[throttled_leaders_key] = leaders.size() < max_bytes ? leaders : "*";
+    if (!leaders.empty()) edits[throttled_leaders_key] = leaders;
     if (!followers.empty()) edits[throttled_followers_key] = followers.substr(1);
     return edits;
 }
@@ -106,7 +136,6 @@ ThrottleUpdate::ThrottleUpdate(const ThrottleConfigs& configs, const WantedThrot
 
     for (const auto& [broker, edits] : rates_) own.brokers.insert(broker);
     own.rates.merge(new_rates_);
-    own.rates.insert(marked_form(wanted.bytes_per_second)); // A list needs a mark even if no rate is set.
 }
 
 /// A throttle that is merely absent stays recorded, because a broker shows a change only after a moment.
@@ -117,7 +146,9 @@ void ThrottleUpdate::forget_replaced() {
 
     for (const auto& [broker, rates] : configs_.brokers) {
         const auto is_foreign = [this, id = broker](const auto& entry) {
-            return is_foreign_rate(id, entry.second, own_);
+            const bool may_be_replaced =
+                entry.second.of_broker == ThrottleRate::hidden && foreign_.involves(id);
+            return may_be_replaced || is_foreign_rate(id, entry.second, own_);
         };
         if (std::ranges::all_of(rates, is_foreign)) own_.brokers.erase(broker);
     }
@@ -132,7 +163,9 @@ void ThrottleUpdate::set_rate(std::int32_t broker, const std::string& key, const
     const bool is_hidden = actual == ThrottleRate::hidden || actual_rate_ == ThrottleRate::hidden;
     actual_rate_ = is_hidden ? ThrottleRate::hidden : std::max(actual, actual_rate_.value_or(0));
 
-    if (is_locked || target == ThrottleRate::hidden || rate.of_broker == target) return;
+    const auto present = rate.of_broker == ThrottleRate::hidden ? rate.last_sent : rate.of_broker;
+    if (is_locked || target == ThrottleRate::hidden || present == target) return;
+
     rates_[broker][key] = std::to_string(target);
     new_rates_.insert(marked_form(target));
 }
@@ -151,7 +184,12 @@ std::map<std::string, ConfigEdits> ThrottleUpdate::lists() {
     std::map<std::string, ConfigEdits> changes;
     for (const auto& [topic, replicas] : wanted_.topics) {
         const auto read = configs_.topics.find(topic);
-        if (read == configs_.topics.end() || has_foreign_lists(read->second)) continue;
+        if (read == configs_.topics.end()) continue;
+
+        if (has_foreign_lists(read->second)) {
+            if (!throttles_all(read->second, replicas)) actual_rate_ = 0;
+            continue;
+        }
         if (foreign_.involves(topic) && has_own_throttle(read->second)) continue;
 
         const ConfigEdits edits = replica_lists(own_, replicas);
@@ -214,9 +252,7 @@ ThrottledResources marked_resources(const ThrottleConfigs& configs, ThrottledRes
         std::ranges::any_of(recorded.topics, exists) ? ThrottledResources() : std::move(recorded);
 
     for (const auto& [topic, overrides] : configs.topics) {
-        if (!has_own_throttle(overrides)) continue;
-
-        own.topics.insert(topic);
+        if (has_own_throttle(overrides)) own.topics.insert(topic);
         own.brokers.merge(marked_values(overrides, broker_mark));
         for (const std::int32_t rate : marked_values(overrides, rate_mark)) own.rates.insert(rate);
     }
@@ -225,7 +261,9 @@ ThrottledResources marked_resources(const ThrottleConfigs& configs, ThrottledRes
 }
 
 bool has_own_throttle(const ConfigOverrides& topic) {
-    return !marked_values(topic, rate_mark).empty();
+    const std::int32_t checksum =
+        list_checksum(list_at(topic, throttled_leaders_key), list_at(topic, throttled_followers_key));
+    return marked_values(topic, checksum_mark).contains(checksum);
 }
 
 void hide_own_throttle(ConfigOverrides& topic) {

@@ -6,7 +6,8 @@
 // With these marks, any machine can remove the throttle. They are set first and removed last.
 //
 // Invariants:
-// - A rate is Riparium's only if both its broker and its value are marked. No other rate or list is changed.
+// - A rate is Riparium's only if both its broker and its value are marked, and the lists only while they
+//   match their marked checksum. Nothing else is changed.
 // - No rate is set above the one that the broker would inherit.
 // - Nothing that a foreign move may depend on is raised or removed.
 #pragma once
@@ -28,6 +29,7 @@ struct ThrottleRate {
 
     std::optional<std::int64_t> of_broker{};
     std::optional<std::int64_t> inherited{};
+    std::optional<std::int64_t> last_sent{}; ///< By this process. It stands in for a hidden value.
 };
 
 using ConfigOverrides = std::map<std::string, std::string>;
