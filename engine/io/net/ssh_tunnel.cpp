@@ -28,8 +28,9 @@ using namespace std::chrono_literals;
 constexpr auto ssh_poll_interval = 50ms;
 constexpr auto ssh_login_timeout = 30s;
 constexpr auto ssh_idle_timeout = 20s;
-/// Servers ban an address after repeated failed logins.
-constexpr auto max_ssh_retry_delay = 30s;
+constexpr auto max_ssh_retry_delay = 15s;
+/// Servers ban an address after a few rejected logins.
+constexpr auto rejected_ssh_retry_delay = 5min;
 
 base::Error ssh_error(std::string message) {
     return {base::ErrorCategory::invalid_config, std::move(message)};
@@ -142,7 +143,11 @@ public:
     const Endpoint& address() const { return address_; }
 
     void await_login(const std::stop_token& stop) {
-        loop_.run([this] { start_ssh(); });
+        loop_.run([this] {
+            retry_delay_ = std::min<base::Duration>(retry_delay_, 2s); // The user has asked for this attempt.
+            start_ssh();
+        });
+
         while (is_starting_ && !stop.stop_requested()) std::this_thread::sleep_for(ssh_poll_interval);
     }
 
@@ -201,7 +206,7 @@ private:
 
     void start_ssh() {
         needed_at_ = loop_.turn_time();
-        if (ssh_ || needed_at_ < retry_at_) return;
+        if (ssh_ || needed_at_ < failed_at_ + retry_delay_) return;
 
         if (const auto started = ssh_.emplace().start(host_); !started)
             return on_failed(started.error().detail);
@@ -225,7 +230,8 @@ private:
     void on_failed(std::string cause) {
         ssh_.reset();
         retry_delay_ = std::clamp<base::Duration>(2 * retry_delay_, 1s, max_ssh_retry_delay);
-        retry_at_ = loop_.turn_time() + retry_delay_;
+        if (cause.find("Permission denied") != cause.npos) retry_delay_ = rejected_ssh_retry_delay;
+        failed_at_ = loop_.turn_time();
 
         if (cause.ends_with('.')) cause.pop_back();
         settle(fmt::format("SSH to {} failed: {}. Make `ssh {}` log in from a terminal, with a known host "
@@ -252,7 +258,7 @@ private:
 
     std::optional<SshProcess> ssh_;
     int connections_ = 0;
-    base::Instant needed_at_{}, retry_at_{};
+    base::Instant needed_at_{}, failed_at_{};
     base::Duration retry_delay_{};
 };
 
