@@ -8252,15 +8252,15 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>Start that broker</source>
-        <translation>Hãy khởi động broker đó, hoặc hủy việc gán lại.</translation>
+        <translation>Hãy khởi động broker đó</translation>
     </message>
     <message>
         <source>Restore the network</source>
-        <translation>Hãy khôi phục mạng, hoặc hủy việc gán lại.</translation>
+        <translation>Hãy khôi phục mạng</translation>
     </message>
     <message>
         <source>Free or add storage</source>
-        <translation>Hãy giải phóng hoặc thêm dung lượng, hoặc hủy việc gán lại.</translation>
+        <translation>Hãy giải phóng hoặc thêm dung lượng</translation>
     </message>
     <message>
         <source>Repair the disk and restart that broker</source>
@@ -8268,7 +8268,7 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>Raise the replication throttle above the producers&apos; rate</source>
-        <translation>Hãy nâng giới hạn băng thông sao chép lên trên tốc độ của producer, hoặc hủy việc gán lại.</translation>
+        <translation>Hãy nâng giới hạn băng thông sao chép lên trên tốc độ của producer</translation>
     </message>
     <message>
         <source>Log directory %1 of broker %2 is offline</source>
@@ -8402,7 +8402,7 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>%1 would fill %2 of broker %3 to %4%, and the limit is %5%. Add storage or brokers, or delete data first.</source>
-        <translation>%1 sẽ làm đĩa của broker %2 đầy đến %3 %, trong khi giới hạn là %4 %. Hãy thêm dung lượng hoặc broker, hoặc xóa dữ liệu trước.</translation>
+        <translation>%1 sẽ làm %2 của broker %3 đầy đến %4 %, trong khi giới hạn là %5 %. Hãy thêm dung lượng hoặc broker, hoặc xóa dữ liệu trước.</translation>
     </message>
     <message>
         <source>the disk</source>
@@ -8422,7 +8422,7 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>Broker %1 may keep replicas that ACLs hide. Draining it needs Describe on the cluster and all topics.</source>
-        <translation>Broker %1 có thể còn bản sao bị ACL ẩn. Để rút hết cần quyền Describe trên cụm và mọi topic.</translation>
+        <translation>Broker %1 có thể còn bản sao bị ACL ẩn. Để dọn trống cần quyền Describe trên cụm và mọi topic.</translation>
     </message>
     <message>
         <source>%1 cannot be rolled back yet: none of its old replicas is in sync, so records could be lost. Start their brokers.</source>
@@ -8434,12 +8434,12 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, drain its brokers before you remove them.</source>
-        <translation>Hãy thêm broker vào AZ của broker %1 hoặc vào AZ mới. Để bỏ AZ đó, hãy dừng rồi dọn trống các broker của nó.</translation>
+        <translation>Hãy thêm broker vào AZ của broker %1 hoặc vào AZ mới. Để bỏ AZ đó, hãy dọn trống các broker của nó trước khi gỡ.</translation>
     </message>
     <message numerus="yes">
         <source>Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.</source>
         <translation>
-            <numerusform>Broker %1 còn %n bản sao bị ACL ẩn. Để rút hết cần quyền Describe trên mọi topic.</numerusform>
+            <numerusform>Broker %1 còn %n bản sao bị ACL ẩn. Để dọn trống cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
 </context>
@@ -30146,7 +30146,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Applications: %1</source>
-        <translation>Ứng dụng</translation>
+        <translation>Ứng dụng: %1</translation>
     </message>
 </context>
 <context>

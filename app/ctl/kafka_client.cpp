@@ -25,7 +25,7 @@ base::Result<BrokerAccess, int> external_access(const Invocation& call, const ap
     if (!cluster) return cluster.exit_code();
     const std::string& cluster_id = cluster.rows().cluster.cluster_id;
     for (const api::Impact& impact : impacts) {
-        if (const auto allowed = contexts::check_other_contexts(selected, cluster_id, impact.effect);
+        if (const auto allowed = contexts::check_other_contexts(selected, cluster.rows(), impact.effect);
             !allowed)
             return report_failure(allowed.error().detail);
     }

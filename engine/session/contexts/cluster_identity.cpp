@@ -1,10 +1,12 @@
 #include "session/contexts/cluster_identity.h"
 
+#include "api/rows/row_store.h"
 #include "base/text.h"
 #include "platform/private_files.h"
 #include "session/contexts/client_settings.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/files.h"
+#include "session/contexts/http_settings.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -57,7 +59,25 @@ base::Result<> write_cluster_id(const std::filesystem::path& file, const api::Co
         file, fmt::format("{}\n{}\n{}\n", context.bootstrap_servers, record.accepted, record.refused));
 }
 
+std::vector<std::string> registry_urls_of(const api::Context& context) {
+    const auto list = context.properties.find("schema.registry.url");
+    if (list == context.properties.end()) return {};
+
+    std::vector<std::string> urls = base::split(list->second, ',');
+    for (std::string& url : urls) {
+        url = base::lower_case(url_without_credentials(std::string(base::trimmed(url))));
+        url.erase(url.find_last_not_of('/') + 1);
+    }
+
+    return urls;
+}
+
 bool has_common_server(const api::Context& one, const api::Context& other) {
+    if (one.bootstrap_servers.empty()) {
+        const std::vector<std::string> urls = registry_urls_of(one);
+        return std::ranges::find_first_of(urls, registry_urls_of(other)) != urls.end();
+    }
+
     const auto servers = parse_bootstrap_servers(one.bootstrap_servers);
     const auto other_servers = parse_bootstrap_servers(other.bootstrap_servers);
     return servers && other_servers && std::ranges::find_first_of(*servers, *other_servers) != servers->end();
@@ -146,6 +166,13 @@ base::Result<> check_other_contexts(const api::Context& context, const std::stri
     }
 
     return {};
+}
+
+base::Result<> check_other_contexts(api::Context context, const api::RowStore& rows, api::Effect effect) {
+    for (const auto& [key, broker] : rows.brokers)
+        if (parse_bootstrap_servers(broker.address)) context.bootstrap_servers += ',' + broker.address;
+
+    return check_other_contexts(context, rows.cluster.cluster_id, effect);
 }
 
 } // namespace contexts

@@ -7,6 +7,10 @@
 #include "api/contexts/context.h"
 #include "base/result.h"
 
+namespace api {
+struct RowStore;
+}
+
 namespace contexts {
 
 /// Fails with INCONSISTENT_CLUSTER_ID if `cluster_id` is not the recorded one. Without a record, as for a
@@ -23,8 +27,12 @@ base::Result<std::string> accept_refused_cluster_id(const api::Context& context)
 
 /// Read-only and production belong to the cluster, however it is reached. Fails with `refused` if another
 /// saved context of this cluster is read-only, or is production while `context` is not and the effect
-/// destroys. Where an ID is not known yet, a common bootstrap server identifies the cluster.
+/// destroys. Where an ID is not known yet, a common bootstrap server identifies the cluster. Without servers,
+/// the URL of the schema registry does.
 base::Result<> check_other_contexts(const api::Context& context, const std::string& cluster_id,
                                     api::Effect effect);
+
+/// Likewise for a connected cluster, whose advertised addresses count as its servers too.
+base::Result<> check_other_contexts(api::Context context, const api::RowStore& rows, api::Effect effect);
 
 } // namespace contexts

@@ -92,10 +92,10 @@ class SharedCluster(plan_case.PlanTest):
     def test_read_only_and_production_hold_at_any_address_of_the_cluster(self):
         first, second, *_ = self.bootstrap.split(',')
         self.ctl('topic create orders')
-        run_cli('context', 'create', 'prod', '-b', first, '--production')
+        run_cli('context', 'create', 'prod', '-b', first, '--production', '--schema-registry-url', 'http://127.0.0.1:1')
         run_cli('context', 'create', 'other', '-b', second, '--read-write')
         self.addCleanup(run_cli, 'context', 'delete', 'prod', 'other')
-        self.assertIn('read-only context prod', self.ctl('topic create new', code=1).stderr)  # It has never connected.
+        self.assertIn('read-only context prod', run_cli('topic', 'create', 'new', '-b', second, code=1).stderr)  # It has never connected.
         run_cli('topic', 'list', '--context', 'prod')
 
         def assert_refused(line, message):
@@ -104,6 +104,8 @@ class SharedCluster(plan_case.PlanTest):
 
         for line in 'topic create new', 'produce orders', 'consume orders -g billing', 'workload run orders --duration 1s':
             assert_refused(line, 'read-only context prod')
+
+        self.assertIn('context prod', run_cli('schema', 'delete', 's', '--yes', '--schema-registry-url', 'http://127.0.0.1:1/', code=1).stderr)
 
         run_cli('context', 'set', 'prod', '--read-write')
         assert_refused('topic delete orders', 'production context prod')

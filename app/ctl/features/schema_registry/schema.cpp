@@ -10,6 +10,7 @@
 #include "features/schema_registry/registry_settings.h"
 #include "features/schema_registry/schema_section.h"
 #include "serde/schema/guid.h"
+#include "session/contexts/cluster_identity.h"
 
 #include <boost/json.hpp>
 #include <fmt/ranges.h>
@@ -33,6 +34,7 @@ public:
 
         const auto context = registry_context_of(call);
         const auto client = context ? schema_registry::registry_client(*context) : context.error();
+        if (context) context_ = *context;
         if (client) client_ = *client;
         if (!client_)
             exit_code_ = usage_error(client ? "The schema registry's URL is empty." : client.error().detail);
@@ -43,13 +45,19 @@ public:
     template <class C, class R>
     base::Result<R> request(base::Result<R> (RegistryClient::*method)(const C&, schema_registry::Stop),
                             const std::type_identity_t<C>& command) {
-        if (exit_code_ != 0) return base::Error();
+        if (exit_code_ != 0 || (client_ && !is_allowed(command))) return base::Error();
         auto result = client_ ? (*client_.*method)(command, {}) : ask_session<R>(command);
         if (!result) exit_code_ = report_failure(printable(result.error().detail));
         return result;
     }
 
 private:
+    bool is_allowed(const api::Command& command) {
+        const auto allowed = contexts::check_other_contexts(context_, std::string(), command.impact().effect);
+        if (!allowed) exit_code_ = report_failure(allowed.error().detail);
+        return allowed.has_value();
+    }
+
     template <class R>
     base::Result<R> ask_session(api::Command command) {
         if constexpr (std::is_void_v<R>) {
@@ -62,6 +70,7 @@ private:
 
     std::optional<BlockingSession> session_;
     std::shared_ptr<RegistryClient> client_;
+    api::Context context_; ///< Of `client_`.
     int exit_code_ = 0;
 };
 

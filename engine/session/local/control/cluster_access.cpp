@@ -101,7 +101,7 @@ base::Result<> check_write_access(const api::ClusterRef& cluster) {
             fmt::format("The context {} was removed or cannot be read. Add it again.", cluster.context));
     }
     if (context->read_only) return read_only_context_error(cluster.context);
-    return contexts::check_other_contexts(*context, {}, api::Effect::changes);
+    return contexts::check_other_contexts(*context, std::string(), api::Effect::changes);
 }
 
 } // namespace local

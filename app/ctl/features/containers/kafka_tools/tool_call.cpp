@@ -7,6 +7,7 @@
 #include "base/properties.h"
 #include "base/text.h"
 #include "kafka/client/admin/inspection.h"
+#include "session/contexts/cluster_identity.h"
 #include "session/contexts/jaas.h"
 #include "session/contexts/properties_file.h"
 
@@ -95,6 +96,19 @@ void warn_of_unreachable_localhost(const std::vector<client::Node>& brokers) {
                  brokers.front().endpoint.text());
 }
 
+/// Kafka's tools share the names of their actions.
+api::Effect effect_of(const ToolCall& call) {
+    for (const char* option : {"alter", "delete", "delete-offsets", "execute", "add", "remove"})
+        if (call.has(option)) return api::Effect::destroys;
+
+    const bool joins_group = call.has("group") || !call.client_property("group.id").empty();
+    const std::string_view tool = call.tool().name;
+    if (tool == "kafka-console-producer" || (tool == "kafka-console-consumer" && joins_group))
+        return api::Effect::destroys;
+
+    return call.has("create") ? api::Effect::changes : api::Effect::reads;
+}
+
 } // namespace
 
 ToolCall::ToolCall(const Tool& tool, const std::vector<std::string>& words) : ToolOptions(tool, words) {
@@ -153,8 +167,13 @@ void ToolCall::await_brokers(base::Instant deadline) {
     for (bool is_first = true;; is_first = false) {
         const auto found =
             connection_->wait(client::try_metadata(**connection_, std::vector<std::string>(), false));
-        if (found && std::ssize(found->nodes) >= min_brokers)
+        if (found && std::ssize(found->nodes) >= min_brokers) {
+            const auto allowed =
+                contexts::check_other_contexts(context_, found->cluster_id, effect_of(*this));
+            if (!allowed) throw ToolError(allowed.error());
             return warn_of_unreachable_localhost(found->nodes);
+        }
+
         if (!found && !kafka::retriable(found.error().code)) throw ToolError(found.error());
 
         const std::string cause =
