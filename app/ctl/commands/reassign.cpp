@@ -295,9 +295,10 @@ int cancel_listed_moves(const Invocation& call, std::optional<std::int32_t> part
         return report_failure("No such reassignment is in progress. 'reassign list' shows them all.");
 
     const auto& external = cluster.rows().cluster.external;
-    if (command.partitions.empty() && external && external->hidden_moves > 0)
+    if (command.partitions.empty() && external && external->hidden_moves > 0) {
         return report_failure(
             "ACLs hide the reassignments in progress. Cancelling them needs Describe on their topics.");
+    }
     if (command.partitions.empty() && api::has_leftover_throttle(cluster.rows()))
         return cluster.execute(api::RemovePlanThrottle{}, "Removed the throttle that a plan had left.");
     if (command.partitions.empty()) return report_done("No reassignment is in progress.");

@@ -225,9 +225,10 @@ struct SimulatedKafka {
             }
 
             api::PartitionRow& row = rows.partitions[key] = partition;
-            for (const std::int32_t id : partition.adding)
+            for (const std::int32_t id : partition.adding) {
                 row.copies.push_back(
                     {id, partition.logs.at(id).bytes, std::to_string(partition.logs.at(id).volume)});
+            }
         }
 
         return rows;

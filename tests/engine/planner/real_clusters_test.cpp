@@ -72,16 +72,19 @@ private slots:
             for (const std::int64_t size : {std::int64_t{0}, 100 * mb}) {
                 base::Rng rng(1);
                 Cluster cluster("abcabcabcabcabc");
-                for (int index = 0; index < 60; ++index)
+                for (int index = 0; index < 60; ++index) {
                     cluster.add("t" + std::to_string(index % topics), {1, 2, 3},
                                 std::llround(size * uniform(rng, 0.5, 1)));
+                }
 
                 const Placement after = placement_after(cluster, plan(cluster, {change::Balance{}})->plan);
                 std::map<std::pair<int, int>, int> shared;
                 for (const Placement::Partition& partition : after.partitions) {
-                    for (const std::int32_t one : partition.replicas)
-                        for (const std::int32_t other : partition.replicas)
+                    for (const std::int32_t one : partition.replicas) {
+                        for (const std::int32_t other : partition.replicas) {
                             shared[{one, other}] += one != other;
+                        }
+                    }
                 }
 
                 // Each broker has 12 partitions.
