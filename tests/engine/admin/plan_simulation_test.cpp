@@ -152,7 +152,7 @@ private slots:
             const std::string outcome = Simulation(seed, Blindness::none).run();
             if (outcome == "refused") continue;
 
-            FOR_CASE("seed " + std::to_string(seed) + ": " + outcome, QVERIFY(harmless.contains(outcome)));
+            FOR_CASE("seed " + std::to_string(seed) + ": " + outcome, QCOMPARE(harmless.count(outcome), 1U));
             outcomes.insert(outcome);
         }
 

@@ -374,6 +374,16 @@ private slots:
         QCOMPARE(f.dialog()->windowTitle(), u"Cannot open plan.json"_s);
     }
 
+    void a_goal_can_exclude_a_broker() {
+        PlanningFixture f;
+        f.run(u"plan.drain"_s);
+        f.find<QListWidget>("goalBrokers")->item(3)->setCheckState(Qt::Checked);
+        f.find<QListWidget>("goalExclusions")->item(1)->setCheckState(Qt::Checked);
+
+        f.click("addToPlan");
+        TRY_VERIFY_CONTAINS(f.text("changeTitle"), u"Drain broker 4, excluding broker 2"_s);
+    }
+
     void enter_in_the_goal_dialog_only_adds_the_change() {
         PlanningFixture f;
         f.run(u"plan.drain"_s);
