@@ -208,15 +208,20 @@ private slots:
         const auto hashed = base::keyed_partition(base::Partitioner::murmur2, rig::bytes("k"), 3).value();
         const std::int32_t named = (hashed + 1) % 3;
 
-        for (const bool isOwnTopic : {true, false}) {
+        for (const bool startsWithOwn : {true, false}) {
             for (const FrontEnd frontEnd : {window, commandLine}) {
                 const std::string topic = newName();
                 createTopic(topic, 3);
-                const base::JsonObject record{{"topic", isOwnTopic ? topic : "other"},
-                                              {"partition", named},
-                                              {"key", "k"},
-                                              {"value", "masked"}};
-                const QByteArray line = QByteArray::fromStdString(base::json_text(record));
+
+                // The first line does not decide for the second.
+                QByteArray line;
+                for (const bool isOwn : {startsWithOwn, !startsWithOwn}) {
+                    const base::JsonObject record{{"topic", isOwn ? topic : "other"},
+                                                  {"partition", named},
+                                                  {"key", "k"},
+                                                  {"value", isOwn ? "own" : "other"}};
+                    line += QByteArray::fromStdString(base::json_text(record)) + '\n';
+                }
 
                 if (frontEnd == window)
                     importInWindow(topic, line);
@@ -225,8 +230,10 @@ private slots:
 
                 std::vector<api::Record> written;
                 ask(api::ScanRecords{topic}, &written);
-                QCOMPARE(written.size(), 1U);
-                QCOMPARE(written[0].partition, isOwnTopic ? named : hashed);
+                QCOMPARE(written.size(), 2U);
+                for (const api::Record& record : written)
+                    QCOMPARE(record.partition,
+                             base::as_text(record.value->bytes()) == "own" ? named : hashed);
             }
         }
     }

@@ -13,7 +13,7 @@ using Ids = std::vector<std::int32_t>;
 
 inline constexpr std::int64_t percent = 1'000'000; ///< Of a volume, in bytes.
 inline constexpr std::int64_t foreign_rate = 777;
-inline constexpr std::size_t min_isr = 2;
+inline constexpr std::size_t needed_in_sync = 2;
 
 struct SimulatedKafka {
     struct Broker {
@@ -50,7 +50,7 @@ struct SimulatedKafka {
         partition.key = key;
         partition.leader = 1;
         partition.replicas = partition.isr = {1, 2, 3};
-        partition.min_insync_replicas = min_isr;
+        partition.min_insync_replicas = needed_in_sync;
         partition.size = (2 + pick(12)) * percent;
 
         for (const std::int32_t id : partition.replicas)
@@ -115,7 +115,7 @@ struct SimulatedKafka {
         const std::size_t in_sync = partition.isr.size();
 
         end_move(partition, partition.adding);
-        harm(partition.isr.size() < std::min(in_sync, min_isr), "fell below min ISR");
+        harm(partition.isr.size() < std::min(in_sync, needed_in_sync), "fell below min ISR");
     }
 
     void alter_rate(std::int32_t id, const admin::ConfigEdits& edits) {
@@ -153,7 +153,8 @@ struct SimulatedKafka {
 
         const auto is_old = [&](std::int32_t id) { return !api::contains(partition.adding, id); };
         if (api::is_moving(partition)) {
-            const bool has_to_stay = std::cmp_less(std::ranges::count_if(partition.isr, is_old), min_isr);
+            const bool has_to_stay =
+                std::cmp_less(std::ranges::count_if(partition.isr, is_old), needed_in_sync);
             partition.was_unstoppable |= has_to_stay && needs_verify;
             if (api::awaited_replicas(partition).empty()) end_move(partition, partition.removing);
         }

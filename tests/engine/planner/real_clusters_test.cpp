@@ -69,7 +69,7 @@ private slots:
 
     void after_growing_each_broker_has_many_peers() {
         for (const int topics : {1, 6, 60}) {
-            for (const std::int64_t size : {std::int64_t{0}, 100 * mb}) {
+            for (const double size : {0.0, 1e8}) {
                 base::Rng rng(1);
                 Cluster cluster("abcabcabcabcabc");
                 for (int index = 0; index < 60; ++index) {
