@@ -35,7 +35,7 @@ struct SimulatedKafka {
 
     explicit SimulatedKafka(std::uint64_t seed) : rng(seed) {
         for (std::int32_t id = 1; id <= 6; ++id)
-            brokers[id].other_files = {0, id > 3 ? pick(85) * percent : 0};
+            brokers[id].other_files = {0, id > 3 && rng.chance(1, 2) ? pick(85) * percent : 0};
         if (rng.chance(1, 3)) default_rate = 300'000;
 
         for (std::int32_t index = 0; index < 4; ++index)
@@ -193,7 +193,8 @@ struct SimulatedKafka {
     void tick(bool has_faults) {
         for (auto& [id, broker] : brokers) {
             broker.is_live = !has_faults || (broker.is_live ? !rng.chance(1, 30) : rng.chance(1, 10));
-            if (has_faults && id == 4 && used(id, 1) < 96 * percent) broker.other_files[1] += 2 * percent;
+            if (has_faults && id == filling_broker && used(id, 1) < 96 * percent)
+                broker.other_files[1] += 2 * percent;
         }
 
         for (auto& [key, partition] : partitions) replicate(partition);
@@ -251,6 +252,7 @@ struct SimulatedKafka {
     std::map<std::string, admin::ConfigOverrides> topics;
     std::optional<std::int64_t> default_rate;
 
+    std::int32_t filling_broker = 4 + pick(4); ///< Other files grow on it, if it exists.
     bool needs_verify = false;
     std::string first_harm;
 };

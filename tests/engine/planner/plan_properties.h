@@ -62,14 +62,20 @@ inline std::size_t live_az_count(const api::Placement& placement, const Ids& ids
 }
 
 inline std::string broken_hard_rule(const api::Placement& placement, const api::ClusterPlan& plan) {
+    Ids undrained;
+    for (const auto& broker : placement.brokers)
+        if (!has(plan.drained_brokers, broker.id)) undrained.push_back(broker.id);
+
     std::map<std::int32_t, std::int64_t> copied;
     for (const api::PartitionMove& move : plan.moves) {
         const auto& old = *placement.find_partition(move.key);
         if (old.leader < 0) return "moves an offline partition";
         if (std::set(move.to.begin(), move.to.end()).size() != move.to.size()) return "repeats a broker";
         if (std::ssize(move.to) < *old.min_insync_replicas) return "goes below min ISR";
+
+        const std::size_t usable_azs = live_az_count(placement, undrained);
         if (live_az_count(placement, move.to) <
-            std::min(live_az_count(placement, old.replicas), move.to.size()))
+            std::min({live_az_count(placement, old.replicas), move.to.size(), usable_azs}))
             return "uses fewer AZs";
 
         std::size_t in_sync = 0;

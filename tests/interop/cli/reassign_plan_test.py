@@ -45,7 +45,7 @@ class Planning(CtlTest):
 
     def test_an_impossible_request_prints_the_reason_and_no_plan(self):
         for cluster in self.local, self.external:
-            for options, reason in (('--drain 3,6', 'worsens its spread'), ('--drain 9', 'Broker 9 is not part'),
+            for options, reason in (('--drain 3 --exclude-broker 6', 'worsens its spread'), ('--drain 9', 'Broker 9 is not part'),
                                     ('--replication-factor 1', 'orders-0 would have a replication factor of 1'),
                                     ('--balance --topic nope', 'Topic nope does not exist')):
                 result = self.ctl(f'reassign plan {options} -o json {cluster}', code=1)

@@ -33,7 +33,7 @@ class SharedCluster(plan_case.PlanTest):
         return self.execute_in_background(plan_file('orders', [NEW]), f'--throttle {throttle}')
 
     def test_a_plan_restores_its_own_rate_and_leaves_those_of_others(self):
-        self.ctl(f'config set brokers {RATE}=9000 leader.replication.throttled.rate=9000')
+        self.ctl(f'config set cluster {RATE}=9000 leader.replication.throttled.rate=9000')
         self.start_plan('50MB/s')
         self.assertEqual((self.rate(4), self.plan()['actual_throttle']), (9000, 9000))
         self.assertIn('is reassigning orders-0', self.on_other_machine('reassign orders 1 4,2,3', code=1).stderr)

@@ -8,7 +8,7 @@ import unittest
 from unittest import mock
 
 from harness.server import CTL, Folder, Server, die_with_parent, run_cli
-from harness.waiting import until
+from harness.waiting import until, until_equal
 
 NOBODY = 65534
 
@@ -66,10 +66,11 @@ class SshHost(unittest.TestCase):
         self.ctl('produce orders', stdin='before')
         self.await_no_ssh()
 
-        command = [CTL, 'consume', 'orders', '--follow', '--context', 'private']
-        consumer = self.enterContext(subprocess.Popen(command, stdout=subprocess.PIPE, text=True, preexec_fn=die_with_parent))
+        command = [CTL, 'consume', 'orders', '--follow', '--from-beginning', '--context', 'private']
+        printed = self.folder / 'records'
+        consumer = self.enterContext(subprocess.Popen(command, stdout=self.enterContext(printed.open('w')), preexec_fn=die_with_parent))
         self.addCleanup(consumer.kill)
-        self.assertEqual(consumer.stdout.readline(), 'before\n')
+        until_equal(printed.read_text, 'before\n')
 
         port = re.search(rf':(\d+) .*pid={consumer.pid},', output_of('ss', '-ltnp'))[1]
         self.assertEqual((self.socks_greeting(port, 0), self.socks_greeting(port, NOBODY)), (b'\5\0', b''))
@@ -77,7 +78,7 @@ class SshHost(unittest.TestCase):
         os.kill(self.ssh_pid(), signal.SIGKILL)
         subprocess.run(['nsenter', '--net', '--target', str(self.server.pid), CTL, 'produce', 'orders', '-b', self.server.bootstrap],
                        input=b'after', check=True)
-        self.assertEqual(consumer.stdout.readline(), 'after\n')
+        until_equal(printed.read_text, 'before\nafter\n')
 
         consumer.kill()
         self.await_no_ssh()
