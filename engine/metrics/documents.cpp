@@ -262,7 +262,7 @@ std::string print_alarm_state(const std::string& cluster, const api::Alarm& alar
     if (status.value) notification["Value"] = base::json_number(*status.value);
     if (!status.action_failure.empty()) notification["ActionFailure"] = status.action_failure;
 
-    return json::serialize(notification);
+    return base::json_text(notification);
 }
 
 } // namespace metrics

@@ -305,7 +305,7 @@ class OnOneCluster(CtlTest):
         self.ctl('topic create moved:1:1')
         done = self.ctl('reassign moved 0 2,3')
         self.assertEqual(done.stdout, '')
-        self.assertRegex(done.stderr, r'^Reassigning moved-0 to brokers 2,3\.\.\.\n(Reassigning .*\n)*Reassigned moved-0 to brokers 2,3\.\n$')
+        self.assertRegex(done.stderr, r'^Reassigning moved-0 to brokers 2,3\.\.\.\n(.* move done.*\n)*Reassigned moved-0 to brokers 2,3\.\n$')
 
 
 if __name__ == '__main__':
