@@ -58,4 +58,9 @@ std::optional<std::int64_t> hidden_replicas(const RowStore& rows) {
     return count;
 }
 
+Text partial_view_text(const RowStore& rows) {
+    if (hidden_replicas(rows) == 0) return {};
+    return Text("This covers only the topics that you may describe. The effect on the others is unknown.");
+}
+
 } // namespace api

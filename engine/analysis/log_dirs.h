@@ -28,4 +28,7 @@ Text log_dir_text(const LogDirRow& log_dir);
 /// Counts the replicas that ACLs hide. Unset if the principal may not read the log directories either.
 std::optional<std::int64_t> hidden_replicas(const RowStore& rows);
 
+/// The warning for a result that covers only the visible partitions. Empty if those are all.
+Text partial_view_text(const RowStore& rows);
+
 } // namespace api

@@ -202,7 +202,10 @@ private:
         const auto moves = [](const Placement::Partition& it) {
             return !it.adding.empty() || !it.removing.empty();
         };
-        if (!std::ranges::all_of(placement_.brokers, &Placement::Broker::is_live) ||
+        const auto is_known = [](const Placement::Broker& it) {
+            return it.is_live && it.hidden_replicas == 0;
+        };
+        if (!std::ranges::all_of(placement_.brokers, is_known) ||
             std::ranges::any_of(placement_.partitions, moves)) {
             unchecked_.insert(Practice::replica_balance);
             return;

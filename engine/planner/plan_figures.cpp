@@ -24,6 +24,7 @@ public:
     SurvivalCheck(const Placement& placement, LossKind kind) : placement_(placement), kind_(kind) {
         for (const Placement::Broker& broker : placement.brokers) {
             is_uncertain_ |= kind == LossKind::az && broker.is_live && broker.az.empty();
+            is_uncertain_ |= broker.hidden_replicas != 0;
             loss_by_broker_.push_back(broker.is_live ? loss_of(broker.id, broker.az) : no_loss);
         }
 

@@ -55,6 +55,7 @@ private:
         const auto selected = select(change.topics, change.excluded);
         if (!selected) return selected.error();
 
+        if (const auto hidden = check_visible(change.topics)) leave_out(*hidden);
         if (!balance(*selected)) return std::nullopt;
 
         for (int round = 0; round < max_balance_rounds; ++round)
@@ -95,6 +96,8 @@ private:
 
     Refused apply(const change::SetReplicationFactor& change) {
         if (change.factor < 1) return PlanRefusal{no_replicas};
+        if (auto hidden = check_visible(change.topics)) return hidden;
+
         const auto selected = select(change.topics, change.excluded);
         if (!selected) return selected.error();
 
@@ -234,7 +237,7 @@ private:
         }
 
         bool has_changed = balance_replicas();
-        if (has_changed) spread_peers(model_, Copies::may_add);
+        if (has_changed && !is_follow_up_) spread_peers(model_, Copies::may_add);
         restore_order();
         has_changed |= even_out_leaders(model_);
 
@@ -255,6 +258,7 @@ private:
     bool include_next_balance(const change::Balance& change) {
         const Placement after = placement_after(placement_, net_plan());
         PlanBuilder next(after);
+        next.is_follow_up_ = true;
         for (Broker& broker : next.model_.brokers)
             broker.is_drained = model_.brokers[model_.index_of(broker.source.id)].is_drained;
 
@@ -291,6 +295,15 @@ private:
         Indexes replicas;
         for (const std::int32_t id : ids) replicas.push_back(model_.index_of(id));
         model_.assign(*find(key), replicas);
+    }
+
+    /// "Every topic" includes those that ACLs hide.
+    Refused check_visible(const std::vector<std::string>& topics) const {
+        if (!topics.empty()) return std::nullopt;
+
+        for (const Placement::Broker& broker : placement_.brokers)
+            if (auto hidden = check_all_visible(broker)) return hidden;
+        return std::nullopt;
     }
 
     Refused balance_obstacle(const Partition& partition) const {
@@ -562,6 +575,7 @@ private:
     std::set<std::int32_t> removed_;
     std::set<std::int32_t> drained_; ///< Those that are not removed.
     bool drains_some_topics_ = false;
+    bool is_follow_up_ = false; ///< It adds a few moves to a balance whose peers are spread already.
     std::vector<Previous> previous_;
     std::map<PartitionKey, PlanRefusal> left_out_;
     Proposal proposal_;

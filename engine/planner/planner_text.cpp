@@ -97,7 +97,7 @@ Text unchecked_practice_text(Practice practice) {
     case Practice::disk_balance:
         return Text("skew of disk usage (a size is unknown)");
     default:
-        return Text("skew (a broker is down, or replicas are moving)");
+        return Text("skew (a broker is down, or replicas are moving or hidden)");
     }
 }
 

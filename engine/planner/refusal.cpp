@@ -64,14 +64,16 @@ Text broker_refusal_text(const PlanRefusal& refusal, const Text& partition, std:
 
     case replicas_hidden:
         if (refusal.value == 0) {
-            return Text("Broker %1 may keep replicas that ACLs hide. Draining it needs Describe on the "
-                        "cluster and all topics.",
+            return Text("Broker %1 may keep replicas that ACLs hide. A plan for every topic needs Describe "
+                        "on the cluster and all topics.",
                         broker);
         }
         return Text::plural(
             refusal.value,
-            "Broker %1 keeps %n replica that ACLs hide. Draining it needs Describe on all topics.",
-            "Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.", broker);
+            "Broker %1 keeps %n replica that ACLs hide. A plan for every topic needs Describe on all topics.",
+            "Broker %1 keeps %n replicas that ACLs hide. A plan for every topic needs Describe on all "
+            "topics.",
+            broker);
 
     case unsafe_rollback:
         if (refusal.value == 0) {
@@ -94,7 +96,9 @@ Text worse_spread_text(const PlanRefusal& refusal, const Text& partition) {
         "%1 would have %2 of its %n replicas in AZ %3, which worsens its spread over AZs.", partition,
         refusal.value, refusal.name);
     if (!refusal.broker)
-        return Text::join({cause, Text("Use or add a broker in the AZ that would lose a replica.")});
+        return Text::join(
+            {cause,
+             Text("The AZ that would lose a replica needs a broker that is not cordoned or excluded.")});
 
     return Text::join({cause, Text("Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, "
                                    "drain its brokers before you remove them.",

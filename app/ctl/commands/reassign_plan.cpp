@@ -1,5 +1,6 @@
 // ripariumctl reassign plan and what-if. Both only read the cluster.
 
+#include "analysis/log_dirs.h"
 #include "analysis/replica_counts.h"
 #include "analysis/summary.h"
 #include "analysis/text/problem_text.h"
@@ -302,6 +303,9 @@ int predict_failure(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
     if (!check_rows_complete(cluster.rows())) return exit_failed;
+
+    if (const api::Text warning = api::partial_view_text(cluster.rows()); !warning.empty())
+        report_done("Warning: " + warning.english());
 
     // The effect of a worse spread is just what the user wants to see here.
     const auto checked = api::check_plan(api::placement_of(cluster.rows()), *plan, api::SpreadCheck::skipped);

@@ -76,6 +76,9 @@ class SharedCluster(plan_case.PlanTest):
         self.server.ctl('acl', 'allow', '--principal', 'owner', '--operation', 'all', '--topic', 'secret')
         until(lambda: '6 replicas are not visible' in self.ctl('status').stdout, 'the ACL hides the topic')
         self.assertEqual(self.json('status')['health'], 'unknown')
+        self.assertIn('only the topics that you may describe', self.ctl('cluster what-if').stderr)
+        self.assertIn('ACLs hide', self.ctl('reassign plan --balance').stderr)
+        self.assertIn('ACLs hide', self.ctl('reassign plan --replication-factor 4', code=1).stderr)
 
         plan = self.ctl('reassign plan --drain 1 -o json').stdout
         self.assertRegex(self.ctl('reassign execute - --yes', stdin=plan, code=1).stderr, 'is incomplete, with 2 of 2 .*Broker 1 keeps 2 replicas')

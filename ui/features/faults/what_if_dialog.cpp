@@ -1,11 +1,13 @@
 #include "ui/features/faults/what_if_dialog.h"
 
+#include "analysis/log_dirs.h"
 #include "api/commands/fault_commands.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/poller.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -86,10 +88,10 @@ void WhatIfDialog::show(ClusterContext& cluster, QWidget* parent) {
 }
 
 WhatIfDialog::WhatIfDialog(ClusterContext& cluster, const api::Loss& loss, QWidget* parent)
-    : DialogFrame(tr("What if…"), {}, parent), cluster_(cluster),
-      groups_({{AffectedGroupColumn::group, tr("Group")},
-               {AffectedGroupColumn::members, tr("Members")},
-               {AffectedGroupColumn::afterwards, tr("Afterwards")}}) {
+    : DialogFrame(tr("What if…"), translated(api::partial_view_text(cluster.bridge().rows())), parent),
+      cluster_(cluster), groups_({{AffectedGroupColumn::group, tr("Group")},
+                                  {AffectedGroupColumn::members, tr("Members")},
+                                  {AffectedGroupColumn::afterwards, tr("Afterwards")}}) {
     setObjectName(u"whatIf"_s);
     scenarioCombo_ = withName(form().add(tr("Failure to simulate"), new QComboBox), "whatIfChoice");
     body().addWidget(predictionView_ = new PredictionView(this));
