@@ -312,7 +312,9 @@ int cancel_listed_moves(const Invocation& call, std::optional<std::int32_t> part
 
     const std::string question = fmt::format("Roll back {}{}?", count, names_topic ? "" : " of other tools");
     if (!confirm(call, question, {command.impact()})) return exit_failed;
-    if (const int code = cluster.execute(command, fmt::format("Cancelled {}.", count)); code != 0)
+    if (const int code = cluster.execute(
+            command, fmt::format("Cancelled {}. A tool or a plan that still runs can start others.", count));
+        code != 0)
         return code;
 
     // The moves may be those of a plan on another machine. If its throttle stays, `reassign list` shows it.

@@ -109,7 +109,7 @@ private:
         const std::int64_t rate = step.throttle;
         const std::string conflict =
             admin::throttle_conflict(read_configs(), {cluster.placement, step.copying, rate}, own_);
-        if (!conflict.empty()) execution_->hold_back(step, conflict);
+        if (!conflict.empty() && !step.start.empty()) execution_->hold_back(step, conflict);
         update_throttle({cluster.placement, step.copying, rate}, step.foreign);
 
         for (const api::PartitionMove& move : step.start) kafka_.start(move);

@@ -189,7 +189,8 @@ base::Result<> check_control(PlanState state, const PlanControl& control) {
     using Action = PlanControl::Action;
     constexpr auto refused = base::ErrorCategory::invalid_argument;
 
-    if (api::has_ended(state)) return base::Error(refused, "No plan is in progress on this cluster.");
+    if (api::has_ended(state))
+        return base::Error(refused, "No plan is in progress on this machine for this cluster.");
     if (state == PlanState::cancelling && control.action != Action::cancel)
         return base::Error(refused, "The plan is being cancelled. Wait until that has finished.");
     if (state == PlanState::interrupted && control.action == Action::pause)

@@ -74,7 +74,7 @@ Awaitable<base::Result<>> update_throttle(client::ClusterClient& client, PlanRun
     if (!read || run.is_abandoned) co_return explain_throttle_error(read);
 
     const std::string conflict = run.throttle.conflict(with_new_moves);
-    if (!conflict.empty())
+    if (!conflict.empty() && !step.start.empty())
         run.execution->hold_back(step, step.foreign.empty() ? conflict : step.foreign.refusal());
 
     const WantedThrottle wanted(placement, step.copying, rate);

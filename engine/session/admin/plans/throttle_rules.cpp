@@ -95,8 +95,8 @@ ConfigEdits replica_lists(const ThrottledResources& marked, const WantedThrottle
 }
 
 std::string conflict_text(const std::string& resource, const char* key, const char* other_key) {
-    return fmt::format("Another tool has set a replication throttle on {0}. Remove it with that tool, or "
-                       "run: ripariumctl config unset {0} {1} {2}",
+    return fmt::format("Another tool has set a replication throttle on {0}. Remove it with that tool, or run "
+                       "on this cluster: ripariumctl config unset {0} {1} {2}",
                        resource, key, other_key);
 }
 
