@@ -1,5 +1,6 @@
 // ripariumctl context create, set and delete.
 
+#include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
@@ -150,7 +151,21 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
     return {};
 }
 
-/// Applies the options, and saves the context only if it is valid. It does not connect.
+/// Only its ID protects a production cluster at its other addresses.
+void identify_production_cluster(const api::Context& context) {
+    if (!context.production || !contexts::recorded_cluster_id(context).empty()) return;
+
+    if (contexts::iam_host_warning(context).empty()) {
+        BlockingSession cluster(ClusterSelection{{}, context}, BlockingSession::Rows::without,
+                                std::chrono::seconds(3));
+        if (cluster.request(api::Ping{})) return;
+    }
+
+    report_done(
+        "Warning: Until its first connection, the context protects the cluster only at these addresses.");
+}
+
+/// Applies the options, and saves the context only if it is valid.
 int edit_and_save_context(const Invocation& call, api::Context context, const std::string& confirmation) {
     for (const auto step : {apply_connection_options, apply_context_flags, check_required_options})
         if (const auto applied = step(call, context); !applied) return usage_error(applied.error().detail);
@@ -183,6 +198,8 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
     }
 
     if (const auto saved = store.save(context); !saved) return report_failure(saved.error().detail);
+
+    identify_production_cluster(context);
     return report_done(confirmation);
 }
 

@@ -95,11 +95,11 @@ class SharedCluster(plan_case.PlanTest):
     def test_read_only_and_production_hold_at_any_address_of_the_cluster(self):
         first, second, *_ = self.bootstrap.split(',')
         self.ctl('topic create orders')
-        run_cli('context', 'create', 'prod', '-b', first, '--production', '--schema-registry-url', 'http://127.0.0.1:1')
+        run_cli('context', 'create', 'prod', '-b', first, '--schema-registry-url', 'http://127.0.0.1:1')
         run_cli('context', 'create', 'other', '-b', second, '--read-write')
         self.addCleanup(run_cli, 'context', 'delete', 'prod', 'other')
         self.assertIn('read-only context prod', run_cli('topic', 'create', 'new', '-b', second, code=1).stderr)  # It has never connected.
-        run_cli('topic', 'list', '--context', 'prod')
+        self.assertNotIn('Warning', run_cli('context', 'set', 'prod', '--production').stderr)
 
         def assert_refused(line, message):
             for variable in {'KAFKA_BOOTSTRAP_SERVERS': second}, {'RIPARIUM_CONTEXT': 'other'}:
