@@ -524,10 +524,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.</source>
+        <source>Broker %1 keeps %n replicas that ACLs hide. A plan for every topic needs Describe on all topics.</source>
         <translation>
-            <numerusform>Broker %1 keeps %n replica that ACLs hide. Draining it needs Describe on all topics.</numerusform>
-            <numerusform>Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.</numerusform>
+            <numerusform>Broker %1 keeps %n replica that ACLs hide. A plan for every topic needs Describe on all topics.</numerusform>
+            <numerusform>Broker %1 keeps %n replicas that ACLs hide. A plan for every topic needs Describe on all topics.</numerusform>
         </translation>
     </message>
 </context>

@@ -7975,10 +7975,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>độ lệch mức dùng đĩa (chưa biết một kích thước)</translation>
     </message>
     <message>
-        <source>skew (a broker is down, or replicas are moving)</source>
-        <translation>độ lệch (một broker ngừng hoạt động hoặc replica đang di chuyển)</translation>
-    </message>
-    <message>
         <source>The cluster does not report enough to tell.</source>
         <translation>Cluster không báo đủ thông tin để kết luận.</translation>
     </message>
@@ -8069,10 +8065,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>%1 cannot lose replicas while its min.insync.replicas is unknown. Check that you have the DescribeConfigs permission on the topic.</source>
         <translation>%1 không thể bớt replica khi chưa biết min.insync.replicas. Hãy kiểm tra quyền DescribeConfigs trên topic.</translation>
-    </message>
-    <message>
-        <source>Use or add a broker in the AZ that would lose a replica.</source>
-        <translation>Hãy dùng hoặc thêm một broker trong AZ sẽ mất replica.</translation>
     </message>
     <message>
         <source>Topic %1 does not exist. Check its name.</source>
@@ -8421,10 +8413,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>%1 ở lại broker %2 vì topic của nó bị loại trừ.</translation>
     </message>
     <message>
-        <source>Broker %1 may keep replicas that ACLs hide. Draining it needs Describe on the cluster and all topics.</source>
-        <translation>Broker %1 có thể còn bản sao bị ACL ẩn. Để dọn trống cần quyền Describe trên cụm và mọi topic.</translation>
-    </message>
-    <message>
         <source>%1 cannot be rolled back yet: none of its old replicas is in sync, so records could be lost. Start their brokers.</source>
         <translation>Chưa thể hoàn tác %1: không bản sao cũ nào đang đồng bộ nên có thể mất bản ghi. Hãy khởi động các broker của chúng.</translation>
     </message>
@@ -8436,10 +8424,26 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <source>Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, drain its brokers before you remove them.</source>
         <translation>Hãy thêm broker vào AZ của broker %1 hoặc vào AZ mới. Để bỏ AZ đó, hãy dọn trống các broker của nó trước khi gỡ.</translation>
     </message>
+    <message>
+        <source>This covers only the topics that you may describe. The effect on the others is unknown.</source>
+        <translation>Kết quả chỉ gồm các topic mà bạn có quyền Describe. Không biết được ảnh hưởng tới các topic khác.</translation>
+    </message>
+    <message>
+        <source>skew (a broker is down, or replicas are moving or hidden)</source>
+        <translation>độ lệch (có broker ngừng chạy, hoặc bản sao đang di chuyển hay bị ẩn)</translation>
+    </message>
+    <message>
+        <source>Broker %1 may keep replicas that ACLs hide. A plan for every topic needs Describe on the cluster and all topics.</source>
+        <translation>Broker %1 có thể còn bản sao bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên cụm và mọi topic.</translation>
+    </message>
+    <message>
+        <source>The AZ that would lose a replica needs a broker that is not cordoned or excluded.</source>
+        <translation>AZ sắp mất bản sao cần một broker không bị cách ly hay loại trừ.</translation>
+    </message>
     <message numerus="yes">
-        <source>Broker %1 keeps %n replicas that ACLs hide. Draining it needs Describe on all topics.</source>
+        <source>Broker %1 keeps %n replicas that ACLs hide. A plan for every topic needs Describe on all topics.</source>
         <translation>
-            <numerusform>Broker %1 còn %n bản sao bị ACL ẩn. Để dọn trống cần quyền Describe trên mọi topic.</numerusform>
+            <numerusform>Broker %1 còn %n bản sao bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
 </context>

@@ -231,9 +231,10 @@ private slots:
                 std::vector<api::Record> written;
                 ask(api::ScanRecords{topic}, &written);
                 QCOMPARE(written.size(), 2U);
-                for (const api::Record& record : written)
+                for (const api::Record& record : written) {
                     QCOMPARE(record.partition,
                              base::as_text(record.value->bytes()) == "own" ? named : hashed);
+                }
             }
         }
     }
