@@ -8276,7 +8276,7 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>checking that needs the permission Describe on the cluster</source>
-        <translation>cần quyền Describe trên cụm để kiểm tra</translation>
+        <translation>cần quyền Describe trên cluster để kiểm tra</translation>
     </message>
     <message>
         <source>their health is unknown without the permission Describe on all topics</source>
@@ -8292,12 +8292,12 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>it can slow down replicas that catch up</source>
-        <translation>nó có thể làm chậm các bản sao đang bắt kịp</translation>
+        <translation>nó có thể làm chậm các replica đang bắt kịp</translation>
     </message>
     <message numerus="yes">
         <source>%n replicas are not visible</source>
         <translation>
-            <numerusform>Không thấy được %n bản sao</numerusform>
+            <numerusform>Không thấy được %n replica</numerusform>
         </translation>
     </message>
     <message>
@@ -8414,7 +8414,7 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>%1 cannot be rolled back yet: none of its old replicas is in sync, so records could be lost. Start their brokers.</source>
-        <translation>Chưa thể hoàn tác %1: không bản sao cũ nào đang đồng bộ nên có thể mất bản ghi. Hãy khởi động các broker của chúng.</translation>
+        <translation>Chưa thể hoàn tác %1: không replica cũ nào đang đồng bộ nên có thể mất bản ghi. Hãy khởi động các broker của chúng.</translation>
     </message>
     <message>
         <source>%1 cannot be rolled back yet: it would fall below min.insync.replicas, and writes would fail. Bring broker %2 back in sync first.</source>
@@ -8430,20 +8430,20 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     </message>
     <message>
         <source>skew (a broker is down, or replicas are moving or hidden)</source>
-        <translation>độ lệch (có broker ngừng chạy, hoặc bản sao đang di chuyển hay bị ẩn)</translation>
+        <translation>độ lệch (có broker ngừng chạy, hoặc replica đang di chuyển hay bị ẩn)</translation>
     </message>
     <message>
         <source>Broker %1 may keep replicas that ACLs hide. A plan for every topic needs Describe on the cluster and all topics.</source>
-        <translation>Broker %1 có thể còn bản sao bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên cụm và mọi topic.</translation>
+        <translation>Broker %1 có thể còn replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên cluster và mọi topic.</translation>
     </message>
     <message>
         <source>The AZ that would lose a replica needs a broker that is not cordoned or excluded.</source>
-        <translation>AZ sắp mất bản sao cần một broker không bị cách ly hay loại trừ.</translation>
+        <translation>AZ sắp mất replica cần một broker không bị cách ly hay loại trừ.</translation>
     </message>
     <message numerus="yes">
         <source>Broker %1 keeps %n replicas that ACLs hide. A plan for every topic needs Describe on all topics.</source>
         <translation>
-            <numerusform>Broker %1 còn %n bản sao bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
+            <numerusform>Broker %1 còn %n replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
 </context>
@@ -22925,7 +22925,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>An excluded broker gets no new replicas, and an excluded topic does not move</source>
-        <translation>Broker bị loại trừ không nhận bản sao mới, và topic bị loại trừ không di chuyển</translation>
+        <translation>Broker bị loại trừ không nhận replica mới, và topic bị loại trừ không di chuyển</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 #include "metrics/documents.h"
 
 #include "base/enum_names.h"
+#include "base/json/members.h"
 #include "base/json/reader.h"
 #include "metrics/alarms.h"
 #include "metrics/broker_dimension.h"

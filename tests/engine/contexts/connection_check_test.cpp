@@ -230,7 +230,7 @@ private slots:
         broker.advertise({closed.endpoint});
         const std::string verdict = verdict_on(context_of(broker.address()));
         VERIFY_CONTAINS(verdict, "advertised failed");
-        VERIFY_CONTAINS(verdict, "SOCKS5");
+        VERIFY_CONTAINS(verdict, "SSH host");
     }
 
     void denied_permissions_are_listed() {

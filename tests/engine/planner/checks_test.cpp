@@ -26,7 +26,7 @@ private slots:
         const std::tuple<const char*, Ids, Ids, const char*> cases[]{
             {"abca", {1, 2, 3}, {4, 2, 3}, "accepted"},
             {"abca", {1, 2, 3}, {1, 2, 4}, "2 of its 3 replicas in AZ a"},
-            {"abca", {1, 2, 3}, {1, 4, 3}, "Use or add a broker"},
+            {"abca", {1, 2, 3}, {1, 4, 3}, "needs a broker"},
             {"abca", {1, 2, 3}, {1, 2}, "accepted"},
             {"abca", {1, 2, 3}, {1, 4}, "worsens"},
             {"abca", {1, 4}, {4, 1}, "accepted"},

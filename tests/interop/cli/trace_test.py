@@ -80,6 +80,7 @@ class Trace(unittest.TestCase):
         for guard, options in ('read-only', []), ('production', ['--read-write', '--production']):
             ripariumctl('context', 'create', guard, '--bootstrap-server', self.server.bootstrap, *options)
             self.assertIn('send by key', run_cli('topic', 'send-back', 'jobs.dlq', '--all', '--yes', '--context', guard, code=1).stdout)
+            ripariumctl('context', 'set', guard, '--read-write')
         self.assertIn('the topic is internal', self.server.ctl('topic', 'send-back', 'jobs.dlq', '--all', '--dry-run'))
         self.assertIn('--original-topic', run_cli('topic', 'send-back', 'jobs.dlq', '--all', '--data-dir', self.data_dir, code=1).stderr)
 

@@ -144,7 +144,7 @@ class WithCluster(ContextTest):
         self.ctl('config set broker 2 leader.replication.throttled.rate=12345678')
         self.ctl('config set topic throttled leader.replication.throttled.replicas=0:2')
         error = self.ctl('reassign throttled 0 1,2 --throttle 10MB/s --context remote', code=1).stderr
-        self.assertIn('broker 2 already has a replication throttle', error)
+        self.assertIn('replication throttle on broker 2', error)
         self.assertIn('12345678', self.ctl('config describe broker 2').stdout)
 
         for command in error.split('run on this cluster: ')[1].splitlines()[0].split(' && '):

@@ -132,7 +132,7 @@ class Monitoring(unittest.TestCase):
         self.assertEqual([produce(self.connection, batch, b'struck', b'spared') for _ in range(6)], [[0, 0], [0, 0], [19, 0]] * 2)
         self.assertEqual(len(self.ctl('consume', 'struck').splitlines()), 4)
         self.assertEqual([(entry['matched'], entry['triggered']) for entry in json_lines(self.data_dir, 'fault', 'rule', 'list')[0]], [(6, 2), (0, 0)])
-        self.assertIn('NOT_ENOUGH_REPLICAS, every 3', self.ctl('status'))
+        self.assertIn('NOT_ENOUGH_REPLICAS, one in 3', self.ctl('status'))
         self.ctl('fault', 'rule', 'delete', rule)
         self.assertEqual([produce(self.connection, batch, b'struck') for _ in range(3)], [[0]] * 3)
         self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--close', '--nth', 2)

@@ -458,7 +458,7 @@ private slots:
     void a_running_plan_can_be_paused_throttled_cancelled_and_reverted() {
         PlanningFixture f;
         f.reportPlan(api::PlanState::running);
-        VERIFY_STARTS_WITH(f.text("planProgress"), u"1 of 4 partitions done\nAbout 3"_s);
+        VERIFY_STARTS_WITH(f.text("planProgress"), u"1 of 4 moves done\nabout 3"_s);
         VERIFY_STARTS_WITH(f.find<QToolButton>("planStatus")->text(), u"Moving replicas · 25"_s);
         VERIFY_CONTAINS(ui::planningDisabledReason(f.cluster), u"has not ended"_s);
 
