@@ -143,12 +143,13 @@ class WithCluster(ContextTest):
         self.ctl('topic create throttled:1:1')
         self.ctl('config set broker 2 leader.replication.throttled.rate=12345678')
         self.ctl('config set topic throttled leader.replication.throttled.replicas=0:2')
-        error = self.ctl('reassign throttled 0 1,2 --throttle 10MB/s --context remote', code=1).stderr
-        self.assertIn('replication throttle on broker 2', error)
-        self.assertIn('12345678', self.ctl('config describe broker 2').stdout)
 
-        for command in error.split('run on this cluster: ')[1].splitlines()[0].split(' && '):
-            self.ctl(command.removeprefix('ripariumctl '))
+        for resource, value in ('broker 2', '12345678'), ('topic throttled', '0:2'):
+            error = self.ctl('reassign throttled 0 1,2 --throttle 10MB/s --context remote', code=1).stderr
+            self.assertIn(f'replication throttle on {resource}', error)
+            self.assertIn(value, self.ctl(f'config describe {resource}').stdout)
+            self.ctl(error.split('run on this cluster: ripariumctl ')[1])
+
         self.assertNotIn('0:2', self.ctl('config describe topic throttled').stdout)
         self.assertNotIn('12345678', self.ctl('config describe broker 2').stdout)
 

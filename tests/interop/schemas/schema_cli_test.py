@@ -55,6 +55,7 @@ class Confluent(Case):
             self.assertIn('version 1', self.ctl(check, record(id='string'), code=1))
             self.assertIn('line 2', self.ctl(check, '{\n!', code=1))
 
+        self.ctl('context set outside --read-write')
         self.assertRegex(self.ctl(f'schema config shop/s --compatibility none {url}'), 'NONE +subject')
         self.ctl(f'schema delete shop/s {url}')
         self.assertIn('shop/s (deleted)', self.ctl(f'schema list --deleted {url}'))
