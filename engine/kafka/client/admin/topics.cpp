@@ -3,6 +3,7 @@
 #include "kafka/client/admin/topics.h"
 
 #include "kafka/client/admin/offsets.h"
+#include "kafka/client/admin/reassignments.h"
 #include "kafka/client/admin_call.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/admin/topics.h"
@@ -152,15 +153,23 @@ Awaitable<base::Result<>> await_topics(ClusterClient& cluster, std::vector<std::
         return no_error();
     };
 
+    std::set<std::int32_t> unreachable;
     for (const Node& node : brokers->nodes) {
+        wire::MetadataResponse response;
+        const auto answered = co_await call_broker(cluster, node.id, request, response);
+        if (!answered) unreachable.insert(node.id);
+        if (!answered || error_of(response, false).code == kafka::ErrorCode::none) continue;
+
         // The result is ignored, because a broker that lags is no reason to fail.
         const auto known = co_await call_with_retries<wire::MetadataResponse>(state, request, error_of,
                                                                               propagation_timeout, node.id);
         if (!known && state->closed) co_return known.error();
     }
 
-    const auto metadata = co_await cluster.metadata(names);
+    auto metadata = co_await cluster.metadata(names);
     if (!metadata) co_return metadata.error();
+    for (Topic& topic : metadata->topics)
+        std::erase_if(topic.partitions, [&](const Partition& it) { return unreachable.contains(it.leader); });
 
     OffsetQuery query;
     query.partitions = partitions_in(*metadata);

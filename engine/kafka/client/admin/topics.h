@@ -5,7 +5,8 @@
 
 namespace client {
 
-/// Waits until every reachable broker has a new topic in its metadata, and every partition has a leader.
+/// Waits until every reachable broker has a new topic in its metadata, and serves the partitions that it
+/// leads.
 Awaitable<base::Result<>> await_topic(ClusterClient& cluster, std::string name);
 Awaitable<base::Result<>> await_topics(ClusterClient& cluster, std::vector<std::string> names);
 
