@@ -29,12 +29,12 @@ class Msk(ctl_case.ContextTest):
         iam.put_role_policy(RoleName='app', PolicyName='own', PolicyDocument=everything)
         cls.alice = aws.keys_of(keys['alice'])
 
-        folder = pathlib.Path(cls.enterClassContext(Folder()))
+        cls.folder = folder = pathlib.Path(cls.enterClassContext(Folder()))
         (folder / 'keys.json').write_text(json.dumps({'Version': 1, **keys['alice']}, default=str))
         (folder / 'credentials').write_text(''.join(
             f'[{user}]\naws_access_key_id = {key["AccessKeyId"]}\naws_secret_access_key = {key["SecretAccessKey"]}\n' for user, key in keys.items()))
         (folder / 'config').write_text(f'[profile process]\ncredential_process = cat "{folder}/keys.json"\n'
-                                       f'[profile role]\nrole_arn = {cls.role}\nsource_profile = bob\n')
+                                       f'[profile role]\nrole_arn = {cls.role}\nsource_profile = bob\n[profile sso]\nsso_session = company\n')
         cls.enterClassContext(mock.patch.dict(os.environ, AWS_CONFIG_FILE=f'{folder}/config', AWS_SHARED_CREDENTIALS_FILE=f'{folder}/credentials',
                                               AWS_ENDPOINT_URL=cls.account.endpoint))
 
@@ -53,6 +53,19 @@ class Msk(ctl_case.ContextTest):
             self.add(profile, f'--profile {profile} --region {aws.REGION}')
             with mock.patch.dict(os.environ, AWS_REGION='eu-west-1'):  # The context remembers its region.
                 self.assertEqual(self.topics(f'--context {profile}'), ['seen'], profile)
+
+    def test_an_sso_profile_works_while_the_aws_cli_has_a_session(self):
+        session, cli = self.folder / 'session', self.folder / 'aws'
+        cli.write_text(f'#!/bin/sh\ncat "{session}" 2> /dev/null || {{ echo Token has expired >&2; exit 255; }}\n')
+        cli.chmod(0o755)
+        self.enterContext(mock.patch.dict(os.environ, PATH=f'{self.folder}:{os.environ["PATH"]}'))
+
+        session.symlink_to('keys.json')
+        self.add('sso', f'--profile sso --region {aws.REGION}')
+        self.assertEqual(self.topics('--context sso'), ['seen'])
+
+        session.unlink()
+        self.assertIn("Run 'aws sso login --profile sso'", self.ctl('topic ls --context sso', code=1).stderr)
 
     def test_credentials_of_the_environment_are_read_at_each_use(self):
         with mock.patch.dict(os.environ, self.alice):
