@@ -237,7 +237,7 @@ private:
         }
 
         bool has_changed = balance_replicas();
-        if (has_changed && !is_follow_up_) spread_peers(model_, Copies::may_add);
+        if (has_changed) spread_peers(model_, Copies::may_add);
         restore_order();
         has_changed |= even_out_leaders(model_);
 
@@ -258,7 +258,6 @@ private:
     bool include_next_balance(const change::Balance& change) {
         const Placement after = placement_after(placement_, net_plan());
         PlanBuilder next(after);
-        next.is_follow_up_ = true;
         for (Broker& broker : next.model_.brokers)
             broker.is_drained = model_.brokers[model_.index_of(broker.source.id)].is_drained;
 
@@ -575,7 +574,6 @@ private:
     std::set<std::int32_t> removed_;
     std::set<std::int32_t> drained_; ///< Those that are not removed.
     bool drains_some_topics_ = false;
-    bool is_follow_up_ = false; ///< It adds a few moves to a balance whose peers are spread already.
     std::vector<Previous> previous_;
     std::map<PartitionKey, PlanRefusal> left_out_;
     Proposal proposal_;
