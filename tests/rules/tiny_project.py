@@ -18,7 +18,7 @@ class TinyProject(unittest.TestCase):
 
         for name in SCRIPTS:
             shutil.copy(ROOT / name, self.write(name, ''))
-        for name in 'build', 'test':
+        for name in 'build', 'test', 'root-test':
             self.write(f'packaging/packages/{name}.txt', '')
 
         self.fake('dpkg-query', 'echo present 1 installed')
