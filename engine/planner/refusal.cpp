@@ -95,10 +95,11 @@ Text worse_spread_text(const PlanRefusal& refusal, const Text& partition) {
         refusal.limit, "%1 would have %2 of its %n replica in AZ %3, which worsens its spread over AZs.",
         "%1 would have %2 of its %n replicas in AZ %3, which worsens its spread over AZs.", partition,
         refusal.value, refusal.name);
-    if (!refusal.broker)
+    if (!refusal.broker) {
         return Text::join(
             {cause,
              Text("The AZ that would lose a replica needs a broker that is not cordoned or excluded.")});
+    }
 
     return Text::join({cause, Text("Add a broker in the AZ of broker %1, or in a new AZ. To give up that AZ, "
                                    "drain its brokers before you remove them.",

@@ -11,7 +11,7 @@ namespace plan_simulation {
 
 using Ids = std::vector<std::int32_t>;
 
-inline constexpr std::int64_t percent = 1'000'000; ///< Of a volume, in bytes.
+inline constexpr std::int64_t percent = 1'000'000; ///< One percent of a volume, in bytes.
 inline constexpr std::int64_t foreign_rate = 777;
 inline constexpr std::size_t needed_in_sync = 2;
 

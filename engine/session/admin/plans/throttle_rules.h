@@ -91,7 +91,7 @@ private:
     std::optional<std::int64_t> actual_rate_;
 };
 
-/// Names a throttle of somebody else that `wanted` would replace, and the next step. Empty if there is none.
+/// Names a throttle of another tool that `wanted` would replace, and the next step. Empty if there is none.
 std::string throttle_conflict(const ThrottleConfigs& configs, const WantedThrottle& wanted,
                               const ThrottledResources& own);
 
