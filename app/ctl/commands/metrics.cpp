@@ -483,12 +483,11 @@ int alarm_list(const Invocation& call) {
     const std::string note = is_unwatched ? evaluate_unwatched_alarms(selection, *response) : "";
 
     Table table{"ALARM", "STATE", "WHEN", "VALUE", "OF"};
-    std::vector<std::string> objects;
-    std::string failures;
+    std::string lines, failures;
     for (std::size_t i = 0; i < response->alarms.size(); ++i) {
         const api::Alarm& alarm = response->settings.alarms[i];
         const api::AlarmStatus& it = response->alarms[i];
-        objects.push_back(metrics::print_alarm_state(name, alarm, it));
+        lines += metrics::print_alarm_state(name, alarm, it) + '\n';
 
         const std::string only = dimensions_text({{}, alarm.what.broker, alarm.what.topic, alarm.what.group});
         std::string if_missing;
@@ -507,9 +506,9 @@ int alarm_list(const Invocation& call) {
         if (!it.action_failure.empty()) failures += fmt::format("{}: {}.\n", alarm.name, it.action_failure);
     }
 
-    if (call.wants_json()) return print(fmt::format("[{}]\n", fmt::join(objects, ",")));
-    return print(objects.empty() ? "There are no alarms: 'ripariumctl alarm recommended' adds MSK's.\n"
-                                 : table.text() + failures + note);
+    return print(call.wants_json() ? lines
+                 : lines.empty()   ? "There are no alarms: 'ripariumctl alarm recommended' adds MSK's.\n"
+                                   : table.text() + failures + note);
 }
 
 /// An alarm may be created before its topic or group, so only a name that resembles another is refused.

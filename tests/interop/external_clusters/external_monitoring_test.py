@@ -72,7 +72,7 @@ class ExternalMonitoring(unittest.TestCase):
 
         owner, other = (self.start(self.addCleanup, 'metrics', *context, 'GlobalTopicCount', '--follow') for _ in range(2))
         add_alarm('first')
-        states = {it['AlarmName']: it['NewStateValue'] for it in self.json_lines('alarm', 'list', *context)[0]}
+        states = {it['AlarmName']: it['NewStateValue'] for it in self.json_lines('alarm', 'list', *context)}
         self.assertEqual([states[name] for name in ('first', 'offline-partitions', 'cpu-busy')], ['ALARM', 'OK', 'INSUFFICIENT_DATA'])
         owner.kill()
         add_alarm('second')
@@ -89,7 +89,7 @@ class ExternalMonitoring(unittest.TestCase):
         self.start(self.addCleanup, 'metrics', *targets[0], 'ActiveBrokerCount', '--follow')
 
         def states(target):
-            found = {it['AlarmName']: it['NewStateValue'] for it in self.json_lines('alarm', 'list', *target)[0]}
+            found = {it['AlarmName']: it['NewStateValue'] for it in self.json_lines('alarm', 'list', *target)}
             return [found[name] for name in ('cluster-unreachable', *conditions)]
 
         def await_states(*expected):

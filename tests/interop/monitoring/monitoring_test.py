@@ -280,7 +280,7 @@ class Restart(unittest.TestCase):
 
             with Server('--data-dir', folder):
                 self.assertEqual(total(folder, 'MessagesInPerSec'), 3)
-                self.assertEqual(len(json_lines(folder, 'alarm', 'list')[0]), 8)
+                self.assertEqual(len(json_lines(folder, 'alarm', 'list')), 8)
                 self.assertIn('topic=kept', ctl_output(folder, 'logs'))
             self.assertEqual(total(folder, 'MessagesInPerSec'), 3)  # This also works while the cluster is stopped.
 
