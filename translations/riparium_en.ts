@@ -1425,7 +1425,7 @@
     </message>
 </context>
 <context>
-    <name>ui::ProblemsDock</name>
+    <name>ui::ProblemsPane</name>
     <message numerus="yes">
         <source>%1 of %2 broker(s) done</source>
         <translation>

@@ -23986,7 +23986,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::ProblemsDock</name>
+    <name>ui::ProblemsPane</name>
     <message>
         <source>Undo all</source>
         <translation>Hoàn tác tất cả</translation>

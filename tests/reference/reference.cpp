@@ -8,7 +8,7 @@
 #include "support/reference_window.h"
 #include "support/scenes.h"
 #include "ui/core/style/language.h"
-#include "ui/shell/bottom_panel.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QAbstractButton>
 #include <QDialog>
@@ -59,7 +59,7 @@ public:
 
     /// Returns the number of texts that cannot be read and of controls that are not accessible.
     int takeAll() {
-        window_.panel().reset();
+        window_.inspector().dismiss();
         for (const ui::Location& page : pagesOf(reference_)) {
             if (!isWanted(page.page)) continue;
             window_.navigator().go(page);
@@ -67,13 +67,13 @@ public:
         }
 
         reference_.cluster().go(u"home"_s);
-        for (const ui::PaneInfo* tab : window_.registry().panes(ui::PaneArea::panel)) {
+        for (const ui::PaneInfo* tab : window_.registry().panes(ui::PaneArea::inspector)) {
             if (!isWanted(u"panel-"_s + tab->id)) continue;
-            ui::showPanelTab(&window_, tab->id);
+            ui::showInInspector(&window_, tab->id);
             save(u"panel-"_s + tab->id);
         }
 
-        window_.panel().reset();
+        window_.inspector().dismiss();
         for (const ui::ActionInfo& action : window_.registry().actions()) {
             const QString name = u"action-"_s + action.id;
             if (!isWanted(name) || !action.title.endsWith(u'…') || !action.appliesTo(&reference_.cluster()) ||

@@ -310,7 +310,7 @@ void deleteSeveralTopics(Fixture& f) {
 void timelineDetailsScene(Fixture& f) {
     clusterWithIsolatedAz(f);
     settle(f);
-    ui::showPanelTab(&f.window(), u"timeline"_s, {u"0"_s});
+    f.window().currentCluster()->go(u"timeline"_s, {u"0"_s});
 }
 
 void transactions(Fixture& f) {
@@ -547,7 +547,7 @@ std::vector<Scene> pageScenes() {
         {"timeline",
          [](Fixture& f) {
              clusterWithIsolatedAz(f);
-             ui::showPanelTab(&f.window(), u"timeline"_s);
+             f.window().currentCluster()->go(u"timeline"_s);
          }},
         {"timeline-details", timelineDetailsScene},
         {"home-replay",

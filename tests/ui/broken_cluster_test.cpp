@@ -4,9 +4,9 @@
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/features/canvas/az_canvas.h"
-#include "ui/features/problems/problems_dock.h"
-#include "ui/shell/bottom_panel.h"
+#include "ui/features/problems/problems_pane.h"
 #include "ui/shell/menus.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QDateTime>
 #include <QDialog>
@@ -33,7 +33,7 @@ struct FaultInjectionFixture : support::WindowFixture {
         ui::Health::of(cluster.bridge()).refresh();
         QCoreApplication::processEvents();
     }
-    void showProblems() { window().panel().reveal(u"problems"_s, {}); }
+    void showProblems() { window().inspector().reveal(u"problems"_s); }
     void submit(api::Command command) {
         cluster.bridge().submit(std::move(command));
         settle();
@@ -63,7 +63,7 @@ private slots:
     void a_healthy_cluster_shows_no_problems_in_one_line() {
         FaultInjectionFixture f;
         auto* line = f.named<QToolButton>(u"health"_s);
-        const ui::BottomPanel& panel = f.window().panel();
+        const ui::WindowInspector& panel = f.window().inspector();
         QCOMPARE(line->text(), u"No problems"_s);
         QVERIFY(line->isVisible());
         QVERIFY(!panel.isExpanded());
@@ -78,7 +78,7 @@ private slots:
         FaultInjectionFixture f;
         f.submit(api::CutAz{"b"});
         QCOMPARE_GT(ui::currentProblemCount(f.cluster), 0);
-        QVERIFY(!f.window().panel().isExpanded());
+        QVERIFY(!f.window().inspector().isVisible());
     }
     void a_notice_is_not_counted() {
         FaultInjectionFixture f;
@@ -94,7 +94,7 @@ private slots:
         FaultInjectionFixture f;
         f.showProblems();
         f.submit(api::FreezeNode{{api::NodeKind::broker, 2}});
-        auto* dock = f.window().findChild<ui::ProblemsDock*>();
+        auto* dock = f.window().findChild<ui::ProblemsPane*>();
         const auto* first = dock->findChild<ui::ProblemCard*>();
         QTRY_VERIFY(first->isVisible());
 
@@ -256,7 +256,7 @@ private slots:
         FaultInjectionFixture f;
         f.submit(api::CutAz{"b"});
         f.cluster.go(u"topics"_s);
-        ui::showPanelTab(&f.window(), u"timeline"_s);
+        ui::showInInspector(&f.window(), u"timeline"_s);
         f.settle();
 
         f.named<QPushButton>(u"timelineDetails"_s)->click();

@@ -12,7 +12,7 @@
 #include "ui/core/style/state_labels.h"
 #include "ui/core/widgets/filter_chip.h"
 #include "ui/features/dashboards/stat_strip.h"
-#include "ui/shell/bottom_panel.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QDateTime>
 #include <QDialog>
@@ -206,7 +206,7 @@ private slots:
             return all.join(u'\n');
         };
 
-        f.window().panel().reveal(u"problems"_s);
+        f.window().inspector().reveal(u"problems"_s);
         QTRY_VERIFY2(visibleText().contains(u"89 records were lost after acknowledgement"_s),
                      qPrintable(visibleText()));
         VERIFY_CONTAINS(visibleText(), u"In orders-3: 86, orders-1: 3"_s);

@@ -138,7 +138,7 @@ private slots:
         f.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
 
-        ui::showPanelTab(&f.window(), u"timeline"_s);
+        ui::showInInspector(&f.window(), u"timeline"_s);
         QTest::keyClick(&f.window(), Qt::Key_F1);
         auto* guide = f.window().findChild<ui::GuideWindow*>();
         QVERIFY(guide);

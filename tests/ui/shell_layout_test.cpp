@@ -4,11 +4,11 @@
 #include "support/test_program.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/records/records_tab.h"
-#include "ui/shell/bottom_panel.h"
 #include "ui/shell/navigation_row_delegate.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_list.h"
 #include "ui/shell/sidebar/sidebar.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QDialog>
 #include <QDir>
@@ -174,7 +174,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         QVERIFY(f.hasFocusIn(*f.window().pageArea()));
         f.press(Qt::Key_F6);
-        QVERIFY(f.hasFocusIn(f.window().panel()));
+        QVERIFY(f.hasFocusIn(f.window().inspector()));
         f.press(Qt::Key_F6);
         QVERIFY(f.list().hasFocus());
         f.press(Qt::Key_Down);
@@ -199,31 +199,31 @@ private slots:
     void the_panel_collapses_to_its_tabs_and_remembers_its_state() {
         ShellLayout f;
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
-        const int collapsed = f.window().panel().height();
+        const int collapsed = f.window().inspector().height();
         QCOMPARE_LT(collapsed, 3 * f.window().fontMetrics().height());
 
         auto* tabs = f.find<QTabBar>("panelTabs");
         QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(1).center());
-        QTRY_COMPARE_GT(f.window().panel().height(), 4 * collapsed);
+        QTRY_COMPARE_GT(f.window().inspector().height(), 4 * collapsed);
 
         f.renewWindow();
-        QVERIFY(f.window().panel().isExpanded());
-        QCOMPARE(f.window().panel().currentPane(), u"timeline"_s);
+        QVERIFY(f.window().inspector().isVisible());
+        QCOMPARE(f.window().inspector().currentPane(), u"timeline"_s);
 
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
-        f.window().panel().reveal(u"timeline"_s);
-        QVERIFY(f.hasFocusIn(f.window().panel()));
+        f.window().inspector().reveal(u"timeline"_s);
+        QVERIFY(f.hasFocusIn(f.window().inspector()));
 
         f.press(Qt::Key_J, Qt::ControlModifier);
-        QTRY_COMPARE(f.window().panel().height(), collapsed);
+        QTRY_COMPARE(f.window().inspector().height(), collapsed);
         QVERIFY(f.hasFocusIn(*f.window().pageArea()));
     }
     void a_problem_is_counted_but_does_not_replace_the_tab_in_use() {
         ShellLayout f;
-        f.window().panel().reveal(u"timeline"_s);
+        f.window().inspector().reveal(u"timeline"_s);
         f.cluster.bridge().submit(api::CutAz{"b"});
         QTRY_VERIFY(f.find<QTabBar>("panelTabs")->tabText(0).back().isDigit());
-        QCOMPARE(f.window().panel().currentPane(), u"timeline"_s);
+        QCOMPARE(f.window().inspector().currentPane(), u"timeline"_s);
         QVERIFY(!f.find<QLabel>("latestEvent")->text().isEmpty());
     }
     void produce_shows_five_lines_of_the_value_at_1100_by_700() {
@@ -256,11 +256,11 @@ private slots:
         for (const bool selected : {false, true}) {
             for (const QString& tab : {u"problems"_s, u"timeline"_s}) {
                 if (selected) table->setCurrentIndex(table->model()->index(0, 0));
-                f.window().panel().reveal(tab);
+                f.window().inspector().reveal(tab);
                 support::settle(f);
 
                 QCOMPARE(f.window().size(), QSize(1100, 700));
-                QCOMPARE_GE(f.window().panel().height(), 160);
+                QCOMPARE_GE(f.window().inspector().height(), 160);
                 QTRY_VERIFY2(visibleRows() >= 10, qPrintable(u"%1: %2 rows"_s.arg(tab).arg(visibleRows())));
             }
         }

@@ -4,8 +4,8 @@
 #include "support/test_program.h"
 #include "ui/core/style/colors.h"
 #include "ui/features/configuration/config_editor.h"
-#include "ui/shell/bottom_panel.h"
 #include "ui/shell/closing.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QDialog>
 #include <QLabel>

@@ -6,7 +6,7 @@
 #include "ui/core/style/state_labels.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/features/timeline/timeline_panel.h"
-#include "ui/shell/bottom_panel.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QAbstractButton>
 #include <QDateTime>
@@ -72,7 +72,7 @@ private slots:
         cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 2}});
         cluster.bridge().drainNow();
 
-        ui::showPanelTab(&f.window(), u"timeline"_s);
+        ui::showInInspector(&f.window(), u"timeline"_s);
         QCoreApplication::processEvents();
 
         int seen = 0;
@@ -118,19 +118,19 @@ private slots:
         QTest::keyClick(f.window().focusWidget(), Qt::Key_F, Qt::ControlModifier);
         QCOMPARE(f.window().focusWidget()->objectName(), u"timelineFilter"_s);
 
-        const int usual = f.window().panel().height();
+        const int usual = f.window().inspector().height();
         f.find<QAbstractButton>("timelineDetails")->click();
-        QTRY_COMPARE_GT(f.window().panel().height(), 2 * usual);
+        QTRY_COMPARE_GT(f.window().inspector().height(), 2 * usual);
         QVERIFY(f.find<QWidget>("timelineAxis")->isVisible());
 
         cluster.go(u"topics"_s);
-        QTRY_COMPARE(f.window().panel().height(), usual);
+        QTRY_COMPARE(f.window().inspector().height(), usual);
         QVERIFY(f.window().pageArea()->isVisible());
     }
     void the_details_do_not_hide_a_message_of_the_window() {
         support::WindowFixture f;
         f.openRunning();
-        ui::showPanelTab(&f.window(), u"timeline"_s);
+        ui::showInInspector(&f.window(), u"timeline"_s);
         f.find<QAbstractButton>("timelineDetails")->click();
         QVERIFY(f.window().pageArea()->isHidden());
         f.window().showMessage(u"The cluster did not start."_s);

@@ -11,7 +11,6 @@
 #include "ui/features/workspace/workspace_store.h"
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/background.h"
-#include "ui/shell/bottom_panel.h"
 #include "ui/shell/closing.h"
 #include "ui/shell/external/connection_bar.h"
 #include "ui/shell/labs/lab_dock.h"
@@ -27,10 +26,10 @@
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_tabs.h"
 #include "ui/shell/sidebar/sidebar.h"
-#include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"
 #include "ui/shell/window_actions.h"
 #include "ui/shell/window_group.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -41,8 +40,6 @@
 #include <QMimeData>
 #include <QScreen>
 #include <QSettings>
-#include <QSplitter>
-#include <QStatusBar>
 #include <QUrl>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -104,7 +101,7 @@ void MainWindow::setUp() {
     setWindowTitle(u"Riparium"_s);
     setWindowIcon(style::applicationIcon());
     setAcceptDrops(true);
-    setMinimumSize(900, 560);
+    setMinimumSize(900, 500);
     addWindowActions(registry_, *this);
     build();
     connectParts();
@@ -117,49 +114,44 @@ void MainWindow::setUp() {
 }
 
 MainWindow::~MainWindow() {
-    // Pages and panel tabs use their cluster until they are destroyed, so delete them before the clusters.
+    // Pages use their cluster until they are destroyed, so delete them before the clusters.
     disconnect(&navigator_, nullptr, this, nullptr);
+    inspector_->setCluster(nullptr);
     for (const auto& cluster : openClusters_->clusters()) {
         pages_->removeCluster(cluster->key());
-        panel_->removeCluster(cluster->key());
     }
 }
 
 void MainWindow::build() {
     auto* whole = new QWidget(this);
     sidebar_ = new Sidebar(registry_, *openClusters_, navigator_, whole);
-    topBar_ = new TopBar(navigator_, whole);
-    auto* splitter = new QSplitter(Qt::Vertical, whole);
-    splitter->setHandleWidth(4);
+    topBar_ = new TopBar(sidebar_->tabs(), whole);
+    QWidget* centre = pageArea_ = new QWidget(whole);
     auto* grid = new QGridLayout(whole);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(0);
     grid->addWidget(sidebar_, 0, 0, 2, 1);
     grid->addWidget(topBar_, 0, 1);
-    grid->addWidget(splitter, 1, 1);
+    grid->addWidget(centre, 1, 1);
     grid->setRowStretch(1, 1);
     setCentralWidget(whole);
 
-    QWidget* centre = pageArea_ = new QWidget(splitter);
-    splitter->addWidget(centre);
     auto* column = new QVBoxLayout(centre);
-    column->setContentsMargins(12, 8, 12, 4);
+    column->setContentsMargins(16, 8, 16, 12);
     column->setSpacing(8);
     auto* notice = new Banner(centre);
     notice->setObjectName(u"notice"_s);
     notices_ = new Notices(*notice);
     auto* stopping = new Banner(centre);
     pages_ = new PageStack(registry_, centre);
+    inspector_ = new WindowInspector(registry_, centre);
     column->addWidget(new ConnectionBar(*openClusters_, navigator_, registry_, *whole, centre));
     column->addWidget(stopping);
     column->addWidget(notice);
     column->addWidget(approvals_ = new ApprovalBanner(openClusters_->approvals(), centre));
-    column->addWidget(&sidebar_->tabs());
-    column->addWidget(pages_, 1);
+    column->addWidget(withInspector(pages_, inspector_), 1);
 
-    panel_ = new BottomPanel(registry_, *splitter);
     menus_ = new Menus(*this, registry_, openClusters_->recent());
-    status_ = new StatusLine(*statusBar());
     closing_ = new Closing(*this, *stopping);
 }
 
@@ -169,14 +161,13 @@ void MainWindow::connectParts() {
 
     connect(openClusters_, &OpenClusters::removing, this, [this](ClusterContext* cluster) {
         pages_->removeCluster(cluster->key());
-        panel_->removeCluster(cluster->key());
         notices_->clearMessage(cluster->key());
 
         // The window may have switched to another cluster while this one was stopping.
         if (cluster != currentCluster()) return;
-        topBar_->setBreadcrumb(nullptr, {}, {});
+        topBar_->setCluster(nullptr);
+        inspector_->setCluster(nullptr);
         menus_->setCluster(nullptr);
-        status_->setCluster(nullptr);
     });
 
     connect(openClusters_, &OpenClusters::removed, this, [this] {
@@ -193,27 +184,18 @@ void MainWindow::connectParts() {
     connect(openClusters_, &OpenClusters::operationSucceeded, this, [this] { notices_->clearMessage({}); });
 
     connect(topBar_, &TopBar::paletteClicked, this, &MainWindow::showPalette);
-    connect(topBar_, &TopBar::startClicked, this,
-            [this] { runAction(u"cluster.start"_s, currentCluster()); });
-    connect(topBar_, &TopBar::stopClicked, this, [this] { runAction(u"cluster.stop"_s, currentCluster()); });
-    connect(topBar_, &TopBar::connectClicked, this,
-            [this] { runAction(u"cluster.connect"_s, currentCluster()); });
-    connect(topBar_, &TopBar::whatIfClicked, this,
-            [this] { runAction(u"cluster.what_if"_s, currentCluster()); });
-
     connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, menus_, &Menus::fillSwitcherMenu);
-    connect(panel_, &BottomPanel::focusReleased, this, &MainWindow::focusPage);
+    connect(inspector_, &Inspector::closed, this, &MainWindow::focusPage);
     connect(closing_, &Closing::aboutToQuit, this, [this] {
         platform::begin_shutdown();
         group_.session().saveAndStopRecording();
     });
 
     connect(menus_, &Menus::openRecent, this, [this](const QString& path) { openDocument(path, false); });
-    connect(menus_, &Menus::resetLayout, panel_, &BottomPanel::reset);
     connect(approvals_, &ApprovalBanner::reviewed, this, [this] {
         for (MainWindow* other : group_.openWindows()) other->approvals().refresh();
     });
-    connect(status_, &StatusLine::problemsRequested, panel_, [this] { panel_->reveal(u"problems"_s); });
+    connect(sidebar_, &Sidebar::problemsClicked, this, &MainWindow::toggleProblems);
 }
 
 ClusterContext* MainWindow::openDocument(const QString& path, bool start) {
@@ -334,22 +316,13 @@ void MainWindow::onLocationChanged(const Location& to) {
     ClusterContext* cluster = openClusters_->find(to.cluster);
     const Page* previous = pages_->currentPage();
     Page* page = pages_->show(to, cluster);
-    const PaneInfo* pane = registry_.pane(to.page);
-    if (!page || !pane) return;
+    if (!page) return;
 
-    QStringList crumbs{pane->area == PaneArea::child_page ? registry_.pane(pane->parent)->title
-                                                          : pane->title};
-    crumbs << page->crumbs(to.path);
-    const bool ofCluster = cluster && !pane->perApplication && pane->section != PaneSection::account;
-    topBar_->setBreadcrumb(ofCluster ? cluster : nullptr, ofCluster ? cluster->name() : pane->title,
-                           ofCluster ? crumbs : QStringList());
-
+    topBar_->setCluster(cluster);
     sidebar_->showLocation(to);
-    page->setTitleVisible(sidebar_->tabs().isHidden());
 
-    panel_->setCluster(cluster);
+    inspector_->setCluster(cluster);
     menus_->setCluster(cluster);
-    status_->setCluster(cluster);
     notices_->setCurrentCluster(to.cluster);
     approvals_->setCluster(cluster);
 
@@ -362,12 +335,31 @@ void MainWindow::focusPage() {
     if (Page* page = pages_->currentPage()) page->takeFocus();
 }
 
+void MainWindow::toggleProblems() {
+    if (inspector_->isVisible()) return inspector_->dismiss();
+
+    if (!currentCluster()) sidebar_->chooseSection(PaneSection::cluster, false);
+    inspector_->reveal(u"problems"_s);
+}
+
 void MainWindow::focusNextArea() {
-    if (sidebar_->isAncestorOf(focusWidget()) && !pageArea_->isHidden()) return focusPage();
-    QWidget* card = SideDock::shownIn(*this);
-    if (card && pageArea_->isAncestorOf(focusWidget())) return card->setFocus(Qt::TabFocusReason);
-    const bool toPanel = panel_->isVisible() && !panel_->isAncestorOf(focusWidget());
-    (toPanel ? static_cast<QWidget*>(panel_) : sidebar_)->setFocus(Qt::TabFocusReason);
+    QWidgetList areas{sidebar_, &sidebar_->tabs(), pages_};
+    for (Inspector* open : pageArea_->findChildren<Inspector*>())
+        if (open->isVisible()) areas << open;
+    if (QWidget* card = SideDock::shownIn(*this)) areas << card;
+
+    // An inspector is inside its page, so the last area that contains the focus is the current one.
+    QWidget* next = sidebar_;
+    for (qsizetype index = 0; index < areas.size(); ++index)
+        if (areas[index]->isAncestorOf(focusWidget())) next = areas[(index + 1) % areas.size()];
+
+    if (next == pages_) return focusPage();
+    next->setFocus(Qt::TabFocusReason);
+}
+
+void MainWindow::fitSidebar() {
+    const int cardWidth = SideDock::shownIn(*this) ? SideDock::least_width : 0;
+    sidebar_->setCompact(width() - cardWidth < 64 * fontMetrics().height());
 }
 
 void MainWindow::runAction(const QString& id, ClusterContext* cluster) {
@@ -391,7 +383,6 @@ void MainWindow::showMessage(const QString& message) {
 }
 
 void MainWindow::find() {
-    if (panel_->find()) return;
     if (Page* page = pages_->currentPage()) page->find();
 }
 
@@ -413,6 +404,7 @@ void MainWindow::moveEvent(QMoveEvent* event) {
 
 void MainWindow::resizeEvent(QResizeEvent* event) {
     QMainWindow::resizeEvent(event);
+    fitSidebar();
     geometryTimer_.start();
 }
 
@@ -423,6 +415,11 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
     auto* button = qobject_cast<QAbstractButton*>(focusWidget());
     if (!enter || !button || qobject_cast<QCheckBox*>(button)) return QMainWindow::keyPressEvent(event);
     if (!event->isAutoRepeat()) button->click();
+}
+
+void MainWindow::mousePressEvent(QMouseEvent* event) {
+    if (event->button() == Qt::BackButton) navigator_.back();
+    if (event->button() == Qt::ForwardButton) navigator_.forward();
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {

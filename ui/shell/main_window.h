@@ -1,5 +1,5 @@
 #pragma once
-// The main window. It creates and connects the sidebar, top bar, pages, bottom panel, menus and status line,
+// The main window. It creates and connects the sidebar, top bar, pages, inspector and menus,
 // each of which is a separate class. UI thread.
 
 #include "ui/core/bridge/session_factory.h"
@@ -12,13 +12,12 @@ namespace ui {
 
 class ApprovalBanner;
 class Background;
-class BottomPanel;
+class WindowInspector;
 class Closing;
 class Menus;
 class Notices;
 class PageStack;
 class Sidebar;
-class StatusLine;
 class TopBar;
 class WindowGroup;
 
@@ -51,8 +50,10 @@ public:
     /// Shows a message in the banner above the page.
     Q_INVOKABLE void showMessage(const QString& message);
     void find();
-    /// Moves the focus from the sidebar to the page, from there to the bottom panel, and back to the sidebar.
+    /// Moves the focus from the sidebar to the page, from there to the inspector, and back to the sidebar.
     void focusNextArea();
+    /// Reduces the sidebar to icons if the page needs its room.
+    void fitSidebar();
 
     int windowId() const { return openClusters_->windowId(); }
     WindowGroup& windows() { return group_; }
@@ -60,7 +61,7 @@ public:
     Navigator& navigator() { return navigator_; }
     PaneRegistry& registry() { return registry_; }
     Sidebar& sidebar() { return *sidebar_; }
-    BottomPanel& panel() { return *panel_; }
+    WindowInspector& inspector() { return *inspector_; }
     /// The widget whose vertical layout holds the banners and the current page.
     QWidget* pageArea() { return pageArea_; }
     ApprovalBanner& approvals() { return *approvals_; }
@@ -79,6 +80,7 @@ protected:
     void moveEvent(QMoveEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
 
@@ -107,6 +109,7 @@ private:
     void forceClose();
     void restoreWindowState();
     void focusPage();
+    void toggleProblems();
 
     Navigator& navigator_; ///< Owned by OpenClusters, so that both move to a rebuilt window.
     PaneRegistry registry_;
@@ -117,9 +120,8 @@ private:
     Sidebar* sidebar_ = nullptr;
     QWidget* pageArea_ = nullptr;
     PageStack* pages_ = nullptr;
-    BottomPanel* panel_ = nullptr;
+    WindowInspector* inspector_ = nullptr;
     Menus* menus_ = nullptr;
-    StatusLine* status_ = nullptr;
     Notices* notices_ = nullptr;
     ApprovalBanner* approvals_ = nullptr;
     Closing* closing_ = nullptr;

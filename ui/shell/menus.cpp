@@ -31,16 +31,21 @@ void divideLongMenu(QMenu& menu) {
 
 Menus::Menus(QMainWindow& window, const PaneRegistry& registry, RecentClusters& recent)
     : QObject(&window), window_(window), registry_(registry), recent_(recent) {
-    menu(u"file"_s, tr("&File"));
-    menu(u"edit"_s, tr("&Edit"));
-    menu(u"view"_s, tr("&View"));
-    addViews();
+    QMenuBar* bar = window_.menuBar();
+    fill(bar->addMenu(tr("&File")), u"file"_s);
+    fill(bar->addMenu(tr("&Edit")), u"edit"_s);
+    fill(bar->addMenu(tr("&View")), u"view"_s);
 
-    menu(u"cluster"_s, tr("&Cluster"));
-    menu(u"data"_s, tr("&Data"));
-    menu(u"faults"_s, tr("F&aults"));
-    menu(u"migration"_s, tr("&Migration"));
-    menu(u"help"_s, tr("&Help"));
+    QMenu* cluster = bar->addMenu(tr("&Cluster"));
+    fill(cluster->addMenu(tr("C&hange")), u"change"_s);
+    fill(cluster->addMenu(tr("F&aults")), u"faults"_s);
+    fill(cluster->addMenu(tr("&Data")), u"data"_s);
+    fill(cluster->addMenu(tr("&Migration")), u"migration"_s);
+    cluster->addSeparator();
+    fill(cluster, u"cluster"_s);
+
+    fill(bar->addMenu(tr("&Help")), u"help"_s);
+    addPageShortcuts();
 
     // Actions without a menu still have their shortcut.
     for (const ActionInfo& info : registry_.actions()) {
@@ -56,8 +61,7 @@ Menus::Menus(QMainWindow& window, const PaneRegistry& registry, RecentClusters& 
     refresh();
 }
 
-QMenu* Menus::menu(const QString& id, const QString& title) {
-    QMenu* made = window_.menuBar()->addMenu(title);
+void Menus::fill(QMenu* made, const QString& id) {
     made->setToolTipsVisible(true);
     made->setObjectName(u"menu."_s + id);
 
@@ -92,7 +96,6 @@ QMenu* Menus::menu(const QString& id, const QString& title) {
 
     connect(made, &QMenu::aboutToShow, this, &Menus::refresh);
     connect(made, &QMenu::aboutToShow, this, [this, made, id] { fillDynamicActions(made, id); });
-    return made;
 }
 
 void Menus::fillDynamicActions(QMenu* menu, const QString& id) {
@@ -152,26 +155,19 @@ void Menus::fillRecent(QMenu* menu) {
     if (menu->isEmpty()) menu->addAction(tr("No recent clusters"))->setEnabled(false);
 }
 
-void Menus::addViews() {
-    auto* view = window_.menuBar()->findChild<QMenu*>(u"menu.view"_s);
-    auto* pages = new QMenu(tr("&Page"), view);
-    view->insertMenu(action(u"go.back"_s), pages);
-
-    for (const PaneArea area : {PaneArea::page, PaneArea::panel}) {
+void Menus::addPageShortcuts() {
+    for (const PaneArea area : {PaneArea::page, PaneArea::inspector}) {
         for (const PaneInfo* pane : registry_.panes(area)) {
             if (pane->shortcut.isEmpty()) continue;
-            QAction* go = pages->addAction(pane->title);
+            QAction* go = window_.addAction(pane->title);
             go->setShortcut(pane->shortcut);
             connect(go, &QAction::triggered, this, [this, pane] {
                 if (!cluster_ || !pane->appliesTo(*cluster_)) return;
-                pane->area == PaneArea::panel ? showPanelTab(&window_, pane->id) : cluster_->go(pane->id);
+                pane->area == PaneArea::inspector ? showInInspector(&window_, pane->id)
+                                                  : cluster_->go(pane->id);
             });
         }
     }
-
-    view->addSeparator();
-    QAction* reset = view->addAction(tr("Reset &layout"));
-    connect(reset, &QAction::triggered, this, &Menus::resetLayout);
 }
 
 void Menus::setCluster(ClusterContext* cluster) {

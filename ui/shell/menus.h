@@ -28,14 +28,13 @@ public:
 
 signals:
     void openRecent(const QString& document);
-    void resetLayout();
 
 private:
-    QMenu* menu(const QString& id, const QString& title);
+    void fill(QMenu* made, const QString& id);
     void fillRecent(QMenu* menu);
     /// Rebuilds the ActionSource actions at the end of a menu. Called each time it opens.
     void fillDynamicActions(QMenu* menu, const QString& id);
-    void addViews();
+    void addPageShortcuts();
 
     QMainWindow& window_;
     const PaneRegistry& registry_;

@@ -24,11 +24,6 @@ struct WatchPanes {
     Q_DECLARE_TR_FUNCTIONS(ui::WatchPanes)
 };
 
-QString activeAlarmBadge(const ClusterContext& cluster) {
-    const std::size_t count = cluster.bridge().cluster().watch.alarms.size();
-    return count > 0 ? u"⚠ %1"_s.arg(count) : QString();
-}
-
 } // namespace
 
 void addMonitoringPanes(PaneRegistry& registry) {
@@ -36,48 +31,45 @@ void addMonitoringPanes(PaneRegistry& registry) {
         .id = u"dashboards"_s,
         .title = WatchPanes::tr("Dashboards"),
         .help = "monitoring.md#view-metrics",
-        .order = 70,
+        .order = 40,
         .icon = u"chart"_s,
-        .shortcut = QKeySequence(u"Ctrl+7"_s),
         .create = makePage<DashboardsPage>,
-        .section = PaneSection::monitor,
+        .section = PaneSection::monitoring,
         .keywords = u"metrics, charts, throughput, CloudWatch, Prometheus, Grafana, open monitoring"_s});
 
     registry.add(PaneInfo{.id = u"alarms"_s,
                           .title = WatchPanes::tr("Alarms"),
                           .help = "monitoring.md#set-an-alarm",
-                          .order = 72,
-                          .parent = u"dashboards"_s,
+                          .order = 41,
                           .icon = u"warning"_s,
                           .create = makePage<AlarmsPage>,
-                          .count = activeAlarmBadge,
+                          .section = PaneSection::monitoring,
                           .keywords = u"alerts, CloudWatch, threshold"_s});
 
     registry.add(PaneInfo{.id = u"clients"_s,
                           .title = WatchPanes::tr("Clients"),
                           .help = "monitoring.md#see-who-is-connected",
-                          .order = 74,
+                          .order = 21,
                           .icon = u"client"_s,
                           .create = makePage<ClientsPage>,
-                          .section = PaneSection::data,
+                          .section = PaneSection::applications,
                           .keywords = u"connections, client.id, producers, consumers"_s,
                           .needs = &api::Capabilities::local_cluster});
 
     registry.add(PaneInfo{.id = u"wire"_s,
-                          .title = WatchPanes::tr("Wire inspector"),
+                          .title = WatchPanes::tr("Requests"),
                           .help = "monitoring.md#capture-requests",
-                          .order = 76,
-                          .parent = u"clients"_s,
+                          .order = 44,
                           .icon = u"search"_s,
-                          .shortcut = QKeySequence(u"Ctrl+8"_s),
                           .create = makePage<WirePage>,
+                          .section = PaneSection::monitoring,
                           .keywords = u"start capture, requests, protocol, pcap, Wireshark, trace"_s,
                           .needs = &api::Capabilities::local_cluster});
 
     registry.add(PaneInfo{.id = u"xray"_s,
                           .title = WatchPanes::tr("Log segments"),
                           .help = "monitoring.md#inspect-log-segments",
-                          .order = 78,
+                          .area = PaneArea::child_page,
                           .parent = u"partitions"_s,
                           .icon = u"partition"_s,
                           .create = makePage<LogSegmentsPage>,
@@ -87,12 +79,12 @@ void addMonitoringPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"logs"_s,
                           .title = WatchPanes::tr("Logs"),
                           .help = "monitoring.md#read-broker-logs",
-                          .order = 80,
+                          .order = 43,
                           .icon = u"log"_s,
                           .create = [](ClusterContext* cluster, QWidget* parent) -> Page* {
                               return new LogsPage(cluster, parent);
                           },
-                          .section = PaneSection::monitor,
+                          .section = PaneSection::monitoring,
                           .keywords = u"broker logs, server.log, program log"_s});
 
     registry.add(ActionInfo{

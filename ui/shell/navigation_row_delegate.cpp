@@ -8,8 +8,6 @@
 
 namespace ui {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 void paintRowIcon(QPainter* painter, const QString& name, const QColor& color, int size, int left,
@@ -17,17 +15,6 @@ void paintRowIcon(QPainter* painter, const QString& name, const QColor& color, i
     if (name.isEmpty()) return;
     painter->drawPixmap(left, row.top() + (row.height() - size) / 2,
                         style::iconPixmap(name, color, size, painter->device()->devicePixelRatioF()));
-}
-
-void paintSectionHeader(QPainter* painter, const QRect& box, const QString& title, bool expanded) {
-    const QColor& color = style::colors().textMuted;
-    QFont font = style::font(style::Text::caption);
-    font.setWeight(QFont::DemiBold);
-    painter->setFont(font);
-    painter->setPen(color);
-    painter->drawText(box, Qt::AlignLeft | Qt::AlignVCenter, title.toUpper());
-    paintRowIcon(painter, expanded ? u"chevron-down"_s : u"chevron-right"_s, color, 10,
-                 box.left() + painter->fontMetrics().horizontalAdvance(title.toUpper()) + 5, box);
 }
 
 void paintTitledRow(QPainter* painter, QRect box, const QStyleOptionViewItem& option,
@@ -41,7 +28,7 @@ void paintTitledRow(QPainter* painter, QRect box, const QStyleOptionViewItem& op
 
     if (const QString end = index.data(NavigationRowDelegate::trailing).toString(); !end.isEmpty()) {
         painter->setFont(style::font(style::Text::caption));
-        painter->setPen(end.startsWith(u'⚠') ? c.warning.text : c.textMuted);
+        painter->setPen(c.textMuted);
         painter->drawText(box, Qt::AlignRight | Qt::AlignVCenter, end);
         box.setRight(box.right() - painter->fontMetrics().horizontalAdvance(end) - 8);
     }
@@ -60,11 +47,10 @@ void paintTitledRow(QPainter* painter, QRect box, const QStyleOptionViewItem& op
 void NavigationRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                                   const QModelIndex& index) const {
     const style::Colors& c = style::colors();
-    const bool section = index.data(isSection).toBool();
-    const bool selected = option.state.testFlag(QStyle::State_Selected) && !section;
+    const bool selected = option.state.testFlag(QStyle::State_Selected);
     const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
     const bool focused = option.state.testFlag(QStyle::State_HasFocus);
-    const QRect ground = option.rect.adjusted(6, section ? 5 : 0, -6, 0);
+    const QRect ground = option.rect.adjusted(6, 0, -6, 0);
 
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
@@ -73,15 +59,12 @@ void NavigationRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem&
     painter->drawRoundedRect(QRectF(ground).adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
 
     const QRect box = ground.adjusted(10, 0, -8, 0);
-    const QString header = option.rect.width() > icon_only_width ? index.data().toString() : QString();
-    if (section)
-        paintSectionHeader(painter, box, header, option.state.testFlag(QStyle::State_Open));
-    else
-        paintTitledRow(painter, box, option, index);
+    paintTitledRow(painter, box, option, index);
     painter->restore();
 }
 
-QSize NavigationRowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex&) const {
+QSize NavigationRowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
+    if (const QSize own = index.data(Qt::SizeHintRole).toSize(); own.isValid()) return own;
     return {120, option.fontMetrics.height() + 8};
 }
 

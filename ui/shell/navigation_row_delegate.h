@@ -1,5 +1,5 @@
 #pragma once
-// Paints a row of the sidebar or the command palette: a section header, or an icon and a title with trailing
+// Paints a row of the sidebar or the command palette: an icon and a title with trailing
 // text at the right. UI thread.
 
 #include <QStyledItemDelegate>
@@ -10,12 +10,12 @@ class NavigationRowDelegate : public QStyledItemDelegate {
     Q_OBJECT
 public:
     /// A row that is no wider shows only its icon.
-    static constexpr int icon_only_width = 48;
+    static constexpr int icon_only_width = 52;
 
     enum Role {
-        trailing = Qt::UserRole + 20, ///< A text that starts with "⚠" is painted in the warning color.
-        iconName,                     ///< As in style::icon().
-        isSection
+        trailing = Qt::UserRole + 20,
+        iconName, ///< As in style::icon().
+
     };
     using QStyledItemDelegate::QStyledItemDelegate;
     void paint(QPainter* painter, const QStyleOptionViewItem& option,

@@ -22,7 +22,7 @@ Page* PageStack::show(const Location& to, ClusterContext* cluster) {
     style::restyleBeforeShowing(*page);
     page->open(to.path);
 
-    // A stack is as large as its largest page, so a tall hidden page would squeeze the bottom panel.
+    // A stack is as large as its largest page, so a wide hidden page would leave no room for the inspector.
     if (currentWidget()) currentWidget()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     page->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     setCurrentWidget(page);

@@ -2,7 +2,6 @@
 
 #include "ui/core/widgets/layouts.h"
 #include "ui/shell/main_window.h"
-#include "ui/shell/sidebar/sidebar.h"
 #include "ui/shell/window_group.h"
 
 #include <QAction>
@@ -16,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int sidebar_and_page_width = 1060, side_card_width = 300, max_side_card_width = 440;
+constexpr int sidebar_and_page_width = 1060, max_side_card_width = 440;
 
 /// A frame is only ever hidden, because Qt crashes if one is deleted while its separator is being dragged.
 QDockWidget& sideDockFrame(MainWindow& window, const QString& name) {
@@ -44,7 +43,6 @@ SideDock::SideDock(MainWindow& window, const QString& name)
 
     setObjectName(name);
     frame_.setWidget(this);
-    window.installEventFilter(this);
 }
 
 SideDock* SideDock::shownIn(const MainWindow& window, const QString& name) {
@@ -56,7 +54,7 @@ SideDock* SideDock::shownIn(const MainWindow& window, const QString& name) {
 }
 
 void SideDock::showCard(QWidget* card) {
-    card->setMinimumWidth(side_card_width - 20);
+    card->setMinimumWidth(least_width - 20);
     beginColumn(this)->addWidget(card);
     layout()->setContentsMargins(0, 8, 8, 8);
     setFocusProxy(card);
@@ -66,7 +64,7 @@ void SideDock::showCard(QWidget* card) {
     fitWindow();
 
     const int spare = window_.width() - sidebar_and_page_width;
-    window_.resizeDocks({&frame_}, {std::clamp(spare, side_card_width, max_side_card_width)}, Qt::Horizontal);
+    window_.resizeDocks({&frame_}, {std::clamp(spare, least_width, max_side_card_width)}, Qt::Horizontal);
 }
 
 void SideDock::dismiss() {
@@ -75,17 +73,12 @@ void SideDock::dismiss() {
     deleteLater();
 }
 
-bool SideDock::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::Resize) fitWindow();
-    return false;
-}
-
 void SideDock::fitWindow() {
     const bool hasCard = shownIn(window_) != nullptr;
-    window_.sidebar().setCompact(hasCard && window_.width() < sidebar_and_page_width + side_card_width);
+    window_.fitSidebar();
 
     // Otherwise a wide page would push the card out of the window.
-    window_.centralWidget()->setMinimumWidth(hasCard ? window_.minimumWidth() - side_card_width : 0);
+    window_.centralWidget()->setMinimumWidth(hasCard ? window_.minimumWidth() - least_width : 0);
 }
 
 } // namespace ui

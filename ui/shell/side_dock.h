@@ -13,6 +13,8 @@ class MainWindow;
 class SideDock : public QWidget {
     Q_OBJECT
 public:
+    static constexpr int least_width = 300; ///< In pixels.
+
     /// Deletes the dock of this object name in any window.
     SideDock(MainWindow& window, const QString& name);
 
@@ -24,8 +26,6 @@ protected:
     /// Hides the dock, and deletes it later.
     void dismiss();
     MainWindow& mainWindow() const { return window_; }
-
-    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void fitWindow();

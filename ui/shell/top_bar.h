@@ -1,12 +1,12 @@
 #pragma once
-// The top bar: back and forward buttons, the breadcrumb, and the cluster's main buttons. UI thread.
+// The row above every page: the section's tabs, the way for clients into the cluster, and the command
+// palette. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 
 #include <QFrame>
 #include <QPointer>
 
-class QLabel;
 class QPushButton;
 class QToolButton;
 
@@ -15,36 +15,25 @@ namespace ui {
 class TopBar : public QFrame {
     Q_OBJECT
 public:
-    TopBar(Navigator& navigator, QWidget* parent = nullptr);
+    TopBar(QWidget& tabs, QWidget* parent);
 
-    /// Sets the breadcrumb, such as "orders-lab" and {"Topics", "orders"}. Without a cluster, `name` is the
-    /// page's title.
-    void setBreadcrumb(ClusterContext* cluster, const QString& name, const QStringList& crumbs);
+    /// `cluster` may be null.
+    void setCluster(ClusterContext* cluster);
 
 signals:
-    void connectClicked();
-    void whatIfClicked();
-    void startClicked();
-    void stopClicked();
     void paletteClicked();
 
 protected:
-    void resizeEvent(QResizeEvent*) override { fitBreadcrumb(); }
+    void resizeEvent(QResizeEvent*) override { refresh(); }
 
 private:
-    void update();
-    void fitBreadcrumb();
+    void refresh();
+    void refreshIcons();
 
-    Navigator& navigator_;
     QPointer<ClusterContext> cluster_;
-    QStringList crumbs_;
-    QToolButton* backButton_ = nullptr;
-    QToolButton* forwardButton_ = nullptr;
-    QLabel* name_ = nullptr;
-    QLabel* breadcrumbLabel_ = nullptr;
+    QPushButton* startButton_ = nullptr;
     QPushButton* connectButton_ = nullptr;
-    QPushButton* whatIfButton_ = nullptr;
-    QPushButton* startStopButton_ = nullptr;
+    QToolButton* copyButton_ = nullptr;
     QPushButton* paletteButton_ = nullptr;
 };
 

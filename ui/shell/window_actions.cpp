@@ -12,7 +12,6 @@
 #include "ui/features/msk/msk_cluster_dialog.h"
 #include "ui/features/timeline/logs_page.h"
 #include "ui/shell/approval_banner.h"
-#include "ui/shell/bottom_panel.h"
 #include "ui/shell/delete_cluster_dialog.h"
 #include "ui/shell/dialogs/export_format_dialog.h"
 #include "ui/shell/dialogs/preferences_dialog.h"
@@ -28,8 +27,10 @@
 #include "ui/shell/scenarios/scenarios_page.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_tabs.h"
+#include "ui/shell/sidebar/section_list.h"
 #include "ui/shell/sidebar/sidebar.h"
 #include "ui/shell/window_group.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -313,6 +314,23 @@ void addEditAndNavigationActions(PaneRegistry& registry, MainWindow& window) {
                             }});
 }
 
+void addSectionActions(PaneRegistry& registry, MainWindow& window) {
+    for (int number = 1; const SectionInfo& info : sidebarSections()) {
+        const auto show = [&window, section = info.section](ClusterContext*, QWidget*) {
+            window.sidebar().chooseSection(section, false);
+        };
+        registry.add(ActionInfo{.id = u"section.%1"_s.arg(number),
+                                .title = WindowActions::tr("Go to %1").arg(info.title),
+                                .menu = u"view"_s,
+                                .submenu = WindowActions::tr("Section"),
+                                .icon = info.icon,
+                                .shortcut = QKeySequence(u"Ctrl+%1"_s.arg(number)),
+                                .needsCluster = false,
+                                .run = show});
+        ++number;
+    }
+}
+
 void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
     const auto add = [&](const QString& id, const QString& title, const QString& keys,
                          std::function<void()> run) {
@@ -329,12 +347,10 @@ void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
         [&window] { window.sidebar().switcher().click(); });
     add(u"focus.next"_s, WindowActions::tr("Focus the next area"), u"F6"_s,
         [&window] { window.focusNextArea(); });
-    add(u"tab.next"_s, WindowActions::tr("Next related page"), u"Ctrl+F6"_s, [&window] {
+    add(u"tab.next"_s, WindowActions::tr("Next tab"), u"Ctrl+F6"_s, [&window] {
         PageTabs& tabs = window.sidebar().tabs();
         if (tabs.isVisible()) tabs.setCurrentIndex((tabs.currentIndex() + 1) % tabs.count());
     });
-    add(u"panel.toggle"_s, WindowActions::tr("Toggle the bottom panel"), u"Ctrl+J"_s,
-        [&window] { window.panel().toggle(); });
 
     InternalItems& internal = InternalItems::instance();
     registry.add(
@@ -495,6 +511,7 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addLifecycleActions(registry, window);
     addProgramActions(registry, window);
     addEditAndNavigationActions(registry, window);
+    addSectionActions(registry, window);
     addLayoutActions(registry, window);
 
     addComponentPanes(registry, window.openClusters().account());
@@ -505,8 +522,8 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addWelcome(registry, window);
     addScenarioPanes(registry, window);
     addGuideActions(registry, [&window] {
-        const BottomPanel& panel = window.panel();
-        if (panel.isAncestorOf(window.focusWidget())) return panel.currentPane();
+        const WindowInspector& inspector = window.inspector();
+        if (inspector.isAncestorOf(window.focusWidget())) return inspector.currentPane();
 
         const QString page = window.navigator().current().page;
         const ClusterContext* cluster = window.currentCluster();

@@ -9,7 +9,7 @@
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 #include "ui/features/pipelines/pipeline_requests.h"
-#include "ui/shell/bottom_panel.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -250,7 +250,7 @@ private slots:
         PipelineWindow f;
         f.go(u"account"_s);
         QCOMPARE(f.find<QToolButton>("health")->text().left(9), u"1 problem"_s);
-        f.window().panel().reveal(u"problems"_s);
+        f.window().inspector().reveal(u"problems"_s);
         QTRY_VERIFY(f.shows(u"billing: The function failed"_s));
 
         for (QPushButton* link : f.window().findChildren<QPushButton*>())

@@ -10,7 +10,7 @@
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/table_card.h"
-#include "ui/features/problems/problems_dock.h"
+#include "ui/features/problems/problems_pane.h"
 #include "ui/features/schemas/schema_panes.h"
 #include "ui/features/schemas/schema_text.h"
 #include "ui/features/schemas/schema_topics_tab.h"

@@ -10,7 +10,7 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 #include "ui/features/faults/fault_actions.h"
-#include "ui/features/problems/problems_dock.h"
+#include "ui/features/problems/problems_pane.h"
 #include "ui/features/storage/storage_page.h"
 #include "ui/features/storage/storage_tab.h"
 #include "ui/features/topics/create_topic_dialog.h"

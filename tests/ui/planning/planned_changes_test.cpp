@@ -14,7 +14,7 @@
 #include "ui/features/planning/planned_changes.h"
 #include "ui/features/planning/planning_actions.h"
 #include "ui/shell/background.h"
-#include "ui/shell/bottom_panel.h"
+#include "ui/shell/window_inspector.h"
 
 #include <QFileDialog>
 #include <QListWidget>
@@ -106,12 +106,12 @@ struct PlanningFixture : support::WindowFixture {
 
     /// Returns false if no problem offers the link.
     bool followProblemLink(const QString& title) {
-        window().panel().reveal(u"problems"_s);
+        window().inspector().reveal(u"problems"_s);
         settle();
 
         QPushButton* found = nullptr;
         const auto isOffered = [&] {
-            for (QPushButton* link : window().panel().findChildren<QPushButton*>())
+            for (QPushButton* link : window().inspector().findChildren<QPushButton*>())
                 if (link->isVisible() && link->text().startsWith(title)) found = link;
             return found != nullptr;
         };

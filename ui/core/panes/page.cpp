@@ -38,8 +38,4 @@ void Page::takeFocus() {
     target->setFocus(Qt::MouseFocusReason);
 }
 
-void Page::setTitleVisible(bool visible) {
-    if (auto* title = findChild<QWidget*>(QStringLiteral("pageTitle"))) title->setVisible(visible);
-}
-
 } // namespace ui

@@ -35,20 +35,10 @@ QHBoxLayout* lineOf(std::initializer_list<QWidget*> left, std::initializer_list<
     return line;
 }
 
-QHBoxLayout* pageHeader(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
-                        std::initializer_list<QWidget*> right) {
-    QLabel* label = makeLabel(title, page, style::Text::headline);
-    label->setObjectName(u"pageTitle"_s);
-    label->setContentsMargins(0, 0, 6, 0);
-    QHBoxLayout* head = lineOf(left, right);
-    head->insertWidget(0, label);
-    return head;
-}
-
-QVBoxLayout* beginPage(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
+QVBoxLayout* beginPage(QWidget* page, std::initializer_list<QWidget*> left,
                        std::initializer_list<QWidget*> right) {
     QVBoxLayout* column = beginColumn(page);
-    column->addLayout(pageHeader(page, title, left, right));
+    if (left.size() + right.size() > 0) column->addLayout(lineOf(left, right));
     return column;
 }
 

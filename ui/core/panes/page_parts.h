@@ -10,6 +10,8 @@
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/detail_pane.h"
 #include "ui/core/widgets/feature_switch.h"
+#include "ui/core/widgets/headline.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/menu_button.h"
 #include "ui/core/widgets/table_card.h"
@@ -19,12 +21,8 @@
 
 namespace ui {
 
-/// Creates a header row: the title, the `left` widgets and the right-aligned `right`. The window hides the
-/// title, whose object name is "pageTitle", while a tab above the page shows it.
-QHBoxLayout* pageHeader(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
-                        std::initializer_list<QWidget*> right);
-/// Creates the page's layout with a pageHeader().
-QVBoxLayout* beginPage(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
+/// Creates the page's layout with its one row of controls. The window shows the page's title.
+QVBoxLayout* beginPage(QWidget* page, std::initializer_list<QWidget*> left,
                        std::initializer_list<QWidget*> right);
 /// Creates a row with the `left` widgets and the right-aligned `right` widgets. A makeSummary() among the
 /// former takes the free width.

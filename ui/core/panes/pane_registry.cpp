@@ -51,21 +51,25 @@ std::vector<const PaneInfo*> PaneRegistry::panes(PaneArea area) const {
     return found;
 }
 
-std::vector<const PaneInfo*> PaneRegistry::tabsOf(const PaneInfo& page, const ClusterContext& cluster) const {
+std::vector<const PaneInfo*> PaneRegistry::tabsOf(PaneSection section, const ClusterContext* cluster) const {
+    if (section == PaneSection::none) return {};
+
     std::vector<const PaneInfo*> tabs = panes(PaneArea::page);
     std::erase_if(tabs, [&](const PaneInfo* tab) {
-        return tab->sidebarEntry() != page.sidebarEntry() || !tab->appliesTo(cluster);
+        const bool applies = cluster ? tab->appliesTo(*cluster) : tab->perApplication;
+        return tab->section != section || !applies;
     });
-    std::ranges::stable_partition(tabs, [](const PaneInfo* tab) { return tab->parent.isEmpty(); });
     return tabs;
 }
 
-void showPanelTab(QWidget* window, const QString& pane, const QStringList& path) {
-    // The panel belongs to ui/shell, which this folder must not include.
-    if (auto* panel = window->window()->findChild<QWidget*>(QStringLiteral("bottomPanel"))) {
-        QMetaObject::invokeMethod(panel, "reveal", Qt::DirectConnection, Q_ARG(QString, pane),
-                                  Q_ARG(QStringList, path));
-    }
+const PaneInfo& PaneRegistry::tabOf(const PaneInfo& page) const {
+    return page.area == PaneArea::child_page ? *pane(page.parent) : page;
+}
+
+void showInInspector(QWidget* window, const QString& pane) {
+    // The inspector belongs to ui/shell, which this folder must not include.
+    if (auto* inspector = window->window()->findChild<QWidget*>(QStringLiteral("windowInspector")))
+        QMetaObject::invokeMethod(inspector, "reveal", Qt::DirectConnection, Q_ARG(QString, pane));
 }
 
 } // namespace ui

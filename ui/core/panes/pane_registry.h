@@ -15,14 +15,14 @@
 namespace ui {
 
 enum class PaneArea {
-    page,        ///< Central. In the sidebar unless it has a `parent`, or is `perApplication` with no icon.
-    child_page,  ///< Central, and reached from its `parent` page ("group" from "groups").
-    panel,       ///< A tab of the bottom panel.
+    page,        ///< A tab of its section.
+    child_page,  ///< Central, without a tab. Its `parent` page and the command palette lead to it.
+    inspector,   ///< Opens at the right of any page.
     preferences, ///< A tab of the Preferences dialog.
 };
 
-/// The sidebar's sections, from top to bottom. `account` is for pages whose contents all clusters share.
-enum class PaneSection { cluster, data, pipelines, monitor, account };
+/// The sidebar's entries, from top to bottom. A page of `none`, such as Welcome, has no entry.
+enum class PaneSection { none, cluster, topics, applications, security, monitoring, pipelines, learn, aws };
 
 /// Something that a page shows, and that the command palette finds by its name.
 struct PageItem {
@@ -40,23 +40,19 @@ struct PaneInfo {
     std::vector<std::pair<const char*, const char*>> tabHelp;
     PaneArea area = PaneArea::page;
     int order = 0;               ///< The sort position within its area.
-    QString parent;              ///< The page whose sidebar entry this one shares, as a tab or a child page.
+    QString parent;              ///< For a child page: the page that leads to it.
     QString icon;                ///< The base name of an SVG file in resources/icons.
     bool perApplication = false; ///< A page that needs no cluster, such as Welcome.
     QKeySequence shortcut;       ///< Goes to the page.
     /// `cluster` is null only when `perApplication`.
     std::function<Page*(ClusterContext* cluster, QWidget* parent)> create;
-    /// Returns the count shown beside the title ("14"), or an empty string.
-    std::function<QString(const ClusterContext& cluster)> count;
-    PaneSection section = PaneSection::cluster;
+    PaneSection section = PaneSection::none; ///< Not set for a child page.
     /// Other terms that find the pane in the command palette, separated by commas: "lag, rebalance". They are
     /// Kafka's and AWS's terms, so they are not translated.
     QString keywords;
     /// The capability that a cluster must have for the pane to be offered. Null if every cluster has the
     /// pane.
     bool api::Capabilities::* needs = nullptr;
-    /// For a panel tab: its content is created before it is shown, because `count` depends on it.
-    bool isCreatedEarly = false;
     /// What the page shows. For an external cluster, the window shows the age of these kinds above the page.
     std::vector<api::DataKind> data = {api::DataKind::metadata};
     /// Requests the page's items. If there is a response, `done` runs later, while `context` exists.
@@ -64,7 +60,8 @@ struct PaneInfo {
     /// For a page: called when a window gets a cluster, even if the page is never shown.
     void (*onClusterAdded)(ClusterContext& cluster) = nullptr;
 
-    const QString& sidebarEntry() const { return parent.isEmpty() ? id : parent; }
+    /// A child page without keywords is about one item, such as a group, which its path must name.
+    bool opensWithoutPath() const { return area != PaneArea::child_page || !keywords.isEmpty(); }
     bool appliesTo(const ClusterContext& cluster) const {
         return !needs || cluster.bridge().cluster().capabilities.*needs;
     }
@@ -127,8 +124,10 @@ public:
     const ActionInfo* action(const QString& id) const;
     /// Sorted by `order`.
     std::vector<const PaneInfo*> panes(PaneArea area) const;
-    /// The pages that share the sidebar entry of `page` and apply to the cluster, the entry's own page first.
-    std::vector<const PaneInfo*> tabsOf(const PaneInfo& page, const ClusterContext& cluster) const;
+    /// The section's pages that apply to `cluster`, which is null if none is open.
+    std::vector<const PaneInfo*> tabsOf(PaneSection section, const ClusterContext* cluster) const;
+    /// The page itself, or the parent of a child page.
+    const PaneInfo& tabOf(const PaneInfo& page) const;
     const std::vector<ActionInfo>& actions() const { return actions_; }
     /// Sorted by `group`.
     std::vector<const ActionInfo*> actionsByGroup() const;
@@ -141,8 +140,7 @@ private:
     std::vector<ActionSource> sources_;
 };
 
-/// Shows a tab of the bottom panel and gives it the focus. `window` is any widget of the window.
-/// A `path` is passed to Page::open.
-void showPanelTab(QWidget* window, const QString& pane, const QStringList& path = {});
+/// Opens a pane of PaneArea::inspector and gives it the focus. `window` is any widget of the window.
+void showInInspector(QWidget* window, const QString& pane);
 
 } // namespace ui

@@ -35,10 +35,10 @@ Colors makeLight() {
     c.info = {rgb(0x2563a8), rgb(0xe3edf8), rgb(0x2563a8)};
     c.neutral = {rgb(0x98a2b3), rgb(0xeef1f5), rgb(0x5c6675)};
 
-    c.az = {AzColors{rgb(0x0072b2), rgb(0xe8f2f9), rgb(0x0068a3)},
-            AzColors{rgb(0xb35900), rgb(0xfbf0e4), rgb(0xa35100)},
-            AzColors{rgb(0x00795c), rgb(0xe6f4f0), rgb(0x006f54)},
-            AzColors{rgb(0x7a4fa3), rgb(0xf2ecf8), rgb(0x714798)}};
+    c.az = {AzColors{rgb(0x1d4f91), rgb(0xe8f2f9), rgb(0x1d4f91)},
+            AzColors{rgb(0xa865cc), rgb(0xf4ecf9), rgb(0x7f3fa3)},
+            AzColors{rgb(0x0f93a1), rgb(0xe4f4f6), rgb(0x0a6b75)},
+            AzColors{rgb(0x596273), rgb(0xeef1f5), rgb(0x596273)}};
     return c;
 }
 
@@ -71,10 +71,10 @@ Colors makeDark() {
     c.info = {rgb(0x6ea8e8), rgb(0x22344d), rgb(0x6ea8e8)};
     c.neutral = {rgb(0x93a0b4), rgb(0x262d38), rgb(0x93a0b4)};
 
-    c.az = {AzColors{rgb(0x4aa8dc), rgb(0x17242f), rgb(0x4aa8dc)},
-            AzColors{rgb(0xe08a3c), rgb(0x2a2119), rgb(0xe08a3c)},
-            AzColors{rgb(0x3fb795), rgb(0x162621), rgb(0x3fb795)},
-            AzColors{rgb(0xb48ad8), rgb(0x231d2d), rgb(0xb48ad8)}};
+    c.az = {AzColors{rgb(0x5b96e8), rgb(0x17242f), rgb(0x5b96e8)},
+            AzColors{rgb(0xd3a3ee), rgb(0x241d2e), rgb(0xd3a3ee)},
+            AzColors{rgb(0x4fd0dc), rgb(0x15272b), rgb(0x4fd0dc)},
+            AzColors{rgb(0xa9b3c2), rgb(0x222831), rgb(0xa9b3c2)}};
     return c;
 }
 
@@ -109,8 +109,8 @@ const AzColors& azColors(int index) {
 }
 
 QColor seriesColor(int index) {
-    constexpr std::array<QRgb, 4> onLight{0xc2307a, 0x7a7a00, 0x0097a7, 0x5f6b7a};
-    constexpr std::array<QRgb, 4> onDark{0xf58cbf, 0xd6d65c, 0x7fe7f0, 0xb4bdc9};
+    constexpr std::array<QRgb, 4> onLight{0xb5368f, 0x3f8ae0, 0x5a32b0, 0x1f2733};
+    constexpr std::array<QRgb, 4> onDark{0xf08cd0, 0xa9d1ff, 0x9580f5, 0xe6eaf0};
 
     const auto place = static_cast<std::size_t>(index % seriesColorCount);
     const Colors& c = colors();

@@ -39,7 +39,7 @@ struct Colors {
     QColor onPrimary;  ///< text on `primary`
     QColor controller; ///< a controller's bar
     StateColors ok, warning, bad, info, neutral;
-    std::array<AzColors, 4> az; ///< blue, orange, green, purple
+    std::array<AzColors, 4> az; ///< Navy, violet, teal and slate. Red, amber and green mean state.
 };
 
 /// The colors of the current theme. A reference into them stays valid, and follows a change of theme.

@@ -37,6 +37,8 @@ public:
     /// The key of the selected row, or an empty key.
     RowKey key() const;
     void select(const RowKey& key);
+    /// Also clears the current row. Connect Inspector::closed to it.
+    void clearSelection() { table_->selectionModel()->clear(); }
     /// Selects the first row if none is selected.
     void ensureSelection();
     /// Calls `run` on Enter or a double click.

@@ -12,15 +12,10 @@ void addBrokerPanes(PaneRegistry& registry) {
         PaneInfo{.id = u"brokers"_s,
                  .title = BrokersPage::tr("Brokers"),
                  .help = "brokers.md",
-                 .area = PaneArea::page,
-                 .order = 10,
+                 .order = 1,
                  .icon = u"cluster"_s,
                  .create = makePage<BrokersPage>,
-                 .count =
-                     [](const ClusterContext& cluster) {
-                         const std::size_t count = cluster.bridge().brokers().size();
-                         return count > 0 ? QString::number(count) : QString();
-                     },
+                 .section = PaneSection::cluster,
                  .keywords = u"nodes, controllers, quorum, rack, disk, add broker"_s,
                  .data = {api::DataKind::metadata, api::DataKind::log_sizes, api::DataKind::quorum}});
 }

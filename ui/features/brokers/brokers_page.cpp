@@ -27,7 +27,7 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     list_->setFilter(filter_);
     list_->empty().offer(u"cluster"_s, tr("No nodes to show"));
     QVBoxLayout* column =
-        beginPage(this, tr("Brokers"), {summaryLabel_}, {new OngoingMovesLink(cluster_, this), addButton_});
+        beginPage(this, {summaryLabel_}, {new OngoingMovesLink(cluster_, this), addButton_});
     column->addLayout(filterBar(filter_, {}, {copyButton_, actionsButton_}));
     column->addWidget(list_, 1);
     column->addWidget(logDirs_ = makeNote("logDirs", style::Tone::normal, this));

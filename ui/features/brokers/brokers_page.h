@@ -13,7 +13,6 @@ public:
 
     /// The path is empty, or holds the ID of the node to select.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 protected:
     void showEvent(QShowEvent* event) override;

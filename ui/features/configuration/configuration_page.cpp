@@ -32,8 +32,7 @@ ConfigurationPage::ConfigurationPage(ClusterContext& cluster, QWidget* parent)
         cluster_.go(u"configuration"_s, broker.isEmpty() ? QStringList() : QStringList{broker});
     });
 
-    beginPage(this, tr("Configuration"), {what}, {brokerCombo_})
-        ->addWidget(stack_ = new QStackedWidget(this), 1);
+    beginPage(this, {what}, {brokerCombo_})->addWidget(stack_ = new QStackedWidget(this), 1);
 
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, &ConfigurationPage::listBrokers);
 
@@ -66,15 +65,6 @@ void ConfigurationPage::listBrokers() {
 void ConfigurationPage::open(const QStringList& path) {
     showResourceEditor(path.value(0));
     if (path.size() > 1) editors_[path[0]]->showKey(path[1]);
-}
-
-QStringList ConfigurationPage::crumbs(const QStringList& path) const {
-    const api::ConfigResource resource = configResourceOfScope(path.value(0));
-    if (resource.kind == api::ConfigResource::all_brokers) return {};
-
-    const QString title =
-        resource.kind == api::ConfigResource::broker ? tr("Broker %1") : tr("Log levels of broker %1");
-    return {title.arg(qt(resource.name))};
 }
 
 void ConfigurationPage::showResourceEditor(const QString& scope) {

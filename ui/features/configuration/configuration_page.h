@@ -19,7 +19,6 @@ public:
     explicit ConfigurationPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList& path) const override;
 
 private:
     void listBrokers();

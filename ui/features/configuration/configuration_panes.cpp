@@ -17,13 +17,12 @@ struct ConfigurationPanes {
 
 void addConfigurationPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"configuration"_s,
-                          .title = ConfigurationPanes::tr("Configuration"),
+                          .title = ConfigurationPanes::tr("Settings"),
                           .help = "configuration.md",
-                          .area = PaneArea::page,
-                          .order = 60,
-                          .parent = u"brokers"_s,
+                          .order = 3,
                           .icon = u"settings"_s,
                           .create = makePage<ConfigurationPage>,
+                          .section = PaneSection::cluster,
                           .keywords = u"broker configs, server.properties, settings, log4j loggers"_s,
                           .needs = &api::Capabilities::manage_topics,
                           .data = {}}); // The editor shows when it read its entries.

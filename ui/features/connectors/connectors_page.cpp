@@ -23,15 +23,6 @@ namespace {
 
 const QStringList connectTabNames{u"connectors"_s, u"plugins"_s, u"workers"_s};
 
-QString connectorCount(const ClusterContext& cluster) {
-    const api::ConnectRow& row = cluster.bridge().cluster().features.get<api::ConnectRow>();
-    if (!cluster.isRunning()) return {};
-    if (!row.failing_connectors.empty()) return u"⚠ %1"_s.arg(row.failing_connectors.size());
-    if (row.state == api::ConnectRow::State::failed || row.state == api::ConnectRow::State::not_installed)
-        return u"⚠"_s;
-    return row.connectors > 0 ? QString::number(row.connectors) : QString();
-}
-
 void listConnectorItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
     if (!hasConnect(cluster)) return;
 
@@ -68,10 +59,9 @@ void addConnectorPanes(PaneRegistry& registry) {
                           .help = "connect.md",
                           .tabHelp = {{"ui::PluginsTab", "connectors-page.md#install-a-plugin"},
                                       {"ui::WorkersTab", "connectors-page.md#scale-the-workers"}},
-                          .order = 34,
+                          .order = 50,
                           .icon = u"plug"_s,
                           .create = makePage<ConnectorsPage>,
-                          .count = connectorCount,
                           .section = PaneSection::pipelines,
                           .keywords = u"Kafka Connect, MSK Connect, source, sink, CDC, dead letter queue"_s,
                           .data = {},
@@ -111,7 +101,7 @@ ConnectorsPage::ConnectorsPage(ClusterContext& cluster, QWidget* parent) : Page(
     create_ = makePrimaryButton(tr("Create connector…"), "createConnector", this,
                                 [this] { ConnectorEditor::start(cluster_, this); });
 
-    QVBoxLayout* column = beginPage(this, tr("Connectors"), {switch_}, {create_});
+    QVBoxLayout* column = beginPage(this, {switch_}, {create_});
     column->addWidget(banner_ = new Banner(this));
 
     column->addWidget(tabs_ = makeTabs("connectTabs", this), 1);

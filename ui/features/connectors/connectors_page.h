@@ -21,7 +21,6 @@ class ConnectorsPage : public Page {
 public:
     ConnectorsPage(ClusterContext& cluster, QWidget* parent);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList& path) const override { return path.mid(1, 1); }
 
 private:
     /// Asks to install the worker first if it is missing.

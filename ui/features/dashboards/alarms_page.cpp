@@ -60,8 +60,7 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
     });
     style::setKind(add, "primary"_L1);
 
-    QVBoxLayout* column =
-        beginPage(this, tr("Alarms"), {}, {recommendedButton_, editButton_, removeButton_, add});
+    QVBoxLayout* column = beginPage(this, {}, {recommendedButton_, editButton_, removeButton_, add});
     if (cluster.isExternal()) {
         auto* note = makeNote(
             tr("Alarms of an external cluster are evaluated only while it is open in Riparium."), this);

@@ -39,7 +39,7 @@ DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
     brokerViewCombo_->setObjectName(u"brokerView"_s);
 
     QVBoxLayout* column = beginPage(
-        this, tr("Dashboards"), {dashboardCombo_, resourceCombo_, brokerViewCombo_},
+        this, {dashboardCombo_, resourceCombo_, brokerViewCombo_},
         {new MenuButton(tr("Manage"), "boardMenu", this, [this](QMenu& menu) { fillDashboardMenu(menu); }),
          new MenuButton(tr("Export"), "exportMenu", this, [this](QMenu& menu) { fillExportMenu(menu); })});
     column->addLayout(buildRange());

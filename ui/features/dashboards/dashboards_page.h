@@ -17,7 +17,6 @@ class DashboardsPage : public Page {
 public:
     explicit DashboardsPage(ClusterContext& cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
     /// Imports and shows a dashboard file, or reports the parse error.
     void importBoard(const QString& path);
 

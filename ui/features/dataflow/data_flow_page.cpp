@@ -29,10 +29,10 @@ void addDataFlowPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"dataflow"_s,
                           .title = DataFlow::tr("Data flow"),
                           .help = "data-flow.md#read-the-graph",
-                          .order = 33,
+                          .order = 22,
                           .icon = u"flow"_s,
                           .create = makePage<DataFlowPage>,
-                          .section = PaneSection::pipelines,
+                          .section = PaneSection::applications,
                           .keywords = u"graph, stream lineage, topology, upstream, downstream"_s,
                           .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::groups}});
     registry.add(pageAction(u"dataflow.export"_s, DataFlow::tr("Export the data flow as SVG…"),
@@ -94,7 +94,7 @@ void DataFlowPage::buildHeader() {
     style::setKind(add, "primary"_L1);
 
     // The filter bar shares the header's row, because the canvas needs the height.
-    auto* header = pageHeader(this, DataFlow::tr("Data flow"), {}, {trace_, add});
+    auto* header = lineOf({}, {trace_, add});
     beginColumn(this)->addLayout(header);
     header->insertLayout(1, filterBar(filter_, {span, problemsOnly_}), 1);
 

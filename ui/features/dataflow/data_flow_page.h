@@ -24,7 +24,6 @@ public:
     ~DataFlowPage() override;
 
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList& path) const override { return path.mid(1, 1); }
 
 protected:
     void showEvent(QShowEvent* event) override;

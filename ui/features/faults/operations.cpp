@@ -126,7 +126,7 @@ void promptMaintenance(ClusterContext* cluster, QWidget* window) {
     withName(dialog, "maintenance")->openWithAction(*cluster, Operations::tr("Start"), [=] {
         QSettings().setValue(holdKey, hold->number());
         submitOrReport(*cluster, api::StartMaintenance{hold->number() * std::int64_t{1000}}, window);
-        showPanelTab(window, u"problems"_s); // It shows the progress.
+        showInInspector(window, u"problems"_s); // It shows the progress.
         dialog->accept();
     });
     withName(dialog->submitButton(), "act");
@@ -145,7 +145,7 @@ ActionInfo growStorageAction(std::int32_t broker) {
 void addReplicaActions(PaneRegistry& registry) {
     registry.add(ActionInfo{.id = u"cluster.elect_preferred"_s,
                             .title = Operations::tr("Elect preferred leaders"),
-                            .menu = u"cluster"_s,
+                            .menu = u"change"_s,
                             .group = 3,
                             .disabledReason = electDisabledReason,
                             .run = runCommand<api::ElectLeaders>,

@@ -16,11 +16,6 @@ namespace {
 struct GroupPanes {
     Q_DECLARE_TR_FUNCTIONS(ui::GroupPanes)
 };
-QString groupCount(const ClusterContext& cluster) {
-    const auto count = std::ranges::count_if(
-        cluster.bridge().groups(), [](const auto& group) { return !isGroupHidden(group.first.id); });
-    return count > 0 ? QString::number(count) : QString();
-}
 
 } // namespace
 
@@ -29,12 +24,10 @@ void addGroupPanes(PaneRegistry& registry) {
         PaneInfo{.id = u"groups"_s,
                  .title = GroupPanes::tr("Consumer groups"),
                  .help = "groups.md",
-                 .area = PaneArea::page,
-                 .order = 30,
+                 .order = 20,
                  .icon = u"groups"_s,
                  .create = makePage<GroupsPage>,
-                 .count = groupCount,
-                 .section = PaneSection::data,
+                 .section = PaneSection::applications,
                  .keywords = u"lag, consumer lag, committed offsets, members, assignment, share groups"_s,
                  .needs = &api::Capabilities::consume,
                  .data = {api::DataKind::groups, api::DataKind::offsets}});

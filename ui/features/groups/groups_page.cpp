@@ -48,7 +48,7 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
                                             new TrendDelegate(GroupLags::of(cluster_.bridge()), this));
     list_->table().setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
 
-    QVBoxLayout* column = beginPage(this, tr("Consumer groups"), {summary_ = makeSummary(this)}, {});
+    QVBoxLayout* column = beginPage(this, {summary_ = makeSummary(this)}, {});
     export_ = makeLinkButton(tr("Export CSV…"), "exportLag", this, [this] { exportLag(); });
     column->addLayout(filterBar(filter, {}, {export_}));
     column->addWidget(list_, 1);

@@ -22,7 +22,6 @@ public:
     /// {"topic", NAME} chooses a topic, and {"topic", NAME, PARTITION} also marks a partition. An empty path
     /// keeps the choice.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
     /// Opens the list of topics.
     bool find() override;
 

@@ -8,7 +8,9 @@
 #include "ui/features/home/external_client_config.h"
 #include "ui/features/home/home_page.h"
 
+#include <QClipboard>
 #include <QCoreApplication>
+#include <QGuiApplication>
 
 namespace ui {
 
@@ -30,43 +32,51 @@ ActionInfo showOnCanvasAction() {
     return action;
 }
 
+QString noAddressReason(const ClusterContext* cluster) {
+    if (cluster->isRunning() || cluster->isExternal()) return {};
+    return HomePanes::tr("Start the cluster first. It has addresses only while it is running.");
+}
+
+void copyBootstrapServers(ClusterContext* cluster, QWidget*) {
+    QGuiApplication::clipboard()->setText(QString::fromStdString(cluster->bridge().cluster().bootstrap));
+}
+
 } // namespace
 
 void addHomePanes(PaneRegistry& registry) {
     registry.add(
         PaneInfo{.id = u"home"_s,
-                 .title = HomePanes::tr("Overview"),
+                 .title = HomePanes::tr("Canvas"),
                  .help = "canvas.md",
-                 .area = PaneArea::page,
                  .order = 0,
                  .icon = u"home"_s,
-                 .shortcut = QKeySequence(u"Ctrl+1"_s),
                  .create = makePage<HomePage>,
+                 .section = PaneSection::cluster,
                  .keywords = u"home, canvas, replay, availability zones, AZ, controllers, KRaft quorum"_s,
                  .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
                           api::DataKind::quorum, api::DataKind::prometheus}});
 
-    registry.add(ActionInfo{
-        .id = u"cluster.connect"_s,
-        .title = HomePanes::tr("Client configuration…"),
-        .menu = u"cluster"_s,
-        .group = 2,
-        .icon = u"plug"_s,
-        .disabledReason =
-            [](const ClusterContext* cluster) {
-                return cluster->isRunning() || cluster->isExternal()
-                           ? QString()
-                           : HomePanes::tr(
-                                 "Start the cluster first. It has addresses only while it is running.");
-            },
-        .run =
-            [](ClusterContext* cluster, QWidget* window) {
-                if (cluster->isExternal()) return openExternalClientConfig(*cluster, window);
-                openDialog(*cluster, new ConnectDialog(*cluster, window));
-            },
-        .keywords = u"bootstrap, bootstrap.servers, bootstrap servers, "
-                    u"connect, address, endpoint, client.properties"_s});
+    registry.add(ActionInfo{.id = u"cluster.connect"_s,
+                            .title = HomePanes::tr("Connect a client…"),
+                            .menu = u"cluster"_s,
+                            .group = 2,
+                            .icon = u"plug"_s,
+                            .disabledReason = noAddressReason,
+                            .run =
+                                [](ClusterContext* cluster, QWidget* window) {
+                                    if (cluster->isExternal())
+                                        return openExternalClientConfig(*cluster, window);
+                                    openDialog(*cluster, new ConnectDialog(*cluster, window));
+                                },
+                            .keywords = u"bootstrap, bootstrap.servers, bootstrap servers, "
+                                        u"connect, address, endpoint, client.properties"_s});
 
+    registry.add(ActionInfo{.id = u"cluster.copyBootstrap"_s,
+                            .title = HomePanes::tr("Copy the bootstrap servers"),
+                            .icon = u"copy"_s,
+                            .shortcut = QKeySequence(u"Ctrl+Shift+B"_s),
+                            .disabledReason = noAddressReason,
+                            .run = copyBootstrapServers});
     registry.add(defaultPortAction());
     registry.add(showOnCanvasAction());
 }

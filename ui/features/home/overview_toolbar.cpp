@@ -7,7 +7,7 @@
 #include "ui/features/canvas/canvas_painting.h"
 #include "ui/features/canvas/search_popup.h"
 #include "ui/features/planning/planning_actions.h"
-#include "ui/features/problems/problems_dock.h"
+#include "ui/features/problems/problems_pane.h"
 
 #include <QDateTime>
 #include <QSettings>

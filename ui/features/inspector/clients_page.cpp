@@ -116,7 +116,7 @@ Line clientLine(const api::Client& it, const api::Reach& reach) {
 } // namespace
 
 ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    QVBoxLayout* column = beginPage(this, tr("Clients"), {}, {});
+    QVBoxLayout* column = beginPage(this, {}, {});
     column->addLayout(filterBar(filter_ = new FilterEdit(tr("Filter clients"), this), {}, {}));
 
     column->addWidget(list_ = new TableCard(u"clients"_s, tr("Clients"),

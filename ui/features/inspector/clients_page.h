@@ -13,7 +13,6 @@ public:
     explicit ClientsPage(ClusterContext& cluster, QWidget* parent = nullptr);
     /// {CLIENT_ID} selects the least healthy client with that ID.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 protected:
     void showEvent(QShowEvent* event) override;

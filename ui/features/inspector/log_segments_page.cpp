@@ -64,7 +64,7 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
     partition_->setPrefix(tr("Partition") + u' ');
     broker_ = new Choice(tr("Replica"), {}, this);
 
-    QVBoxLayout* column = beginPage(this, tr("Log segments"), {topic_, partition_, broker_}, {});
+    QVBoxLayout* column = beginPage(this, {topic_, partition_, broker_}, {});
     column->addWidget(directoryLabel_ = new ElidedLabel(this));
     style::styleLabel(directoryLabel_, style::Text::caption, style::Tone::muted);
     column->addWidget(segments_ = new TableCard(u"segments"_s, tr("Segments"),

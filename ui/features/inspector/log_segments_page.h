@@ -15,7 +15,6 @@ class LogSegmentsPage : public Page {
 public:
     explicit LogSegmentsPage(ClusterContext& cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 private:
     /// Updates the selectors from the cluster state, and reloads if the selected replica changed.

@@ -41,8 +41,7 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
     export_ = new MenuButton(tr("Export"), "exportWire", this, [this](QMenu& menu) { fillExportMenu(menu); });
     captureButton_ = makeButton({}, "tap", this, [this] { setCapturing(!leaseTimer_.isActive()); });
 
-    QVBoxLayout* column =
-        beginPage(this, tr("Wire inspector"), {}, {addRuleButton_, export_, captureButton_});
+    QVBoxLayout* column = beginPage(this, {}, {addRuleButton_, export_, captureButton_});
     column->addLayout(buildFilters());
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(buildBody(), 1);

@@ -18,7 +18,6 @@ class WirePage : public Page {
 public:
     explicit WirePage(ClusterContext& cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 private:
     QHBoxLayout* buildFilters();

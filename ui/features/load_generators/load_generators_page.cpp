@@ -53,7 +53,7 @@ LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
 
     buildTable();
     buildDetail();
-    beginPage(this, tr("Load generators"), {summary_ = makeSummary(this)}, {consumeButton_, produceButton_})
+    beginPage(this, {summary_ = makeSummary(this)}, {consumeButton_, produceButton_})
         ->addWidget(makeSplitter(Qt::Vertical, list_, 2, detail_, 3), 1);
 
     connect(&cluster_.bridge(), &SessionBridge::applicationsChanged, this, &LoadGeneratorsPage::refresh);

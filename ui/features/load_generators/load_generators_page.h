@@ -17,7 +17,6 @@ public:
 
     /// A path such as {"3"} selects the load generator with that ID.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 private:
     void buildTable();

@@ -34,7 +34,7 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
     QWidget* endpoint = buildEndpoint();
     QPushButton* create = makeButton(tr("New MSK-style cluster…"), "newAccountCluster", this,
                                      [&cluster] { cluster.run(u"cluster.new_msk"_s); });
-    QVBoxLayout* column = beginPage(this, tr("AWS account"), {endpointSwitch_}, {create});
+    QVBoxLayout* column = beginPage(this, {endpointSwitch_}, {create});
     column->addWidget(&banner());
     column->addWidget(endpoint);
     column->addWidget(tabs_ = new QTabWidget(this), 1);

@@ -109,8 +109,7 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
         editRate(rateTable_->isVisible() ? rateTable_->key().name() : billed.item);
     });
 
-    QVBoxLayout* column =
-        beginPage(this, tr("Cost"), {brokerType_, replication_, followerFetching_}, {edit_});
+    QVBoxLayout* column = beginPage(this, {brokerType_, replication_, followerFetching_}, {edit_});
     column->addWidget(&banner());
     column->addWidget(makeComparison());
 

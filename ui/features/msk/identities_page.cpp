@@ -81,7 +81,7 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
     remove_ = makeButton(tr("Remove…"), "removeIdentity", this, [this] { remove(); });
     QPushButton* add = makePrimaryButton(tr("Add…"), "addIdentity", this, [this] { this->add(); });
 
-    QVBoxLayout* column = beginPage(this, tr("IAM"), {}, {credentials_, remove_, add});
+    QVBoxLayout* column = beginPage(this, {}, {credentials_, remove_, add});
     column->addWidget(&banner());
 
     column->addWidget(enforcementNote_ = new QLabel(this));

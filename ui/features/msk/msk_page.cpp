@@ -79,7 +79,7 @@ MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
     : AccountPage(cluster, parent), tabs_(makeTabs("mskTabs", this)) {
     monitoring_ =
         makeButton(tr("Monitoring level…"), "monitoringLevel", this, [this] { editMonitoringLevel(); });
-    QVBoxLayout* column = beginPage(this, u"Amazon MSK"_s, {}, {monitoring_});
+    QVBoxLayout* column = beginPage(this, {}, {monitoring_});
     monitoring_->hide(); // Until the cluster is known to be provisioned.
     column->addWidget(&banner());
 

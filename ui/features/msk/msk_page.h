@@ -19,7 +19,6 @@ public:
     explicit MskPage(ClusterContext& cluster, QWidget* parent = nullptr);
     /// The path names a tab, such as {"export"}.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 private:
     void refresh() override;

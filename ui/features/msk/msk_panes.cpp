@@ -27,20 +27,20 @@ void addMskPanes(PaneRegistry& registry) {
                           .title = u"Amazon MSK"_s,
                           .help = "aws.md#manage-a-cluster-in-the-window",
                           .tabHelp = {{"export", "export.md#export-to-amazon-msk"}},
-                          .order = 92,
-                          .parent = u"account"_s,
+                          .order = 70,
                           .icon = u"cloud"_s,
                           .create = makePage<MskPage>,
+                          .section = PaneSection::aws,
                           .keywords = u"ARN, cluster operations, tags"_s,
                           .needs = &api::Capabilities::local_cluster});
 
     registry.add(PaneInfo{.id = u"account"_s,
                           .title = MskPanes::tr("AWS account"),
                           .help = "aws.md#behave-more-like-aws",
-                          .order = 93,
+                          .order = 71,
                           .icon = u"cloud"_s,
                           .create = makePage<AwsAccountPage>,
-                          .section = PaneSection::account,
+                          .section = PaneSection::aws,
                           .keywords = u"accept any credentials, strict, realistic delays, substitutions"_s,
                           .needs = &api::Capabilities::local_cluster});
 
@@ -48,21 +48,20 @@ void addMskPanes(PaneRegistry& registry) {
         PaneInfo{.id = u"identities"_s,
                  .title = MskPanes::tr("IAM"),
                  .help = "aws.md#authenticate-with-iam",
-                 .order = 94,
-                 .parent = u"account"_s,
+                 .order = 72,
                  .icon = u"key"_s,
                  .create = makePage<IdentitiesPage>,
-                 .section = PaneSection::account,
+                 .section = PaneSection::aws,
                  .keywords = u"IAM users, roles, policy, policy simulator, credentials, access keys"_s,
                  .needs = &api::Capabilities::local_cluster});
 
     registry.add(PaneInfo{.id = u"replicators"_s,
                           .title = u"MSK Replicator"_s,
                           .help = "aws.md#replicate-between-clusters",
-                          .order = 95,
-                          .parent = u"account"_s,
+                          .order = 73,
                           .icon = u"copy"_s,
                           .create = makePage<ReplicatorsPage>,
+                          .section = PaneSection::aws,
                           .keywords = u"replication, MirrorMaker, failover, MessageLag"_s,
                           .needs = &api::Capabilities::local_cluster});
     registry.add(pageAction(u"msk.replicator"_s, MskPanes::tr("Create an MSK Replicator…"), {},
@@ -71,10 +70,10 @@ void addMskPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"cost"_s,
                           .title = MskPanes::tr("Cost"),
                           .help = "aws.md#estimate-the-cost-on-aws",
-                          .order = 96,
-                          .parent = u"account"_s,
+                          .order = 75,
                           .icon = u"cost"_s,
                           .create = makePage<CostPage>,
+                          .section = PaneSection::aws,
                           .keywords = u"price, bill, rates, cross-AZ traffic"_s,
                           .needs = &api::Capabilities::local_cluster});
 

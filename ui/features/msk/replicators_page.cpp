@@ -95,7 +95,7 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
     });
     style::setKind(create_, "primary"_L1);
 
-    QVBoxLayout* column = beginPage(this, u"MSK Replicator"_s, {}, {delete_, edit_, create_});
+    QVBoxLayout* column = beginPage(this, {}, {delete_, edit_, create_});
     column->addWidget(&banner());
 
     list_ = new TableCard(u"replicators"_s, tr("Replicators"),

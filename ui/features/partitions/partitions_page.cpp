@@ -83,7 +83,7 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
 }
 
 QLayout* PartitionsPage::buildHead() {
-    QHBoxLayout* row = pageHeader(this, tr("Partitions"), {summary_ = makeSummary(this)}, {});
+    QHBoxLayout* row = lineOf({summary_ = makeSummary(this)}, {});
     auto* chips = new WrapLayout;
     row->addLayout(chips);
 
@@ -222,13 +222,6 @@ void PartitionsPage::open(const QStringList& path) {
     }
 
     refresh();
-}
-
-QStringList PartitionsPage::crumbs(const QStringList& path) const {
-    if (path.value(0) == "partition"_L1) return {path.value(1) + u'-' + path.value(2)};
-    if (path.value(0) == "broker"_L1) return {tr("Broker %1").arg(path.value(1))};
-    if (path.value(0) == "topic"_L1) return {path.value(1)};
-    return {};
 }
 
 void PartitionsPage::showEvent(QShowEvent* event) {

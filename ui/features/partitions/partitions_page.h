@@ -24,7 +24,6 @@ public:
 
     /// {"state", "offline"}, {"broker", "2"}, {"topic", "orders"}, {"partition", "orders", "3"}, or none.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList& path) const override;
 
 protected:
     void showEvent(QShowEvent* event) override;

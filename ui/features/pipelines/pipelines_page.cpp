@@ -21,13 +21,6 @@ namespace {
 
 enum class PipelineColumn { pipeline, type, topic, state, lag, delivered, failed };
 
-QString pipelineCount(const ClusterContext& cluster) {
-    const PipelineMonitor* monitor = PipelineMonitor::find(cluster);
-    if (!monitor || monitor->pipelines().empty()) return {};
-    const std::size_t problems = monitor->withProblems().size();
-    return problems > 0 ? u"⚠ %1"_s.arg(problems) : QString::number(monitor->pipelines().size());
-}
-
 Line pipelineLine(const PipelineStatus& it) {
     const QString topics = qtList(it.topics).join(u", "_s);
 
@@ -54,10 +47,9 @@ void addPipelinePanes(PaneRegistry& registry) {
         PaneInfo{.id = u"pipelines"_s,
                  .title = PipelinesPage::tr("Lambda and Firehose"),
                  .help = "lambda.md#use-the-lambda-and-firehose-page",
-                 .order = 36,
+                 .order = 52,
                  .icon = u"send"_s,
                  .create = makePage<PipelinesPage>,
-                 .count = pipelineCount,
                  .section = PaneSection::pipelines,
                  .keywords = u"pipelines, event source mapping, Firehose, delivery stream, OffsetLag"_s,
                  .needs = &api::Capabilities::local_cluster,
@@ -73,11 +65,10 @@ void addPipelinePanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"s3"_s,
                           .title = u"S3"_s,
                           .help = "firehose.md#browse-the-objects-in-the-window",
-                          .order = 97,
-                          .parent = u"account"_s,
+                          .order = 74,
                           .icon = u"folder"_s,
                           .create = makePage<S3Page>,
-                          .section = PaneSection::account,
+                          .section = PaneSection::aws,
                           .keywords = u"buckets, objects, Firehose output"_s,
                           .needs = &api::Capabilities::local_cluster});
 }
@@ -97,7 +88,7 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
         watchCreation(openMappingDialog(cluster_, monitor_.clusterArn(), window()));
     });
 
-    QVBoxLayout* column = beginPage(this, tr("Lambda and Firehose"), {}, {createStream_, createMapping_});
+    QVBoxLayout* column = beginPage(this, {}, {createStream_, createMapping_});
     column->addWidget(banner_ = new Banner(this));
 
     list_ = new TableCard(u"pipelines"_s, tr("Pipelines"),

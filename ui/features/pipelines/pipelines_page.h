@@ -20,7 +20,6 @@ class PipelinesPage : public Page {
 public:
     explicit PipelinesPage(ClusterContext& cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 private:
     void showList();

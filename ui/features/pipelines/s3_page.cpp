@@ -45,7 +45,7 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
     more_ = makeButton(tr("Load more"), "moreObjects", this, [this] { list(); });
     filter_ = new FilterEdit(tr("Filter objects"), this);
 
-    QVBoxLayout* column = beginPage(this, u"S3"_s, {up_, location_}, {refresh, copy_, save_});
+    QVBoxLayout* column = beginPage(this, {up_, location_}, {refresh, copy_, save_});
     column->addWidget(banner_ = new Banner(this));
     column->addLayout(filterBar(filter_, {}, {more_}));
 

@@ -7,6 +7,7 @@
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/style/icons.h"
 #include "ui/features/planning/plan_activity.h"
 #include "ui/features/planning/plan_text.h"
 #include "ui/features/planning/planned_changes.h"
@@ -196,12 +197,11 @@ void OngoingMovesLink::refresh() {
 
 PlanStatusButton::PlanStatusButton(QWidget* parent) : QToolButton(parent) {
     setObjectName(u"planStatus"_s);
-    setFont(style::font(style::Text::caption));
-    setToolTip(tr("Show it on Overview"));
+    setIcon(style::icon(u"flow"_s));
     hide();
 
     connect(this, &QToolButton::clicked, this, [this] {
-        if (cluster_) cluster_->go(u"home"_s);
+        if (cluster_) cluster_->navigator().open({cluster_->key(), u"home"_s, {u"plan"_s}});
     });
 }
 
@@ -223,6 +223,7 @@ void PlanStatusButton::setCluster(ClusterContext* cluster) {
 
 void PlanStatusButton::refresh() {
     setText(cluster_ ? statusText() : QString());
+    setToolTip(text());
     setVisible(!text().isEmpty());
 }
 

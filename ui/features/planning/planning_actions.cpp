@@ -271,7 +271,7 @@ void addPlanningActions(PaneRegistry& registry) {
     registry.add(ActionInfo{
         .id = u"cluster.reassign"_s,
         .title = PlanningActions::tr("Reassign partitions…"),
-        .menu = u"cluster"_s,
+        .menu = u"change"_s,
         .group = 3,
         .disabledReason = [](const ClusterContext* cluster) { return planningDisabledReason(*cluster); },
         .run = [](ClusterContext* cluster, QWidget* window) { promptBalance(*cluster, window); },

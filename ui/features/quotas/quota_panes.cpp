@@ -20,11 +20,10 @@ void addQuotaPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"quotas"_s,
                           .title = QuotaPanes::tr("Quotas"),
                           .help = "quotas.md",
-                          .area = PaneArea::page,
-                          .order = 50,
-                          .parent = u"clients"_s,
+                          .order = 25,
                           .icon = u"gauge"_s,
                           .create = makePage<QuotasPage>,
+                          .section = PaneSection::applications,
                           .keywords = u"throttle, rate limit, producer_byte_rate, consumer_byte_rate"_s,
                           .needs = &api::Capabilities::manage_topics,
                           .data = {api::DataKind::quotas}});

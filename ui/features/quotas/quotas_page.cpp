@@ -40,7 +40,7 @@ QuotasPage::QuotasPage(ClusterContext& cluster, QWidget* parent)
     });
     remove_ = makeButton(tr("Remove"), "removeQuota", this, [this] { remove(); });
     buildTables();
-    QVBoxLayout* column = beginPage(this, tr("Quotas"), {}, {edit_, remove_, add_});
+    QVBoxLayout* column = beginPage(this, {}, {edit_, remove_, add_});
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(makeSplitter(Qt::Vertical, list_, 3, throttled_, 2), 1);
 

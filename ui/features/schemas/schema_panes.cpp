@@ -44,11 +44,10 @@ void addSchemaPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"schemas"_s,
                           .title = SchemasPage::tr("Schemas"),
                           .help = "schemas.md#browse-and-edit-schemas",
-                          .area = PaneArea::page,
-                          .order = 23,
+                          .order = 12,
                           .icon = u"document"_s,
                           .create = makePage<SchemasPage>,
-                          .section = PaneSection::data,
+                          .section = PaneSection::topics,
                           .keywords = u"Schema Registry, subjects, Avro, Protobuf, JSON Schema, Glue"_s,
                           .data = {},
                           .listItems = listSubjectItems});

@@ -81,7 +81,7 @@ QVBoxLayout* SchemasPage::buildHeader() {
     infer_ = makeButton(tr("Infer from records…"), "inferSchema", this,
                         [this] { openInferDialog(cluster_, window()); });
 
-    QVBoxLayout* column = beginPage(this, tr("Schemas"), {switch_}, {register_});
+    QVBoxLayout* column = beginPage(this, {switch_}, {register_});
     column->addLayout(filterBar(filter_, {showDeleted_}, {settings_, infer_}));
     column->addWidget(banner_ = new Banner(this));
     return column;

@@ -38,7 +38,7 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     picker_ = new TopicPicker(cluster_.bridge(), this);
     QSplitter* split = makeSplitter(Qt::Horizontal, picker_, 1, buildResults(), 2);
 
-    QVBoxLayout* column = beginPage(this, tr("Search records"), {}, {});
+    QVBoxLayout* column = beginPage(this, {}, {});
     column->addWidget(bar_);
     column->addWidget(warnings_);
     column->addWidget(split, 1);

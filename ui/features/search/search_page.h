@@ -27,7 +27,6 @@ public:
 
     /// A path that is not empty lists the topics to search.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
     bool find() override;
 
 private:

@@ -11,12 +11,11 @@ void addSearchPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"search"_s,
                           .title = SearchPage::tr("Search records"),
                           .help = "records.md#search-several-topics",
-                          .area = PaneArea::page,
-                          .order = 22,
-                          .parent = u"topics"_s,
+                          .order = 13,
                           .icon = u"search"_s,
                           .shortcut = QKeySequence(u"Ctrl+Shift+F"_s),
                           .create = makePage<SearchPage>,
+                          .section = PaneSection::topics,
                           .keywords = u"find, filter, messages, several topics"_s,
                           .needs = &api::Capabilities::consume});
 }

@@ -46,7 +46,7 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
             tabs_->setTabVisible(tab, QWidgetList{access, users_, acls_}.contains(tabs_->widget(tab)));
     }
 
-    beginPage(this, tr("Security"), {summary_}, {})->addWidget(tabs_, 1);
+    beginPage(this, {summary_}, {})->addWidget(tabs_, 1);
 
     connect(deniedRequests_, &DeniedRequestsTab::quickFixRequested, this, &SecurityPage::applyQuickFix);
     connect(deniedRequests_, &DeniedRequestsTab::countChanged, this, &SecurityPage::refresh);

@@ -24,7 +24,6 @@ public:
     /// {} or {tab}: "access", "listeners", "users", "certificates", "rules", "network", "keys", "refusals". A
     /// client ID may follow the last.
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
     bool find() override;
 
 private:

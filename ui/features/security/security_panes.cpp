@@ -35,10 +35,10 @@ void addSecurityPanes(PaneRegistry& registry) {
                                       {"network", "security.md#restrict-client-addresses"},
                                       {"keys", "security.md#encrypt-data-at-rest"},
                                       {"refusals", "security.md#find-out-why-a-client-was-denied"}},
-                          .area = PaneArea::page,
-                          .order = 45,
+                          .order = 30,
                           .icon = u"lock"_s,
                           .create = makePage<SecurityPage>,
+                          .section = PaneSection::security,
                           .keywords = u"authentication, authorization"_s,
                           .data = {api::DataKind::acls, api::DataKind::scram_users}});
 

@@ -20,13 +20,6 @@ namespace {
 
 using SqlState = api::SqlRow::State;
 
-QString sqlSidebarCount(const ClusterContext& cluster) {
-    const api::SqlRow& row = cluster.bridge().cluster().features.get<api::SqlRow>();
-    if (!cluster.isRunning()) return {};
-    if (!row.failing_queries.empty()) return u"⚠ %1"_s.arg(row.failing_queries.size());
-    return row.state == SqlState::failed || row.state == SqlState::not_installed ? u"⚠"_s : QString();
-}
-
 void listSqlItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
     if (cluster.bridge().cluster().features.get<api::SqlRow>().state != api::SqlRow::State::running) return;
 
@@ -70,10 +63,9 @@ void addSqlPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"sql"_s,
                           .title = u"SQL"_s,
                           .help = "sql.md#use-the-sql-page",
-                          .order = 34,
+                          .order = 51,
                           .icon = u"sql"_s,
                           .create = makePage<SqlPage>,
-                          .count = sqlSidebarCount,
                           .section = PaneSection::pipelines,
                           .keywords = u"ksqlDB, KSQL, Kafka Streams, SELECT, query"_s,
                           .data = {},
@@ -106,7 +98,7 @@ SqlPage::SqlPage(ClusterContext& cluster, QWidget* parent) : Page(parent), clust
     connect(switch_, &FeatureSwitch::requested, this,
             [this](bool on) { on ? enable() : submitOrShowError(cluster_, api::EnableSql{0}, banner_); });
 
-    QVBoxLayout* column = beginPage(this, u"SQL"_s, {switch_}, {tabs_});
+    QVBoxLayout* column = beginPage(this, {switch_}, {tabs_});
     column->addWidget(banner_ = new Banner(this));
 
     column->addWidget(progress_ = new QProgressBar(this));

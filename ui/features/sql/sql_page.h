@@ -24,7 +24,6 @@ class SqlPage : public Page {
 public:
     SqlPage(ClusterContext& cluster, QWidget* parent);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 private:
     const api::SqlRow& row() const { return cluster_.bridge().cluster().features.get<api::SqlRow>(); }

@@ -63,8 +63,7 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
     switch_ = new FeatureSwitch(tr("Enable tiered storage"), "enableTieredStorage", {}, this);
     connect(switch_, &FeatureSwitch::requested, this, &StoragePage::chooseStore);
 
-    QVBoxLayout* column =
-        beginPage(this, tr("Storage"), {switch_}, {dashboardButton_, faultsButton_, storeButton_});
+    QVBoxLayout* column = beginPage(this, {switch_}, {dashboardButton_, faultsButton_, storeButton_});
 
     storeLabel_ = new ElidedLabel(Qt::ElideMiddle, this);
     style::setTone(storeLabel_, style::Tone::muted);
@@ -222,7 +221,7 @@ void addStoragePanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"storage"_s,
                           .title = StoragePage::tr("Storage"),
                           .help = "tiered-storage.md#watch-the-tiers-in-the-window",
-                          .order = 27,
+                          .area = PaneArea::child_page,
                           .parent = u"brokers"_s,
                           .icon = u"storage"_s,
                           .create = makePage<StoragePage>,

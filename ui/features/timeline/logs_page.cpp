@@ -35,7 +35,7 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
 
     clear_ = makeButton(tr("Clear"), "clearLog", this, [this] { list_->set(lines_ = {}); });
     clear_->setToolTip(tr("Hide the lines shown. The log keeps them"));
-    QVBoxLayout* column = beginPage(this, tr("Logs"), {follow_}, {clear_});
+    QVBoxLayout* column = beginPage(this, {follow_}, {clear_});
 
     Choice::Items categories{{tr("All categories"), QString()}};
     for (const std::string_view category : base::log::categories)
@@ -217,7 +217,7 @@ void LogsPage::showInTimeline() {
     const auto& eventList = History::of(cluster_->bridge()).events();
     if (eventList.empty() || timeMs < eventList.front().time_ms)
         return banner_->showMessage(Banner::Kind::info, tr("This line is older than the timeline."));
-    showPanelTab(this, u"timeline"_s, {QString::number(timeMs)});
+    cluster_->go(u"timeline"_s, {QString::number(timeMs)});
 }
 
 void LogsPage::onResponse(const api::LogsResponse& response) {

@@ -18,7 +18,6 @@ public:
     /// Without a cluster, the program's log is the only source.
     explicit LogsPage(ClusterContext* cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -227,7 +227,6 @@ bool TimelinePanel::needsHeight() const {
 void TimelinePanel::showDetails(bool shown) {
     axisCard_->setVisible(shown);
     details_->setText(shown ? tr("Hide details") : tr("Details"));
-    emit needsHeightChanged();
     refresh();
     onCurrentChanged(table_->currentIndex());
 }

@@ -27,7 +27,7 @@ public:
     explicit TimelinePanel(ClusterContext& cluster, QWidget* parent = nullptr);
     /// The path {MILLISECONDS} selects the event nearest to that time.
     void open(const QStringList& path) override;
-    bool needsHeight() const override;
+    bool needsHeight() const;
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -19,13 +19,12 @@ struct TimelinePanes {
 
 void addTimelinePanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"timeline"_s,
-                          .title = TimelinePanes::tr("Timeline"),
+                          .title = TimelinePanes::tr("Events"),
                           .help = "faults.md#see-what-happened",
-                          .area = PaneArea::panel,
-                          .order = 10,
+                          .order = 42,
                           .icon = u"clock"_s,
-                          .shortcut = QKeySequence(u"Ctrl+9"_s),
                           .create = makePage<TimelinePanel>,
+                          .section = PaneSection::monitoring,
                           .keywords = u"events, history, elections, ISR changes"_s});
 
     registry.add(pageAction(u"logs.levels"_s, TimelinePanes::tr("Set log levels…"), u"log4j, debug"_s,

@@ -21,13 +21,6 @@ struct TopicPanes {
     Q_DECLARE_TR_FUNCTIONS(TopicPanes)
 };
 
-QString topicCount(const ClusterContext& cluster) {
-    qsizetype count = 0;
-    for (const auto& [key, row] : cluster.bridge().topics())
-        if (!isTopicHidden(key.name)) ++count;
-    return count > 0 ? QString::number(count) : QString();
-}
-
 using TopicPrompt = std::function<void(ClusterContext&, const api::TopicRow&, QWidget*)>;
 
 /// Returns an action that opens a confirmation dialog for the current or a chosen topic.
@@ -70,13 +63,11 @@ void addPages(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"topics"_s,
                           .title = TopicPanes::tr("Topics"),
                           .help = "topics.md",
-                          .area = PaneArea::page,
-                          .order = 20,
+                          .order = 10,
                           .icon = u"topics"_s,
                           .shortcut = QKeySequence(u"Ctrl+Shift+T"_s),
                           .create = makePage<TopicsPane>,
-                          .count = topicCount,
-                          .section = PaneSection::data,
+                          .section = PaneSection::topics,
                           .keywords = u"records, messages"_s,
                           .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
                                    api::DataKind::topic_configs}});

@@ -81,7 +81,7 @@ void TopicsPane::buildBar() {
     delete_ = makeButton(tr("Delete…"), "delete", this, [this] { deleteSelected(); });
     actions_ =
         new MenuButton(tr("Actions"), "topicActions", this, [this](QMenu& menu) { fillActionsMenu(menu); });
-    beginPage(this, tr("Topics"), {summary_}, {create_})
+    beginPage(this, {summary_}, {create_})
         ->addLayout(filterBar(filterEdit_, {}, {export_, actions_, delete_}));
 }
 

@@ -13,7 +13,7 @@ class TracePage : public Page {
 public:
     explicit TracePage(ClusterContext& cluster, QWidget* parent = nullptr)
         : Page(parent), view_(new TraceView(cluster, this)) {
-        beginPage(this, TraceView::tr("Trace"), {}, {})->addWidget(view_, 1);
+        beginPage(this, {}, {})->addWidget(view_, 1);
         setFocusProxy(view_);
     }
 
@@ -21,7 +21,6 @@ public:
     void open(const QStringList& path) override {
         if (std::exchange(path_, path) != path) view_->setTopics(path);
     }
-    QStringList crumbs(const QStringList&) const override { return {}; }
     bool find() override {
         view_->setFocus();
         return true;
@@ -38,10 +37,10 @@ void addTracePanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"trace"_s,
                           .title = TraceView::tr("Trace"),
                           .help = "trace.md#trace-a-record",
-                          .order = 23,
-                          .parent = u"topics"_s,
+                          .order = 14,
                           .icon = u"flow"_s,
                           .create = makePage<TracePage>,
+                          .section = PaneSection::topics,
                           .keywords = u"follow a record, traceparent, correlation ID"_s,
                           .needs = &api::Capabilities::consume});
 }

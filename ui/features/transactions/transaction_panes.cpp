@@ -20,11 +20,10 @@ void addTransactionPanes(PaneRegistry& registry) {
         .id = u"transactions"_s,
         .title = TransactionPanes::tr("Transactions"),
         .help = "transactions.md",
-        .area = PaneArea::page,
-        .order = 40,
-        .parent = u"clients"_s,
+        .order = 24,
         .icon = u"transaction"_s,
         .create = makePage<TransactionsPage>,
+        .section = PaneSection::applications,
         .keywords = u"abort, hanging transaction, transactional.id, exactly-once, EOS, last stable offset"_s,
         .needs = &api::Capabilities::consume,
         .data = {api::DataKind::transactions}});

@@ -46,7 +46,7 @@ TransactionsPage::TransactionsPage(ClusterContext& cluster, QWidget* parent)
     onlyOpen_ = new QCheckBox(tr("Open only"), this);
     buildTables();
     list_->setFilter(filter, TransactionColumn::transactionalId);
-    QVBoxLayout* column = beginPage(this, tr("Transactions"), {summary_}, {abort_});
+    QVBoxLayout* column = beginPage(this, {summary_}, {abort_});
     column->addLayout(filterBar(filter, {onlyOpen_}));
     column->addWidget(makeSplitter(Qt::Vertical, list_, 3, partitions_, 2), 1);
 

@@ -102,11 +102,10 @@ void addWorkspacePanes(PaneRegistry& registry) {
                                       {"view.consumers", "topics.md#inspect-a-topic"},
                                       {"view.configuration", "configuration.md#configure-a-topic"},
                                       {"view.records", "records.md#read-records"}},
-                          .order = 20,
+                          .order = 11,
                           .icon = u"split"_s,
-                          .shortcut = QKeySequence(u"Ctrl+2"_s),
                           .create = makePage<WorkspacePage>,
-                          .section = PaneSection::data,
+                          .section = PaneSection::topics,
                           .keywords = u"tabs, drafts"_s,
                           .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes},
                           .onClusterAdded = WorkspaceStore::onClusterAdded});

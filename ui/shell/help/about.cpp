@@ -68,7 +68,7 @@ void showShortcuts(const PaneRegistry& registry, QWidget* over) {
     };
 
     for (const ActionInfo& action : registry.actions()) line(action.title, action.shortcut);
-    for (const PaneArea area : {PaneArea::page, PaneArea::panel})
+    for (const PaneArea area : {PaneArea::page, PaneArea::inspector})
         for (const PaneInfo* pane : registry.panes(area)) line(pane->title, pane->shortcut);
 
     dialog->body().addLayout(grid);

@@ -3,10 +3,10 @@
 #include "ui/core/bridge/temporary_folder.h"
 #include "ui/core/style/format.h"
 #include "ui/features/planning/plan_activity.h"
-#include "ui/shell/bottom_panel.h"
 #include "ui/shell/labs/lab_card.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/side_dock.h"
+#include "ui/shell/window_inspector.h"
 
 namespace ui {
 
@@ -89,11 +89,11 @@ private:
         if (pane && (pane->perApplication || !pane->appliesTo(*cluster_))) pane = nullptr;
 
         if (mainWindow().currentCluster() != cluster_) cluster_->go(u"home"_s);
-        if (pane && pane->area == PaneArea::panel) mainWindow().panel().reveal(page, path);
+        if (pane && pane->area == PaneArea::inspector) mainWindow().inspector().reveal(page);
         if (pane && pane->area == PaneArea::page)
             mainWindow().navigator().open({cluster_->key(), page, path});
         if (pane && pane->area == PaneArea::child_page)
-            cluster_->go(path.isEmpty() ? pane->parent : page, path);
+            cluster_->go(path.isEmpty() && !pane->opensWithoutPath() ? pane->parent : page, path);
         setFocus();
     }
 

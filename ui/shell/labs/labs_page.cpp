@@ -54,7 +54,7 @@ private:
 LabsPage::LabsPage(MainWindow& window, QWidget* parent)
     : Page(parent), window_(window), lab_(labProcessOf(window)) {
     QVBoxLayout* page =
-        beginPage(this, tr("Labs"), {}, {makeButton(tr("Open lab file…"), "openLab", this, [this] {
+        beginPage(this, {}, {makeButton(tr("Open lab file…"), "openLab", this, [this] {
                       promptOpenPath(this, tr("Open a lab file"), {tr("Lab files (*.yaml *.yml *.json)")},
                                      [this](const QString& file) { open({file}); });
                   })});
@@ -218,12 +218,13 @@ void addLabPanes(PaneRegistry& registry, MainWindow& window) {
     registry.add(PaneInfo{.id = u"labs"_s,
                           .title = LabsPage::tr("Labs"),
                           .help = "labs.md#in-the-window",
-                          .order = 99,
+                          .order = 61,
                           .icon = u"play"_s,
                           .perApplication = true,
                           .create = [&window](ClusterContext*, QWidget* parent) -> Page* {
                               return new LabsPage(window, parent);
-                          }});
+                          },
+                          .section = PaneSection::learn});
     registry.add(ActionInfo{
         .id = u"help.labs"_s,
         .title = LabsPage::tr("Labs"),

@@ -134,7 +134,7 @@ void addEditLayoutAction(PaneRegistry& registry, OpenClusters& clusters) {
 
     registry.add(ActionInfo{.id = u"cluster.editLayout"_s,
                             .title = EditLayoutDialog::tr("Edit layout…"),
-                            .menu = u"cluster"_s,
+                            .menu = u"change"_s,
                             .disabledReason = editLayoutDisabledReason,
                             .run = run,
                             .keywords = u"topology, availability zones"_s,

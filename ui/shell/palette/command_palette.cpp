@@ -115,17 +115,17 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
 }
 
 void CommandPalette::addPanes(const PaneRegistry& registry, ClusterContext& cluster, QWidget* window) {
-    for (const PaneArea area : {PaneArea::page, PaneArea::panel}) {
+    for (const PaneArea area : {PaneArea::page, PaneArea::child_page, PaneArea::inspector}) {
         for (const PaneInfo* pane : registry.panes(area)) {
-            if (pane->perApplication || !pane->appliesTo(cluster)) continue;
+            if (pane->perApplication || !pane->appliesTo(cluster) || !pane->opensWithoutPath()) continue;
 
             const auto show = [&cluster, window, area, id = pane->id] {
-                if (area == PaneArea::panel) return showPanelTab(window, id);
+                if (area == PaneArea::inspector) return showInInspector(window, id);
                 openTarget(cluster, window, {id, {}, {}});
             };
 
             entries_.push_back({.title = pane->title,
-                                .kind = area == PaneArea::page ? tr("Page") : tr("Panel"),
+                                .kind = tr("Page"),
                                 .trailing = pane->shortcut.toString(QKeySequence::NativeText),
                                 .run = show,
                                 .icon = pane->icon,

@@ -45,7 +45,6 @@ class ScenariosPage : public Page {
 public:
     ScenariosPage(MainWindow& window, QWidget* parent);
     void open(const QStringList& path) override;
-    QStringList crumbs(const QStringList&) const override { return {}; }
 
 private:
     QWidget* makeChoices();
@@ -83,7 +82,7 @@ ScenariosPage::ScenariosPage(MainWindow& window, QWidget* parent)
         withFileApproval(u"scenario"_s, qt(scenario_->text()), errors_, [this] { confirmAndRun(); });
     });
 
-    QVBoxLayout* page = beginPage(this, tr("Scenarios"), {}, {showRun_, copy, run_});
+    QVBoxLayout* page = beginPage(this, {}, {showRun_, copy, run_});
     auto* content = new QWidget(this);
     page->addWidget(errors_);
     page->addWidget(makeScrollArea(content, this), 1);
@@ -275,12 +274,13 @@ void addScenarioPanes(PaneRegistry& registry, MainWindow& window) {
     registry.add(PaneInfo{.id = page,
                           .title = ScenariosPage::tr("Scenarios"),
                           .help = "scenarios-window.md",
-                          .order = 98,
+                          .order = 60,
                           .icon = u"check"_s,
                           .perApplication = true,
                           .create = [&window](ClusterContext*, QWidget* parent) -> Page* {
                               return new ScenariosPage(window, parent);
-                          }});
+                          },
+                          .section = PaneSection::learn});
 
     const auto show = [&window, page](ClusterContext* cluster, QWidget*) {
         window.navigator().go({cluster ? cluster->key() : QString(), page, {}});

@@ -1,14 +1,17 @@
 #include "ui/shell/sidebar/cluster_switcher.h"
 
 #include "analysis/text/cluster_text.h"
+#include "platform/resources.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/components/component_monitor.h"
 
 #include <QDateTime>
 #include <QMenu>
@@ -44,6 +47,62 @@ QColor switcherColor(ClusterContext& cluster) {
         return style::colors().warning.shape;
     return cluster.isRunning() ? stateColors(Health::of(cluster.bridge()).summary().verdict).shape
                                : stateColors(cluster.state()).shape;
+}
+
+QString clusterSizeText(const ClusterContext& cluster) {
+    const api::ClusterRow& row = cluster.bridge().cluster();
+    const Health* health = Health::find(cluster.bridge());
+    const api::Summary now = health ? health->summary() : api::Summary{};
+    const int brokers = std::max(now.brokers, static_cast<std::int32_t>(cluster.layout().broker_count()));
+    const int controllers = static_cast<int>(cluster.bridge().controllers().size());
+
+    QStringList parts;
+    if (row.external) {
+        parts << ClusterSwitcher::tr("External cluster");
+    } else if (!cluster.isServed()) {
+        parts << (row.capabilities.local_cluster ? ClusterSwitcher::tr("Local cluster")
+                                                 : ClusterSwitcher::tr("Attached"));
+    } else if (cluster.isActive()) {
+        parts << ClusterSwitcher::tr("Running in another process");
+    }
+    if (row.external && !cluster.isRunning()) return parts.join(QString()) + u" · "_s + displayName(row);
+
+    if (row.external && !row.external->kafka_version.empty())
+        parts << u"Kafka "_s + qt(row.external->kafka_version);
+    parts << (row.external && row.external->uses_zookeeper ? u"ZooKeeper"_s : u"KRaft"_s);
+
+    QString nodes =
+        cluster.isRunning() && now.brokers_online < now.brokers
+            ? ClusterSwitcher::tr("%1 of %2 broker(s) online", nullptr, format::plural(now.brokers))
+                  .arg(now.brokers_online)
+                  .arg(now.brokers)
+            : ClusterSwitcher::tr("%n broker(s)", nullptr, brokers);
+    if (cluster.isRunning() && now.controllers_alive < now.controllers) {
+        nodes +=
+            u", "_s + ClusterSwitcher::tr("%1 of %2 controller(s)", nullptr, format::plural(now.controllers))
+                          .arg(now.controllers_alive)
+                          .arg(now.controllers);
+    } else if (controllers > 0) {
+        nodes += u", "_s + ClusterSwitcher::tr("%n controller(s)", nullptr, controllers);
+    }
+    parts << nodes;
+
+    if (!cluster.isRunning()) parts << displayName(row.state);
+    return parts.join(u" · "_s);
+}
+
+QString memoryUseText(ClusterContext& cluster) {
+    QStringList parts;
+    if (const auto resident = platform::resident_bytes())
+        parts << ClusterSwitcher::tr("Memory: this process %1").arg(format::bytes(*resident));
+    for (const api::ServiceStatus& service : cluster.bridge().cluster().features.statuses()) {
+        if (service.memory_bytes > 0)
+            parts << serviceText(service.id).shortName + u' ' + format::bytes(service.memory_bytes);
+    }
+
+    parts << ComponentMonitor::of(cluster.account()).usageText();
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 } // namespace
@@ -85,7 +144,25 @@ void ClusterSwitcher::refresh() {
 
     if (std::exchange(paintedColor_, color) != color || description != accessibleName()) update();
     setAccessibleName(description);
-    setToolTip(cluster_ ? QStringList{name, summary_, switcherPlace(*cluster_)}.join(u'\n') : QString());
+}
+
+QString ClusterSwitcher::details() const {
+    if (!cluster_) return {};
+
+    QStringList lines{cluster_->name(),
+                      summary_,
+                      switcherPlace(*cluster_),
+                      clusterSizeText(*cluster_),
+                      qt(cluster_->bridge().cluster().address_note),
+                      memoryUseText(*cluster_)};
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
+bool ClusterSwitcher::event(QEvent* event) {
+    if (event->type() == QEvent::ToolTip) setToolTip(details());
+    if (event->type() == QEvent::FocusIn) setAccessibleDescription(details());
+    return QAbstractButton::event(event);
 }
 
 QSize ClusterSwitcher::sizeHint() const {

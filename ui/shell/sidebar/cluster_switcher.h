@@ -22,6 +22,8 @@ public:
     void refresh();
     /// The second line: "Healthy · 3 AZs · 2 more".
     const QString& summary() const { return summary_; }
+    /// The tooltip: where the cluster is, its size, and the memory that it takes.
+    QString details() const;
     QSize sizeHint() const override;
 
 signals:
@@ -30,6 +32,7 @@ signals:
     void menuOpening(QMenu* menu);
 
 protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:

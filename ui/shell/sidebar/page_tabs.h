@@ -1,5 +1,5 @@
 #pragma once
-// The tabs above a page that shares its sidebar entry with others. Hidden on any other page. UI thread.
+// The tabs of the current section. A child page has the last tab while it is shown. UI thread.
 
 #include "ui/core/panes/pane_registry.h"
 
@@ -12,7 +12,7 @@ class PageTabs : public QTabBar {
 public:
     PageTabs(const PaneRegistry& registry, QWidget* parent);
 
-    /// Shows the tabs of `page` with their counts. `cluster` may be null.
+    /// Shows the tabs of `page`. `cluster` may be null.
     void refresh(const QString& page, const ClusterContext* cluster);
 
 signals:

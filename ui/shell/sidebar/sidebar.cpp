@@ -1,11 +1,13 @@
 #include "ui/shell/sidebar/sidebar.h"
 
 #include "ui/core/bridge/health.h"
-#include "ui/core/panes/favourite_topics.h"
+#include "ui/core/style/theme.h"
+#include "ui/features/planning/ongoing_moves.h"
 #include "ui/shell/navigation_row_delegate.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
-#include "ui/shell/sidebar/page_list.h"
 #include "ui/shell/sidebar/page_tabs.h"
+#include "ui/shell/sidebar/problems_button.h"
+#include "ui/shell/sidebar/section_list.h"
 
 #include <QScopedValueRollback>
 #include <QVBoxLayout>
@@ -20,26 +22,32 @@ Sidebar::Sidebar(const PaneRegistry& registry, OpenClusters& openClusters, Navig
     : QFrame(parent), registry_(registry), openClusters_(openClusters), navigator_(navigator) {
     setProperty("bar", u"left"_s);
     switcher_ = new ClusterSwitcher(openClusters_, this);
-    clusterPages_ = new PageList(registry_, this);
-    clusterPages_->setObjectName(u"clusterPages"_s);
-    clusterPages_->setAccessibleName(tr("Pages of the cluster"));
+    sections_ = new SectionList(registry_, this);
+    plan_ = new PlanStatusButton(this);
+    problems_ = new ProblemsButton(this);
     tabs_ = new PageTabs(registry_, parent);
 
     auto* top = new QHBoxLayout;
     top->setContentsMargins(8, 0, 8, 2);
     top->addWidget(switcher_);
+    auto* foot = new QVBoxLayout;
+    foot->setContentsMargins(12, 0, 4, 4);
+    foot->addWidget(plan_);
+    foot->addWidget(problems_);
+
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 4);
     column->setSpacing(4);
     column->addLayout(top);
-    column->addWidget(clusterPages_, 1);
+    column->addWidget(sections_, 1);
+    column->addLayout(foot);
 
     setCompact(false);
 
     connect(tabs_, &PageTabs::pageSelected, this, &Sidebar::choosePage);
-    connect(clusterPages_, &PageList::pageSelected, this, &Sidebar::choosePage);
-    connect(clusterPages_, &PageList::favouriteSelected, this,
-            [this](const QString& topic) { navigator_.open({cluster_->key(), u"topic"_s, {topic}}); });
+    connect(sections_, &SectionList::sectionSelected, this, &Sidebar::chooseSection);
+    connect(problems_, &QToolButton::clicked, this, &Sidebar::problemsClicked);
+    connect(&style::Theme::instance(), &style::Theme::changed, this, &Sidebar::refresh);
     connect(switcher_, &ClusterSwitcher::clusterSelected, this, &Sidebar::chooseCluster);
     connect(&openClusters_, &OpenClusters::removing, this, [this](ClusterContext* closing) {
         if (closing == cluster_) setCluster(nullptr);
@@ -49,17 +57,12 @@ Sidebar::Sidebar(const PaneRegistry& registry, OpenClusters& openClusters, Navig
 }
 
 void Sidebar::setCompact(bool isCompact) {
-    clusterPages_->setCompact(isCompact);
-    if (isCompact) return setFixedWidth(NavigationRowDelegate::icon_only_width);
+    setFixedWidth(isCompact ? NavigationRowDelegate::icon_only_width : 12 * fontMetrics().height());
+    sections_->setCompact(isCompact);
 
-    constexpr int icon_and_count = 92; // Pixels beside the longest title.
-    int widest = 0;
-    for (const PaneInfo* pane : registry_.panes(PaneArea::page)) {
-        if (PageList::hasEntry(*pane)) {
-            widest = std::max(widest, fontMetrics().horizontalAdvance(pane->title));
-        }
-    }
-    setFixedWidth(std::max(fontMetrics().height() * 13, widest + icon_and_count));
+    const Qt::ToolButtonStyle buttons = isCompact ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon;
+    plan_->setToolButtonStyle(buttons);
+    problems_->setToolButtonStyle(buttons);
 }
 
 void Sidebar::showLocation(const Location& to) {
@@ -68,14 +71,13 @@ void Sidebar::showLocation(const Location& to) {
     if (!shown && !openClusters_.clusters().empty()) shown = openClusters_.clusters().back().get();
     if (shown != cluster_) setCluster(shown);
     const PaneInfo* pane = registry_.pane(to.page);
-    clusterPages_->select(pane ? pane->sidebarEntry() : to.page);
+    sections_->select(pane ? registry_.tabOf(*pane).section : PaneSection::none);
     tabs_->refresh(to.page, cluster_);
 }
 
 void Sidebar::setCluster(ClusterContext* cluster) {
     if (cluster_) {
         cluster_->bridge().disconnect(this);
-        FavouriteTopics::of(*cluster_).disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
     }
 
@@ -83,23 +85,27 @@ void Sidebar::setCluster(ClusterContext* cluster) {
     if (cluster_) {
         SessionBridge& bridge = cluster_->bridge();
         for (const auto signal :
-             {&SessionBridge::clusterChanged, &SessionBridge::brokersChanged, &SessionBridge::groupsChanged,
-              &SessionBridge::applicationsChanged, &SessionBridge::reset})
+             {&SessionBridge::clusterChanged, &SessionBridge::faultsChanged, &SessionBridge::reset})
             connect(&bridge, signal, this, &Sidebar::refresh);
-        connect(&bridge, &SessionBridge::topicsChanged, this, &Sidebar::refresh);
-        connect(&FavouriteTopics::of(bridge), &FavouriteTopics::changed, this, &Sidebar::refresh);
         connect(&Health::of(bridge), &Health::changed, this, &Sidebar::refresh);
     }
 
     switcher_->setCluster(cluster);
-    setFocusProxy(cluster ? static_cast<QWidget*>(clusterPages_) : switcher_);
+    plan_->setCluster(cluster);
+    setFocusProxy(cluster ? static_cast<QWidget*>(sections_) : switcher_);
     refresh();
 }
 
 void Sidebar::refresh() {
     switcher_->refresh();
-    clusterPages_->refresh(cluster_);
+    problems_->refresh(cluster_);
+    sections_->refresh(cluster_);
     tabs_->refresh(navigator_.current().page, cluster_);
+}
+
+void Sidebar::chooseSection(PaneSection section, bool browsing) {
+    const std::vector<const PaneInfo*> pages = registry_.tabsOf(section, cluster_);
+    if (!pages.empty()) choosePage(pages.front()->id, browsing);
 }
 
 void Sidebar::choosePage(const QString& page, bool browsing) {
@@ -111,7 +117,7 @@ void Sidebar::choosePage(const QString& page, bool browsing) {
 void Sidebar::chooseCluster(ClusterContext* cluster) {
     if (cluster->key() == navigator_.current().cluster) return;
     const PaneInfo* pane = registry_.pane(navigator_.current().page);
-    if (pane && pane->area == PaneArea::child_page) pane = registry_.pane(pane->parent);
+    if (pane) pane = &registry_.tabOf(*pane);
     cluster->go(pane && !pane->perApplication && pane->appliesTo(*cluster) ? pane->id : u"home"_s);
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The Problems tab: current problems, most severe first, with links to remedies, and the injected faults
+// The Problems pane: current problems, most severe first, with links to remedies, and the injected faults
 // with Undo buttons. Nothing in it moves while the pointer is over it. UI thread.
 
 #include "ui/core/bridge/health.h"
@@ -10,7 +10,6 @@
 
 #include <QDeadlineTimer>
 
-class QHBoxLayout;
 class QLabel;
 class QProgressBar;
 class QPushButton;
@@ -20,10 +19,10 @@ namespace ui {
 
 class EmptyState;
 
-class ProblemsDock : public Page {
+class ProblemsPane : public Page {
     Q_OBJECT
 public:
-    explicit ProblemsDock(ClusterContext& cluster, QWidget* parent = nullptr);
+    explicit ProblemsPane(ClusterContext& cluster, QWidget* parent = nullptr);
 
 protected:
     bool event(QEvent* event) override;
@@ -43,7 +42,7 @@ private:
     QWidget* maintenance_ = nullptr;
     QLabel* maintenanceText_ = nullptr;
     QProgressBar* maintenanceBar_ = nullptr;
-    QHBoxLayout* columns_ = nullptr; ///< Problems at the left, and injected faults at the right.
+    QPushButton* alarmsLink_ = nullptr;
     ProblemList* list_ = nullptr;
     QLabel* unchecked_ = nullptr;
     QLabel* faultsTitle_ = nullptr;
@@ -51,11 +50,13 @@ private:
     QVBoxLayout* faultsLayout_ = nullptr;
     std::map<api::FaultKey, QWidget*> faultLines_;
     QTimer tickTimer_;
-    /// Runs from the pointer's last movement, so that one that is left here does not hold the tab forever.
+    /// Runs from the pointer's last movement, so that one that is left here does not hold the pane forever.
     QDeadlineTimer holdDeadline_;
 };
 
-/// The number of problems that the tab lists, without notices and advice.
+/// Whether an external cluster's data is missing or stale, so that it may have problems that are not listed.
+bool isHealthUnknown(const ClusterContext& cluster);
+/// The number of problems that the pane lists, without notices and advice.
 int currentProblemCount(const ClusterContext& cluster);
 
 /// Performs the action behind a problem's link, such as undoing the fault or showing the partitions.

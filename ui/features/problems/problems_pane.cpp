@@ -1,4 +1,4 @@
-#include "ui/features/problems/problems_dock.h"
+#include "ui/features/problems/problems_pane.h"
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/plan_commands.h"
@@ -9,6 +9,7 @@
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -45,7 +46,7 @@ namespace {
 ProblemText pipelineProblemText(const PipelineStatus& pipeline) {
     return {u"%1: %2"_s.arg(pipelineName(pipeline), qt(pipeline.problem)),
             qt(pipeline.fix),
-            {{.text = ProblemsDock::tr("Show pipeline"), .remedy = {}}}};
+            {{.text = ProblemsPane::tr("Show pipeline"), .remedy = {}}}};
 }
 
 void showStorageOf(ClusterContext& cluster, const api::PartitionSet& set) {
@@ -60,11 +61,6 @@ std::size_t registryProblemCount(const ClusterContext& cluster) {
                    !cluster.bridge().cluster().features.get<api::SchemaRegistryRow>().problem.empty()
                ? 1
                : 0;
-}
-
-bool isHealthUnknown(const SessionBridge& bridge) {
-    return api::is_health_data_missing(bridge.rows()) ||
-           isMetadataStale(bridge.cluster(), QDateTime::currentMSecsSinceEpoch());
 }
 
 QStringList problemIdentity(const api::Problem& problem) {
@@ -98,6 +94,12 @@ void runPlanAction(ClusterContext& cluster, const QString& id, QWidget* window) 
 
 } // namespace
 
+bool isHealthUnknown(const ClusterContext& cluster) {
+    const SessionBridge& bridge = cluster.bridge();
+    return cluster.isExternal() && (api::is_health_data_missing(bridge.rows()) ||
+                                    isMetadataStale(bridge.cluster(), QDateTime::currentMSecsSinceEpoch()));
+}
+
 int currentProblemCount(const ClusterContext& cluster) {
     auto count = static_cast<std::ptrdiff_t>(registryProblemCount(cluster));
     if (const PipelineMonitor* pipelines = PipelineMonitor::find(cluster))
@@ -120,7 +122,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         if (problem.node) WhatIfDialog::show(cluster, {api::LossKind::node, {}, *problem.node}, window);
         return;
     case Remedy::timeline:
-        return showPanelTab(window, u"timeline"_s);
+        return cluster.go(u"timeline"_s);
     case Remedy::cancel_moves:
         return promptCancelStuckMoves(cluster, problem, window);
     case Remedy::plan_throttle:
@@ -198,13 +200,12 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     cluster.go(u"partitions"_s, path);
 }
 
-ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
+ProblemsPane::ProblemsPane(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     title_ = new QLabel(this);
     title_->setWordWrap(true); // A long translation would push the cards under the scroll bar.
     style::styleLabel(title_, style::Text::caption, style::Tone::muted);
 
     healthyPlaceholder_ = new EmptyState(u"check"_s, {}, {}, {}, this);
-    healthyPlaceholder_->setCompact();
 
     auto* content = new QWidget;
     content->setProperty("ground", u"none"_s);
@@ -231,35 +232,24 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     head->addWidget(faultsTitle_, 1);
     head->addWidget(undoAllButton_);
 
-    auto* problems = new QVBoxLayout;
-    problems->addWidget(buildMaintenance(content));
-    problems->addWidget(title_);
-    problems->addWidget(healthyPlaceholder_);
-    problems->addWidget(list_);
-    problems->addWidget(unchecked_);
+    alarmsLink_ =
+        makeLinkButton(tr("Show alarms"), "showAlarms", content, [this] { cluster_.go(u"alarms"_s); });
 
-    auto* injected = new QVBoxLayout;
-    injected->addLayout(head);
-    injected->addLayout(faultsLayout_);
+    QVBoxLayout* column = beginColumn(content);
+    column->addWidget(buildMaintenance(content));
+    column->addLayout(head);
+    column->addLayout(faultsLayout_);
+    column->addWidget(title_);
+    column->addWidget(healthyPlaceholder_);
+    column->addWidget(alarmsLink_, 0, Qt::AlignLeft);
+    column->addWidget(list_);
+    column->addWidget(unchecked_);
+    column->addStretch(1);
+    beginColumn(this)->addWidget(content);
 
-    for (QVBoxLayout* column : {problems, injected}) {
-        column->setSpacing(4);
-        column->addStretch(1);
-    }
-
-    columns_ = new QHBoxLayout(content);
-    columns_->setContentsMargins(4, 0, 4, 0);
-    columns_->setSpacing(12);
-    columns_->addLayout(problems, 2);
-    columns_->addLayout(injected);
-
-    QScrollArea* scroll = makeScrollArea(content, this);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    beginColumn(this)->addWidget(scroll);
-
-    connect(&Health::of(cluster_.bridge()), &Health::changed, this, &ProblemsDock::refresh);
-    connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refresh);
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refresh);
+    connect(&Health::of(cluster_.bridge()), &Health::changed, this, &ProblemsPane::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsPane::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsPane::refresh);
 
     tickTimer_.setInterval(1s);
     connect(&tickTimer_, &QTimer::timeout, this, [this] {
@@ -271,25 +261,25 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     refresh();
 }
 
-bool ProblemsDock::event(QEvent* event) {
+bool ProblemsPane::event(QEvent* event) {
     if (event->type() == QEvent::Enter || event->type() == QEvent::HoverMove)
         holdDeadline_ = QDeadlineTimer(30s);
 
     if (event->type() == QEvent::Leave || event->type() == QEvent::Hide) {
         holdDeadline_ = QDeadlineTimer();
-        QMetaObject::invokeMethod(this, &ProblemsDock::refresh, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &ProblemsPane::refresh, Qt::QueuedConnection);
     }
     return Page::event(event);
 }
 
-bool ProblemsDock::isHeld() const {
+bool ProblemsPane::isHeld() const {
     const auto canClick = [](const QPushButton* button) {
         return button->isVisible() && button->isEnabled();
     };
     return !holdDeadline_.hasExpired() && std::ranges::any_of(findChildren<QPushButton*>(), canClick);
 }
 
-QWidget* ProblemsDock::buildMaintenance(QWidget* parent) {
+QWidget* ProblemsPane::buildMaintenance(QWidget* parent) {
     auto* card = new Card(tr("Rolling restart"), parent);
 
     maintenanceText_ = new QLabel(card);
@@ -302,15 +292,15 @@ QWidget* ProblemsDock::buildMaintenance(QWidget* parent) {
     connect(stop, &QPushButton::clicked, this,
             [this] { submitOrReport(cluster_, api::StopMaintenance{}, window()); });
 
-    card->header()->addWidget(stop);
     card->body()->addWidget(maintenanceText_);
     card->body()->addWidget(maintenanceBar_);
+    card->body()->addWidget(stop, 0, Qt::AlignLeft);
 
     maintenance_ = card;
     return card;
 }
 
-void ProblemsDock::refreshMaintenance() {
+void ProblemsPane::refreshMaintenance() {
     const auto& now = cluster_.bridge().cluster().maintenance;
     if (!isHeld()) maintenance_->setVisible(now.has_value());
     maintenance_->setEnabled(now.has_value());
@@ -333,7 +323,7 @@ void ProblemsDock::refreshMaintenance() {
         tr("%1 of %2 broker(s) done", nullptr, format::plural(now->total)).arg(now->done).arg(now->total));
 }
 
-std::vector<ProblemEntry> ProblemsDock::entries() const {
+std::vector<ProblemEntry> ProblemsPane::entries() const {
     const Health& health = Health::of(cluster_.bridge());
     const api::RowStore& rows = cluster_.bridge().rows();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
@@ -369,7 +359,7 @@ std::vector<ProblemEntry> ProblemsDock::entries() const {
     return all;
 }
 
-void ProblemsDock::refresh() {
+void ProblemsPane::refresh() {
     std::vector<ProblemEntry> all = entries();
     const auto notices =
         static_cast<int>(std::ranges::count(all, api::Severity::info, &ProblemEntry::severity));
@@ -380,6 +370,7 @@ void ProblemsDock::refresh() {
     if (const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size())
         counts += u" · "_s + tr("%1 in ALARM").arg(alarms);
     title_->setText(counts);
+    if (!isHeld()) alarmsLink_->setVisible(!cluster_.bridge().cluster().watch.alarms.empty());
 
     list_->set(std::move(all), isHeld());
     setOptionalText(unchecked_, uncheckedPracticesText(Health::of(cluster_.bridge()).practices().unchecked));
@@ -388,14 +379,14 @@ void ProblemsDock::refresh() {
     refreshFaults();
 }
 
-void ProblemsDock::refreshPlaceholder() {
+void ProblemsPane::refreshPlaceholder() {
     title_->setVisible(!list_->isEmpty());
     healthyPlaceholder_->setVisible(list_->isEmpty());
     if (!list_->isEmpty()) return;
 
     const bool running = cluster_.isRunning();
     const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size();
-    if (running && cluster_.isExternal() && isHealthUnknown(cluster_.bridge())) {
+    if (running && isHealthUnknown(cluster_)) {
         healthyPlaceholder_->set(u"warning"_s, tr("The health is not fully known"),
                                  tr("Some data cannot be read from the cluster, so problems may be missing."),
                                  {});
@@ -419,10 +410,9 @@ void ProblemsDock::refreshPlaceholder() {
     }
 }
 
-void ProblemsDock::refreshFaults() {
+void ProblemsPane::refreshFaults() {
     const auto& faults = cluster_.bridge().faults();
     const bool held = isHeld();
-    if (held && faultLines_.empty()) return; // The column would push the problems' links aside.
 
     std::erase_if(faultLines_, [&](const std::pair<const api::FaultKey, QWidget*>& entry) {
         const auto& [key, line] = entry;
@@ -438,6 +428,8 @@ void ProblemsDock::refreshFaults() {
             shown->second->findChild<QLabel*>()->setText(faultMessage(fault));
             continue;
         }
+
+        if (held) continue; // A new line would push the problems' links down.
 
         auto* line = new QFrame(this);
         line->setProperty("card", true);
@@ -465,7 +457,6 @@ void ProblemsDock::refreshFaults() {
     undoAllButton_->setEnabled(!faults.empty());
     if (held) return;
 
-    columns_->setStretch(1, faults.empty() ? 0 : 1);
     faultsTitle_->setVisible(!faults.empty());
     undoAllButton_->setVisible(faults.size() > 1);
 }
