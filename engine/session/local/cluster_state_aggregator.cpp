@@ -526,7 +526,7 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
         const bool has_new_epochs =
             std::ranges::any_of(report.partitions, [this](const auto& it) { return changes_epochs(it); });
         std::set<std::string> touched;
-        for (const auto& partition : report.partitions) apply_report(partition, report.state, touched, lost);
+        for (const auto& partition : report.partitions) apply_report(partition, report, touched, lost);
         for (const auto& name : touched) publish_topic(topics_.at(name));
 
         for (const auto& group : report.groups) apply_report(group);
@@ -546,8 +546,8 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
     notify_changed();
 }
 
-void ClusterStateAggregator::apply_report(const node::PartitionReport& report, api::NodeState leader,
-                                          std::set<std::string>& touched,
+void ClusterStateAggregator::apply_report(const node::PartitionReport& report,
+                                          const node::BrokerReport& sender, std::set<std::string>& touched,
                                           std::vector<api::RecordsLost>& lost) {
     const auto found = topics_.find(report.topic);
     const auto index = static_cast<std::size_t>(report.partition);
@@ -557,6 +557,15 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
 
     Topic& topic = found->second;
     api::PartitionRow& row = topic.partitions[index];
+    const api::NodeState leader = sender.state;
+
+    ReplicaEnds& replica_ends = topic.replica_ends[index];
+    replica_ends.observe(sender.id.value, report);
+    if (report.leader_epoch < topic.reports[index].leader_epoch) {
+        row.progress = replica_ends.progress(topic.reports[index], events_.conditions().emptied_brokers);
+        feed_.put(row);
+    }
+
     Committed& known = topic.evidence[index].committed;
     if (report.leader_epoch < known.epoch) return;
 
@@ -589,7 +598,7 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     row.log_end_offset = report.log_end_offset;
     row.size = report.size;
     row.bytes_in_rate = report.bytes_in_rate;
-    row.progress = report.progress;
+    row.progress = replica_ends.progress(report, events_.conditions().emptied_brokers);
     row.damaged = report.damaged;
     row.unreadable = report.unreadable;
     row.remote = report.remote;
@@ -745,6 +754,7 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     topic.reports.resize(report.partitions.size());
     topic.catch_up.resize(report.partitions.size());
     topic.evidence.resize(report.partitions.size());
+    topic.replica_ends.resize(report.partitions.size());
 
     for (std::size_t i = 0; i < report.partitions.size(); ++i) {
         api::PartitionRow& row = topic.partitions[i];

@@ -12,6 +12,7 @@
 #include "session/local/faults/loss_list.h"
 #include "session/local/faults/losses.h"
 #include "session/local/recent_events.h"
+#include "session/local/replica_ends.h"
 
 #include <atomic>
 #include <functional>
@@ -133,6 +134,7 @@ private:
         std::vector<api::PartitionRow> partitions;
         std::vector<node::PartitionReport> reports; ///< By partition. An empty topic name means no report.
         std::vector<api::CatchUpWatch> catch_up;    ///< By partition.
+        std::vector<ReplicaEnds> replica_ends;      ///< By partition.
         std::vector<LossEvidence> evidence;         ///< By partition.
     };
     using StateChange = std::optional<api::BrokerStateChanged>;
@@ -144,7 +146,7 @@ private:
     void count_replicas(const Topic& topic, std::int32_t each);
     void clear_rates(base::BrokerId id);
     void publish_az(const std::string& az);
-    void apply_report(const node::PartitionReport& report, api::NodeState leader,
+    void apply_report(const node::PartitionReport& report, const node::BrokerReport& sender,
                       std::set<std::string>& touched, std::vector<api::RecordsLost>& lost);
     void apply_report(api::ReplicaTruncated& cut);
     /// The rows of the nodes and the network. REQUIRES: the lock is held.
