@@ -21680,7 +21680,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PartitionDetail</name>
+    <name>ui::PartitionInspector</name>
     <message>
         <source>Replica sync</source>
         <translation>Đồng bộ replica</translation>

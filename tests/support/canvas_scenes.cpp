@@ -109,7 +109,7 @@ std::vector<Scene> canvasScenes() {
          [](WindowFixture& f) {
              ui::ClusterContext& cluster = showLargeExternalCluster(f, 100, 6);
              f.contexts.session().cluster.add_topic("wide", 3000, 0);
-             QSettings().setValue("partitions/matrixOnly"_L1, true);
+             QSettings().setValue("partitions/matrix"_L1, true);
              settle(f);
              cluster.go(u"partitions"_s);
          }},

@@ -734,7 +734,7 @@ std::vector<Scene> dialogScenes() {
              quotas(f);
              f.find<QAbstractButton>("addQuota")->click();
          }},
-        {"dialog-reassign", [](Fixture& f) { run(f, plannedGrowth(f), u"cluster.reassign"_s); }},
+        {"dialog-balance", [](Fixture& f) { ui::promptBalance(plannedGrowth(f), &f.window()); }},
         {"dialog-drain", [](Fixture& f) { run(f, plannedGrowth(f), u"plan.drain"_s); }},
         {"dialog-add-brokers", [](Fixture& f) { run(f, plannedGrowth(f), u"broker.addSeveral"_s); }},
         {"dialog-replace-broker", [](Fixture& f) { run(f, plannedGrowth(f), u"broker.replace"_s); }},

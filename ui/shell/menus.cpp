@@ -121,15 +121,17 @@ void Menus::fillDynamicActions(QMenu* menu, const QString& id) {
     };
 
     int group = 0;
+    bool isFirst = true;
     for (const ActionInfo& info : registry_.actionsFor(*cluster_)) {
         if (info.menu != id) continue;
 
-        if (subs.empty()) menu->addSeparator()->setProperty("fromSource", true);
+        if (std::exchange(isFirst, false)) menu->addSeparator()->setProperty("fromSource", true);
         QMenu* sub = submenu(submenu(menu, info.category), info.submenu);
-        if (info.group != group && !sub->isEmpty()) sub->addSeparator();
+        if (info.group != group && !sub->isEmpty()) sub->addSeparator()->setProperty("fromSource", true);
         group = info.group;
 
         QAction* action = sub->addAction(info.shortTitle);
+        action->setProperty("fromSource", true);
         action->setObjectName(info.id);
 
         const QString disabledReason = info.disabledReason ? info.disabledReason(cluster_) : QString();

@@ -77,6 +77,7 @@ void History::followClock(qint64 nowMs) {
     // Moment 1 is before every recording, and 0 would mark the event as one of an earlier run.
     for (EventPosition& position : positions_) position = {std::min<Moment>(position.moment, 1), 0};
     rows_ = {};
+    logs_ = {};
     steps_ = {};
     throughput_.clear();
     faultPeriods_.clear();
@@ -93,17 +94,13 @@ History::EventPosition History::positionOf(quint64 number) const {
     return positions_[number - firstEventNumber_];
 }
 
-const api::Event* History::lastLeaderChange(const api::PartitionKey& key) const {
-    const auto found = leaderChanges_.find(key);
-    return found == leaderChanges_.end() ? nullptr : &found->second;
-}
-
 Moment History::present() const {
     return std::max<Moment>(latest_, QDateTime::currentMSecsSinceEpoch() * moments_per_ms);
 }
 
 void History::seek(PastRows& past, Moment moment) const {
     rows_.seek(past, std::clamp(moment, start(), latest_));
+    logs_.seek(past.rows, past.moment);
 }
 
 // ---- Recording
@@ -171,11 +168,7 @@ void History::keep(const api::Event& event, const EventPosition& position) {
         ++firstEventNumber_;
     }
 
-    if (const auto* moved = std::get_if<api::LeaderChanged>(&event.body))
-        leaderChanges_[{moved->topic, moved->partition}] = event;
-
     if (const auto* gone = std::get_if<api::TopicDeleted>(&event.body)) {
-        std::erase_if(leaderChanges_, [&](const auto& entry) { return entry.first.topic == gone->topic; });
         std::erase_if(earlyEvents_, [&](const api::Event& early) {
             return std::get<api::TopicCreated>(early.body).topic == gone->topic;
         });
@@ -223,6 +216,7 @@ void History::recordFaultPeriod(bool isFaulty) {
 void History::sample() {
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     rows_.recordNodes(bridge_.rows(), nextMoment(nowMs), RecordedRows::Measurements::sampled);
+    logs_.sample(bridge_.rows(), latest_, shownTopic_);
     throughput_.push_back({latest_ / moments_per_ms, totalBytesIn(bridge_.rows(), nowMs)});
 }
 

@@ -2,6 +2,7 @@
 // A bounded history of one cluster: its events in order, including the saved ones, and its states of the last
 // 30 minutes for a Replay. Times are milliseconds since 1970. UI thread. Source: decision 0159.
 
+#include "ui/core/bridge/history/recorded_logs.h"
 #include "ui/core/bridge/history/replay_steps.h"
 #include "ui/core/bridge/session_bridge.h"
 
@@ -45,8 +46,6 @@ public:
     EventPosition positionOf(quint64 number) const;
     /// Whether the session replayed the event from before the cluster was opened.
     bool isReplayed(quint64 number) const { return positionOf(number).moment == 0; }
-    /// Returns null if no leader change is known.
-    const api::Event* lastLeaderChange(const api::PartitionKey& key) const;
 
     /// The recording reaches from start() to the present.
     Moment start() const { return checkpoints_.front().moment; }
@@ -56,6 +55,9 @@ public:
     const std::deque<ReplayStep>& steps() const { return steps_.all(); }
     const std::deque<Throughput>& throughput() const { return throughput_; }
     const std::deque<FaultPeriod>& faultPeriods() const { return faultPeriods_; }
+
+    /// The logs of this topic are recorded even if it is not among the busiest.
+    void setShownTopic(std::string topic) { shownTopic_ = std::move(topic); }
 
     /// Starts the recording again if the wall clock was set back to `nowMs`, because its moments are times of
     /// day. The events stay. It runs before anything is recorded.
@@ -99,9 +101,10 @@ private:
     std::deque<EventPosition> positions_; ///< One for each event.
     quint64 firstEventNumber_ = 0;
     quint64 dropped_ = 0;
-    std::map<api::PartitionKey, api::Event> leaderChanges_;
 
     RecordedRows rows_;
+    RecordedLogs logs_;
+    std::string shownTopic_;
     ReplaySteps steps_;
     std::deque<Throughput> throughput_;
     std::deque<FaultPeriod> faultPeriods_;

@@ -30,11 +30,6 @@ QString splitCountText(const api::SplitCount& count) {
     return withHiddenCount(format::number(shownCount(count)), count);
 }
 
-QString shortSplitCountText(const api::SplitCount& count) {
-    if (shownCount(count) == count.total()) return format::number(count.total());
-    return u"%1 + %2"_s.arg(format::number(count.user), format::number(count.internal));
-}
-
 QString leaderCountText(const api::SplitCount& count) {
     const auto shown = static_cast<int>(shownCount(count));
     return withHiddenCount(CountText::tr("%1 leader(s)", nullptr, shown).arg(format::number(shown)), count);

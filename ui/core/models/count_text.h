@@ -13,8 +13,6 @@ std::int64_t shownCount(const api::SplitCount& count);
 
 /// "5 + 16 internal", or "5". For a place whose label says what is counted.
 QString splitCountText(const api::SplitCount& count);
-/// "5 + 16", or "5". For a narrow place, with the full text in its tooltip.
-QString shortSplitCountText(const api::SplitCount& count);
 /// "5 leaders + 16 internal", or "1 leader".
 QString leaderCountText(const api::SplitCount& count);
 /// "0 replicas + 13 internal", or "1 replica".

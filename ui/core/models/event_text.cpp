@@ -545,7 +545,16 @@ QString reasonText(api::StateReason reason, std::int32_t sessionMs) {
 QString brokerList(const std::vector<std::int32_t>& brokers) {
     if (brokers.empty()) return QStringLiteral("–");
     QStringList names;
-    for (const std::int32_t broker : brokers) names << QString::number(broker);
+    for (auto first = brokers.begin(); first != brokers.end();) {
+        auto end = first + 1;
+        while (end != brokers.end() && *end - 1 == *(end - 1)) ++end;
+
+        // The replicas of a partition are few, and are always spelled out.
+        constexpr int shortest_range = 6;
+        const bool isRange = end - first >= shortest_range;
+        names << (isRange ? QStringLiteral("%1–%2").arg(*first).arg(*(end - 1)) : QString::number(*first));
+        first = isRange ? end : first + 1;
+    }
     return names.join(QStringLiteral(", "));
 }
 

@@ -65,6 +65,7 @@ DialogFrame::DialogFrame(const QString& title, const QString& description, QWidg
     connect(this, &QWidget::windowTitleChanged, heading, &QLabel::setText);
     setWindowTitle(title);
     body_->addWidget(heading);
+    heading->setVisible(title.endsWith(u'?')); // Any other title would only repeat the title bar.
     withName(addText(description, style::Tone::muted), "description");
 
     for (QLabel* label : {error_, status_}) label->setWordWrap(true);

@@ -3,13 +3,24 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
 
+#include <QAccessibleWidget>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QVBoxLayout>
 
 namespace ui {
 
+namespace {
+
+QAccessibleInterface* accessibleCard(const QString& className, QObject* object) {
+    if (className != u"ui::Card") return nullptr;
+    return new QAccessibleWidget(static_cast<QWidget*>(object), QAccessible::Grouping);
+}
+
+} // namespace
+
 Card::Card(QWidget* parent) : QFrame(parent) {
+    QAccessible::installFactory(accessibleCard);
     setProperty("card", true);
     body_ = new QVBoxLayout(this);
     body_->setContentsMargins(16, 12, 16, 14);

@@ -22,7 +22,9 @@ public:
           handle_(new QWidget(this)), width_(width) {
         setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
         content_->setParent(this);
+        const bool isOpen = !inspector_->isHidden();
         inspector_->setParent(this);
+        inspector_->setVisible(isOpen);
         inspector_->installEventFilter(this);
 
         handle_->setCursor(Qt::SplitHCursor);

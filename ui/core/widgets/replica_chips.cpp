@@ -12,7 +12,6 @@ namespace {
 
 constexpr qreal replica_chip_height = 20;
 constexpr qreal replica_chip_padding = 8;
-constexpr qreal hatch_width = 11; ///< The hatched area marks a replica that is catching up.
 
 QString replicaChipLabel(const ReplicaChip& chip, ChipSize size) {
     return size == ChipSize::full ? chip.text() : chip.shortText();
@@ -21,15 +20,6 @@ QString replicaChipLabel(const ReplicaChip& chip, ChipSize size) {
 style::AzColors colorsOf(const ReplicaChip& chip) {
     const style::Colors& c = style::colors();
     return chip.az >= 0 ? style::azColors(chip.az) : style::AzColors{c.textMuted, c.raised, c.text};
-}
-
-void hatchPart(QPainter& painter, const QRectF& rect, const QColor& color) {
-    painter.save();
-    painter.setClipRect(rect, Qt::IntersectClip);
-    painter.setPen(QPen(color, 1.4));
-    for (qreal x = rect.left() - rect.height(); x < rect.right(); x += 4)
-        painter.drawLine(QPointF(x, rect.bottom()), QPointF(x + rect.height(), rect.top()));
-    painter.restore();
 }
 
 } // namespace
@@ -43,8 +33,7 @@ QFont chipFont() {
 qreal chipWidth(const ReplicaChip& chip, ChipSize size) {
     const qreal text =
         style::tabularWidth(chipFont(), replicaChipLabel(chip, size)) + 2 * replica_chip_padding;
-    const qreal extra = chip.kind() == ReplicaChip::Kind::catching_up ? hatch_width - 2 : 0;
-    return std::max(size == ChipSize::full ? 58.0 : 26.0, text + extra);
+    return std::max(size == ChipSize::full ? 58.0 : 26.0, text);
 }
 
 void drawChip(QPainter& painter, const QRectF& rect, const ReplicaChip& chip, ChipSize size) {
@@ -55,7 +44,6 @@ void drawChip(QPainter& painter, const QRectF& rect, const ReplicaChip& chip, Ch
     QPainterPath path;
     path.addRoundedRect(line, 5, 5);
 
-    QRectF words = rect;
     QColor ink = az.text;
     painter.setBrush(c.surface);
     switch (chip.kind()) {
@@ -68,8 +56,7 @@ void drawChip(QPainter& painter, const QRectF& rect, const ReplicaChip& chip, Ch
         painter.setPen(QPen(az.line, 1.5));
         break;
     case ReplicaChip::Kind::catching_up:
-        painter.setPen(QPen(az.line, 1.5));
-        words.setLeft(words.left() + hatch_width);
+        painter.setPen(QPen(az.line, 1.2, Qt::DashLine));
         break;
     case ReplicaChip::Kind::offline:
         painter.setPen(QPen(c.textMuted, 1.2, Qt::DashLine));
@@ -78,15 +65,8 @@ void drawChip(QPainter& painter, const QRectF& rect, const ReplicaChip& chip, Ch
     }
     painter.drawPath(path);
 
-    if (chip.kind() == ReplicaChip::Kind::catching_up) {
-        painter.save();
-        painter.setClipPath(path);
-        hatchPart(painter, {line.left(), line.top(), hatch_width, line.height()}, az.line);
-        painter.restore();
-    }
-
     painter.setPen(ink);
-    style::drawTabular(painter, words, Qt::AlignHCenter, replicaChipLabel(chip, size));
+    style::drawTabular(painter, rect, Qt::AlignHCenter, replicaChipLabel(chip, size));
 }
 
 void drawChips(QPainter& painter, const QRectF& rect, const QList<ReplicaChip>& chips) {

@@ -1,6 +1,6 @@
 #pragma once
-// Draws replica chips. State is shown by shape and text: filled is the leader, outlined is in sync, partly
-// hatched is catching up, and dashed with a cross is offline. A star marks the preferred leader, and the
+// Draws replica chips. State is shown by shape and text: filled is the leader, outlined is in sync,
+// dashed is out of sync, and dashed with a cross is offline. A star marks the preferred leader, and the
 // color identifies the AZ. UI thread.
 
 #include "ui/core/models/replica_chip.h"

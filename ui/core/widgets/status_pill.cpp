@@ -15,7 +15,8 @@ constexpr int pill_margin = 6;
 void PillDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                          const QModelIndex& index) const {
     const auto* colors = index.data(pillRole).value<const style::StateColors*>();
-    if (!colors) return QStyledItemDelegate::paint(painter, option, index);
+    const bool isNormal = colors == &style::colors().ok && index.data(pillNoteRole).toString().isEmpty();
+    if (!colors || isNormal) return QStyledItemDelegate::paint(painter, option, index);
 
     QStyleOptionViewItem item = option;
     initStyleOption(&item, index);

@@ -2,6 +2,7 @@
 
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/brokers/brokers_page.h"
+#include "ui/features/brokers/disk_outlook.h"
 
 namespace ui {
 
@@ -17,7 +18,8 @@ void addBrokerPanes(PaneRegistry& registry) {
                  .create = makePage<BrokersPage>,
                  .section = PaneSection::cluster,
                  .keywords = u"nodes, controllers, quorum, rack, disk, add broker"_s,
-                 .data = {api::DataKind::metadata, api::DataKind::log_sizes, api::DataKind::quorum}});
+                 .data = {api::DataKind::metadata, api::DataKind::log_sizes, api::DataKind::quorum},
+                 .onClusterAdded = [](ClusterContext& cluster) { DiskOutlook::of(cluster.bridge()); }});
 }
 
 } // namespace ui

@@ -1,15 +1,9 @@
 #include "ui/features/brokers/brokers_page.h"
 
-#include "analysis/log_dirs.h"
-#include "ui/core/models/translated.h"
+#include "ui/features/brokers/disk_outlook.h"
 #include "ui/features/brokers/node_rows.h"
-#include "ui/features/faults/fault_actions.h"
-#include "ui/features/faults/operations.h"
 #include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/planning/planning_actions.h"
-
-#include <QClipboard>
-#include <QGuiApplication>
 
 namespace ui {
 
@@ -20,25 +14,30 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     addButton_ =
         makeButton(tr("Add brokers…"), "addBroker", this, [this] { promptAddBrokers(cluster_, window()); });
     filter_ = new FilterEdit(tr("Filter nodes"), this);
-    copyButton_ = makeButton(tr("Copy address"), "copyAddress", this, [this] { copyAddress(); });
-    actionsButton_ =
-        new MenuButton(tr("Actions"), "nodeActions", this, [this](QMenu& menu) { fillNodeMenu(menu); });
+    QPushButton* storage =
+        makeLinkButton(tr("Storage"), "showStorage", this, [this] { cluster_.go(u"storage"_s); });
+    storage->setVisible(!cluster_.isExternal());
+
     list_ = new TableCard(u"brokers"_s, tr("Brokers"), nodeColumns(), this);
     list_->setFilter(filter_);
     list_->empty().offer(u"cluster"_s, tr("No nodes to show"));
-    QVBoxLayout* column =
-        beginPage(this, {summaryLabel_}, {new OngoingMovesLink(cluster_, this), addButton_});
-    column->addLayout(filterBar(filter_, {}, {copyButton_, actionsButton_}));
-    column->addWidget(list_, 1);
-    column->addWidget(logDirs_ = makeNote("logDirs", style::Tone::normal, this));
+    list_->table().setOptionalColumns({NodeColumn::address, NodeColumn::bytesOut, NodeColumn::leaders,
+                                       NodeColumn::bytesIn, NodeColumn::replicas});
+
+    QVBoxLayout* column = beginPage(this, {filter_, summaryLabel_},
+                                    {new OngoingMovesLink(cluster_, this), storage, addButton_});
+    column->addWidget(withInspector(list_, inspector_ = new NodeInspector(cluster_, this)), 1);
     setFocusProxy(&list_->table());
     addButton_->setVisible(!cluster_.isExternal());
 
     connectTable();
+
+    refreshTimer_.setSingleShot(true);
+    refreshTimer_.callOnTimeout(this, &BrokersPage::refresh);
     for (const auto changed : {&SessionBridge::clusterChanged, &SessionBridge::azsChanged,
                                &SessionBridge::brokersChanged, &SessionBridge::controllersChanged}) {
         connect(&cluster_.bridge(), changed, this, [this] {
-            if (isVisible()) refresh();
+            if (isVisible() && !refreshTimer_.isActive()) refreshTimer_.start(250);
         });
     }
     refresh();
@@ -46,13 +45,14 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
 
 void BrokersPage::connectTable() {
     DataTable* table = &list_->table();
-    connect(list_, &TableCard::selectionChanged, this, &BrokersPage::refreshButtons);
-    connect(list_, &TableCard::selectionChanged, this, &BrokersPage::showLogDirs);
+    connect(list_, &TableCard::selectionChanged, this,
+            [this] { inspector_->setNode(list_->key().number()); });
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
     connect(table, &DataTable::rowActivated, this, [this] {
-        if (const auto node = selectedNode(); node && node->kind == api::NodeKind::broker)
+        if (const auto node = inspector_->node(); node && node->kind == api::NodeKind::broker)
             cluster_.go(u"partitions"_s, {u"broker"_s, QString::number(node->id)});
     });
-    setContextMenu(table, [this](QMenu& menu) { fillNodeMenu(menu); });
+    setContextMenu(table, [this](QMenu& menu) { inspector_->fillActions(menu); });
     connect(table, &DataTable::deleteRequested, this, &BrokersPage::removeBroker);
 }
 
@@ -76,68 +76,16 @@ void BrokersPage::refresh() {
     list_->set(nodeLines(bridge.rows()));
     const auto online = std::ranges::count_if(
         bridge.brokers(), [&](const auto& entry) { return bridge.reach().online(entry.first.id); });
-    summaryLabel_->setText(tr("%1 of %2 online").arg(online).arg(bridge.brokers().size()));
-    refreshButtons();
-    showLogDirs();
-}
-
-void BrokersPage::showLogDirs() {
-    QStringList lines;
-    if (const auto node = selectedNode(); node && node->kind == api::NodeKind::broker) {
-        for (const api::LogDirRow& logDir : cluster_.bridge().brokers().at({node->id}).log_dirs)
-            lines << translated(api::log_dir_text(logDir));
-        if (!lines.isEmpty()) lines.prepend(tr("Log directories of broker %1").arg(node->id));
-    }
-
-    setOptionalText(logDirs_, lines.join(u'\n'));
-}
-
-void BrokersPage::refreshButtons() {
-    const QString noNode = selectedNode() ? QString() : tr("Select a broker or a controller first.");
+    QStringList summary{tr("%1 of %2 online").arg(online).arg(bridge.brokers().size()),
+                        DiskOutlook::of(cluster_.bridge()).warning()};
+    summary.removeAll(QString());
+    summaryLabel_->setText(summary.join(u" · "_s));
     enableUnless(addButton_, notRunningReason(cluster_));
-    const QString noAddress = cluster_.isExternal() ? tr("The cluster does not report this node's address.")
-                                                    : tr("Start the cluster first.");
-    enableUnless(copyButton_, noNode.isEmpty() && selectedAddress().isEmpty() ? noAddress : noNode);
-    enableUnless(actionsButton_, noNode,
-                 cluster_.isExternal() ? tr("Partitions, configuration and draining (Menu key)")
-                                       : tr("Configuration, storage, removal and faults (Menu key)"));
-}
-
-std::optional<api::NodeRef> BrokersPage::selectedNode() const {
-    const std::optional<qint64> selected = list_->key().number();
-    if (!selected) return std::nullopt;
-
-    const auto id = static_cast<std::int32_t>(*selected);
-    if (cluster_.bridge().brokers().contains({id})) return api::NodeRef{api::NodeKind::broker, id};
-    if (cluster_.bridge().controllers().contains({id})) return api::NodeRef{api::NodeKind::controller, id};
-    return std::nullopt;
-}
-
-QString BrokersPage::selectedAddress() const {
-    const auto node = selectedNode();
-    if (!node) return {};
-    return qt(node->kind == api::NodeKind::broker ? cluster_.bridge().brokers().at({node->id}).address
-                                                  : cluster_.bridge().controllers().at({node->id}).address);
-}
-
-void BrokersPage::copyAddress() {
-    QGuiApplication::clipboard()->setText(selectedAddress());
-}
-
-void BrokersPage::fillNodeMenu(QMenu& menu) {
-    const auto node = selectedNode();
-    if (!node) return;
-    menu.setObjectName(u"nodeMenu"_s);
-    menu.addAction(tr("Copy address"), this, &BrokersPage::copyAddress)
-        ->setEnabled(!selectedAddress().isEmpty());
-    if (node->kind == api::NodeKind::broker) fillBrokerMenu(menu, cluster_, node->id, window());
-    menu.addSeparator();
-    fillMenu(menu, cluster_, nodeFaults(cluster_, *node), window());
 }
 
 void BrokersPage::removeBroker() {
     if (cluster_.isExternal()) return;
-    const auto node = selectedNode();
+    const auto node = inspector_->node();
     if (node && node->kind == api::NodeKind::broker)
         planChange(cluster_, api::change::Drain{.brokers = {node->id}, .then_remove = true}, window());
 }

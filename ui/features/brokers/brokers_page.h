@@ -3,6 +3,7 @@
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/brokers/node_inspector.h"
 
 namespace ui {
 
@@ -20,23 +21,15 @@ protected:
 private:
     void connectTable();
     void refresh();
-    void refreshButtons();
-    void showLogDirs();
-    std::optional<api::NodeRef> selectedNode() const;
-    /// Empty if no node is selected or it has no address.
-    QString selectedAddress() const;
-    void copyAddress();
-    void fillNodeMenu(QMenu& menu);
     void removeBroker();
 
     ClusterContext& cluster_;
     QLabel* summaryLabel_ = nullptr;
     QLineEdit* filter_ = nullptr;
     QPushButton* addButton_ = nullptr;
-    QPushButton* copyButton_ = nullptr;
-    QPushButton* actionsButton_ = nullptr;
     TableCard* list_ = nullptr;
-    QLabel* logDirs_ = nullptr;
+    NodeInspector* inspector_ = nullptr;
+    QTimer refreshTimer_;
 };
 
 } // namespace ui

@@ -134,4 +134,17 @@ std::vector<Line> nodeLines(const api::RowStore& rows) {
     return lines;
 }
 
+QList<std::pair<QString, QString>> nodeFacts(const api::RowStore& rows, std::int32_t id) {
+    std::vector<Line> lines = nodeLines(rows);
+    const auto line = std::ranges::find(lines, RowKey(id), &Line::key);
+    if (line == lines.end()) return {};
+
+    QList<std::pair<QString, QString>> facts;
+    for (const LinesModel::Column& column : nodeColumns() | std::views::drop(1)) {
+        const QString& text = (*line)[column.id].text;
+        if (text != format::none) facts.append({column.title, text});
+    }
+    return facts;
+}
+
 } // namespace ui

@@ -38,10 +38,13 @@ void removeWidgetsWithoutRow(Widgets& widgets, const Rows& rows) {
 } // namespace
 
 AzCanvas::AzCanvas(QWidget* parent)
-    : QWidget(parent), links_(new LinkBand(this)), overlay_(new CanvasOverlay(this)),
+    : QWidget(parent), producers_(new ClientRow(this)), consumers_(new ClientRow(this)),
+      routes_(new RouteLayer(this)), links_(new LinkBand(this)), overlay_(new CanvasOverlay(this)),
       input_(std::make_unique<CanvasInput>(*this)) {
     setAccessibleName(tr("Availability zones and their brokers"));
 
+    for (const ClientRow* row : {producers_, consumers_})
+        connect(row, &ClientRow::changed, this, &AzCanvas::placeRoutes);
     connect(links_, &LinkBand::menuRequested, this, &AzCanvas::linkMenu);
     connect(input_.get(), &CanvasInput::marksChanged, this, &AzCanvas::placeArrows);
     connect(input_.get(), &CanvasInput::dragEnded, this, [this] { refresh(); }, Qt::QueuedConnection);
@@ -66,9 +69,16 @@ void AzCanvas::setAddDisabledReason(const QString& reason) {
     for (const auto& [name, column] : columns_) column->setAddDisabledReason(reason);
 }
 
-void AzCanvas::advance(const api::RowStore& rows) {
-    for (const auto& [key, row] : rows.brokers)
-        if (BrokerCard* found = card(key.id)) found->advance(row);
+void AzCanvas::setClients(const std::vector<CanvasClient>& clients) {
+    const auto produces = [](const CanvasClient& it) { return it.kind == CanvasClient::Kind::producer; };
+    const auto firstConsumer = std::ranges::partition_point(clients, produces);
+
+    // An external cluster does not tell whether there are any.
+    const bool isKnown = !state_.isPast && !state_.isExternal;
+    producers_->setClients({clients.begin(), firstConsumer},
+                           isKnown ? tr("No producer is writing.") : tr("A replay does not show clients."));
+    consumers_->setClients({firstConsumer, clients.end()},
+                           isKnown ? tr("No consumer is reading.") : QString());
 }
 
 BrokerCard* AzCanvas::card(std::int32_t broker) const {
@@ -124,7 +134,7 @@ void AzCanvas::addWidgets() {
 
         auto* column = new AzColumn(name, state_.isExternal, this);
         column->setAddDisabledReason(addDisabledReason_);
-        column->stackUnder(overlay_);
+        column->stackUnder(routes_);
         connect(column, &AzColumn::menuRequested, this,
                 [this, key = name](const QPoint& at) { emit azMenu(key, at); });
         connect(column, &AzColumn::addBrokerRequested, this,
@@ -146,9 +156,10 @@ void AzCanvas::addWidgets() {
 
         auto* added = new ControllerCard(this);
         added->setObjectName(u"controller.%1"_s.arg(key.id));
-        added->stackUnder(overlay_);
+        added->stackUnder(routes_);
         connect(added, &NodeCard::menuRequested, this,
                 [this, id = key.id](const QPoint& at) { emit controllerMenu(id, at); });
+        connect(added, &NodeCard::activated, this, [this, id = key.id] { emit controllerActivated(id); });
         controllers_[key.id] = added;
     }
 }
@@ -159,6 +170,8 @@ CanvasRequest AzCanvas::layoutRequest() const {
         request.azs.push_back({static_cast<int>(az.brokers.size()), static_cast<int>(az.controllers.size())});
 
     request.racklessControllers = static_cast<int>(state_.racklessControllers.size());
+    for (const auto& [id, broker] : state_.brokers)
+        request.logRows = std::max(request.logRows, static_cast<int>(broker.replicas.size()));
     request.available = {width(), availableHeight_};
     request.scale = canvasScale();
     if (!brokers_.empty())
@@ -169,8 +182,12 @@ CanvasRequest AzCanvas::layoutRequest() const {
 void AzCanvas::placeWidgets() {
     // The links keep their space while the cluster is stopped, so that starting it moves nothing.
     const int linksHeight = state_.isExternal ? 0 : LinkBand::heightFor(static_cast<int>(state_.azs.size()));
+    const int rowHeight = qRound(40 * canvasScale());
+    const int top = state_.isExternal ? 0 : rowHeight + RouteLayer::band_height;
+    const int below = linksHeight + RouteLayer::band_height + rowHeight;
+
     CanvasRequest request = layoutRequest();
-    request.available.rheight() -= linksHeight;
+    request.available.rheight() -= top + below;
     const CanvasLayout layout = layOutCanvas(request);
 
     std::map<std::string, std::pair<int, int>> edges;
@@ -179,27 +196,65 @@ void AzCanvas::placeWidgets() {
         edges[name] = {place.frame.left(), place.frame.right()};
 
         AzColumn* column = columns_.at(name);
-        column->setGeometry(place.frame);
+        column->setGeometry(place.frame.translated(0, top));
         column->show();
 
         for (std::size_t i = 0; i < az.brokers.size(); ++i) {
             placeNodeCard(card(az.brokers[i]), column, place.brokers[i]);
-            card(az.brokers[i])->setDensity(layout.density);
+            card(az.brokers[i])->setDensity(layout.density, request.logRows);
         }
         for (std::size_t i = 0; i < az.controllers.size(); ++i)
             placeNodeCard(controllers_.at(az.controllers[i]), column, place.controllers[i]);
     }
 
     for (std::size_t i = 0; i < state_.racklessControllers.size(); ++i)
-        placeNodeCard(controllers_.at(state_.racklessControllers[i]), this, layout.racklessControllers[i]);
+        placeNodeCard(controllers_.at(state_.racklessControllers[i]), this,
+                      layout.racklessControllers[i].translated(0, top));
 
     // The arcs need the AZs side by side.
     links_->setVisible(linksHeight > 0 && layout.azs.back().frame.top() == 0);
-    links_->setGeometry(0, layout.height, width(), linksHeight);
+    links_->setGeometry(0, top + layout.height, width(), linksHeight);
     links_->setColumns(std::move(edges));
 
-    setFixedHeight(layout.height + linksHeight);
+    setFixedHeight(top + layout.height + below);
+    producers_->setVisible(top > 0);
+    producers_->setGeometry(0, 0, width(), rowHeight);
+    consumers_->setGeometry(0, height() - rowHeight, width(), rowHeight);
+    routes_->setGeometry(rect());
     overlay_->setGeometry(rect());
+    placeRoutes();
+}
+
+void AzCanvas::placeRoutes() {
+    std::vector<RouteLayer::Route> routes;
+    addRoutes(*producers_, routes);
+    addRoutes(*consumers_, routes);
+    routes_->setRoutes(std::move(routes));
+}
+
+/// While the user points at a client, the routes of the others are dimmed.
+void AzCanvas::addRoutes(const ClientRow& row, std::vector<RouteLayer::Route>& routes) const {
+    const auto hasAttention = [](const ClientCard* it) { return it->underMouse() || it->hasFocus(); };
+    const bool dims = std::ranges::any_of(row.cards(), hasAttention);
+    const bool isOneRow = columns_.empty() || columns_.begin()->second->y() == columns_.rbegin()->second->y();
+
+    int lane = 1 - static_cast<int>(row.cards().size());
+    for (const ClientCard* client : row.cards()) {
+        for (const std::int32_t id : client->client().brokers) {
+            const BrokerCard* broker = card(id);
+            if (!broker || !state_.brokers.contains(id)) continue;
+
+            const bool isDirect = isOneRow && state_.azs.at(state_.brokers.at(id).az).brokers.size() == 1;
+            routes.push_back({.broker = id,
+                              .produces = &row == producers_,
+                              .client = client->geometry().translated(row.pos()),
+                              .target = isDirect ? broker->parentWidget()->geometry() : placeOf(*broker),
+                              .isDirect = isDirect,
+                              .lane = lane,
+                              .isDimmed = dims && !hasAttention(client)});
+        }
+        lane += 2;
+    }
 }
 
 /// Many arrows would hide the cards, so then only the marked partition has them.
@@ -229,7 +284,7 @@ void AzCanvas::resizeEvent(QResizeEvent* event) {
 }
 
 void AzCanvas::mousePressEvent(QMouseEvent* event) {
-    if (event->button() == Qt::LeftButton) input_->select({});
+    if (event->button() == Qt::LeftButton) input_->dismiss();
 }
 
 } // namespace ui

@@ -1,13 +1,15 @@
 #pragma once
 // The cluster diagram: a frame for each AZ with the cards of its brokers and controllers, and the links
-// between the AZs below. It shows a CanvasState and reports what the user asks for, but knows no cluster.
-// UI thread. Source: decision 0158.
+// between the AZs, with the producers above and the consumers below. It shows a CanvasState and reports what
+// the user asks for, but knows no cluster. UI thread. Source: decision 0158.
 
 #include "ui/features/canvas/az_column.h"
 #include "ui/features/canvas/broker_card.h"
 #include "ui/features/canvas/canvas_input.h"
 #include "ui/features/canvas/canvas_overlay.h"
+#include "ui/features/canvas/client_row.h"
 #include "ui/features/canvas/link_band.h"
+#include "ui/features/canvas/route_layer.h"
 
 namespace ui {
 
@@ -24,8 +26,11 @@ public:
     void setAvailableHeight(int height);
     /// Disables the add-broker buttons with this tooltip, or enables them if it is empty.
     void setAddDisabledReason(const QString& reason);
-    /// Advances the sparklines. Call it once per second, with the live rows.
-    void advance(const api::RowStore& rows);
+    void setClients(const std::vector<CanvasClient>& clients);
+
+    ClientRow& producers() { return *producers_; }
+    ClientRow& consumers() { return *consumers_; }
+    const RouteLayer& routes() const { return *routes_; }
 
     CanvasInput& input() { return *input_; }
     CanvasOverlay& overlay() { return *overlay_; }
@@ -38,6 +43,7 @@ public:
     void scrollTo(const QPoint& position);
 
 signals:
+    void controllerActivated(std::int32_t controller);
     void controllerMenu(std::int32_t controller, const QPoint& globalPos);
     void azMenu(const std::string& az, const QPoint& globalPos);
     void addBrokerRequested(const std::string& az);
@@ -54,6 +60,8 @@ private:
     void placeWidgets();
     CanvasRequest layoutRequest() const;
     void placeArrows();
+    void placeRoutes();
+    void addRoutes(const ClientRow& row, std::vector<RouteLayer::Route>& routes) const;
 
     CanvasState state_;
     int availableHeight_ = 0;
@@ -61,6 +69,9 @@ private:
     std::map<std::string, AzColumn*> columns_;
     std::map<std::int32_t, BrokerCard*> brokers_;
     std::map<std::int32_t, ControllerCard*> controllers_;
+    ClientRow* producers_;
+    ClientRow* consumers_;
+    RouteLayer* routes_;
     LinkBand* links_;
     CanvasOverlay* overlay_;
     std::unique_ptr<CanvasInput> input_; ///< Destroyed before the cards, whose last events it must not see.

@@ -74,20 +74,24 @@ void AzColumn::paintEvent(QPaintEvent* event) {
     const style::AzColors& own = style::azColors(colorIndex_);
     const bool isCutOff = !az_.cutOff.isEmpty();
 
-    QPen outline(isPast_ ? c.textFaint : own.line, 1, az_.isPlanned ? Qt::DashLine : Qt::SolidLine);
+    QPen outline(az_.isPlanned ? c.accent : c.line, 1, az_.isPlanned ? Qt::DashLine : Qt::SolidLine);
     if (isCutOff) outline = QPen(c.bad.shape, 1.5, Qt::DashLine);
 
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(outline);
-    painter.setBrush(isPast_ ? c.track : az_.isPlanned ? c.window : own.tint);
+    painter.setBrush(isCutOff ? c.bad.tint : isPast_ || az_.isPlanned ? c.window : c.raised);
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
     if (!event->rect().intersects(header())) return;
 
-    QRect text = header().adjusted(11, 1, 0, 0);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(own.line);
+    painter.drawRoundedRect(QRectF(12, header().center().y() - 4, 10, 10), 3, 3);
+
+    QRect text = header().adjusted(28, 1, 0, 0);
     text.setRight((addButton_->isHidden() ? menuButton_ : addButton_)->x() - 2);
-    painter.setFont(style::font(style::Text::title));
-    painter.setPen(own.text);
+    painter.setFont(style::font(style::Text::strong));
+    painter.setPen(c.text);
     const QString title = painter.fontMetrics().elidedText(title_, Qt::ElideMiddle, text.width());
     painter.drawText(text, Qt::AlignLeft | Qt::AlignVCenter, title);
 

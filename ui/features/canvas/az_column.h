@@ -15,7 +15,7 @@ class AzColumn : public QWidget {
 public:
     AzColumn(const std::string& name, bool isExternal, QWidget* parent);
 
-    /// The past is drawn in grey.
+    /// The past is drawn without a fill.
     void setAz(const CanvasAz& az, bool isPast);
     /// Disables the button that adds a broker, with this tooltip, or enables it if `reason` is empty.
     void setAddDisabledReason(const QString& reason);

@@ -55,16 +55,16 @@ BrokerLoad plannedLoad(const api::Placement& placement, const api::PlacementFigu
     return {api::ReplicaCounts{leaders, replicas}, found->disk_usage, used, found->bytes_in_rate};
 }
 
-BarValue countValue(const api::SplitCount& count, const QString& fullText) {
-    return {static_cast<double>(shownCount(count)),
-            {fullText, shortSplitCountText(count), format::number(shownCount(count))}};
+BarValue countValue(const api::SplitCount& count, QString (*textOf)(const api::SplitCount&)) {
+    const std::int64_t shown = shownCount(count);
+    return {static_cast<double>(shown), {textOf(count), textOf({shown, 0}), format::number(shown)}};
 }
 
 BarValue barValue(const BrokerLoad& load, BarMeasure measure) {
     if (measure == BarMeasure::replicas && load.counts)
-        return countValue(load.counts->replicas, replicaCountText(load.counts->replicas));
+        return countValue(load.counts->replicas, replicaCountText);
     if (measure == BarMeasure::leaders && load.counts)
-        return countValue(load.counts->leaders, leaderCountText(load.counts->leaders));
+        return countValue(load.counts->leaders, leaderCountText);
     if (measure == BarMeasure::diskUsage && load.diskUsage)
         return {load.diskUsage, {format::percent(*load.diskUsage)}};
     if (measure == BarMeasure::dataSize && load.dataSize)
@@ -76,7 +76,7 @@ BarValue barValue(const BrokerLoad& load, BarMeasure measure) {
 
 Wordings beforeAndAfter(const Wordings& before, const Wordings& after) {
     // If only internal replicas move, the shortest wordings are equal.
-    const qsizetype fromEnd = before.last() == after.last() ? 2 : 1;
+    const qsizetype fromEnd = before.last() == after.last() ? 3 : 1;
     const QString from = before.value(before.size() - fromEnd, before.last());
     const QString to = after.value(after.size() - fromEnd, after.last());
     return {u"%1 → %2"_s.arg(from, to), u"%1→%2"_s.arg(from, to), u"→ "_s + to, u"→"_s + after.last()};

@@ -67,8 +67,11 @@ void BrokerCard::noteElections(const CanvasBroker& next) {
     electionTimer_.start(5s);
 }
 
-void BrokerCard::setDensity(CardDensity density) {
-    const bool isNew = std::exchange(contents_.density, density) != density;
+void BrokerCard::setDensity(CardDensity density, int logRows) {
+    const bool isNew = contents_.density != density || contents_.logRows != logRows;
+    contents_.density = density;
+    contents_.logRows = logRows;
+
     // A hidden widget gets its resize event only when it is shown.
     if (isNew || !isVisible()) refresh();
 }
@@ -87,26 +90,18 @@ void BrokerCard::setCurrentPartition(std::optional<std::int32_t> partition) {
     if (std::exchange(currentPartition_, partition) != partition) refresh();
 }
 
-void BrokerCard::advance(const api::BrokerRow& now) {
-    const auto isFlat = [this] { return contents_.bytesIn.isAllZero() && contents_.bytesOut.isAllZero(); };
-    const bool wasFlat = isFlat();
-    contents_.bytesIn.add(now.bytes_in_rate);
-    contents_.bytesOut.add(now.bytes_out_rate);
-
-    if (density() == CardDensity::rich && !(wasFlat && isFlat())) update();
-}
-
 void BrokerCard::refresh() {
     contents_.places = placeChips(contents_, size(), currentPartition_);
 
     QStringList name{tr("Broker %1").arg(broker().id), broker().state};
     if (marks().isSelected) name << tr("selected");
-    if (const CanvasReplica* replica = currentPartition_ ? broker().findReplica(*currentPartition_) : nullptr)
-        name << replicaDescription(broker().topic, *replica);
+    const CanvasReplica* replica = currentPartition_ ? broker().findReplica(*currentPartition_) : nullptr;
+    if (replica) name << replicaDescription(broker().topic, *replica);
 
     // A screen reader repeats a name each time that it is set.
     if (const QString joined = name.join(u", "_s); joined != accessibleName()) setAccessibleName(joined);
-    setAccessibleDescription(details().join(u", "_s));
+    setAccessibleDescription(replica && replica->log ? logDescription(*replica->log)
+                                                     : details().join(u", "_s));
     update();
 }
 
@@ -132,7 +127,7 @@ QRect BrokerCard::chipRect(std::int32_t partition) const {
 std::optional<std::int32_t> BrokerCard::partitionAt(const QPoint& position) const {
     const ChipPlaces& places = contents_.places;
     for (std::size_t i = 0; i < places.chips.size(); ++i) {
-        const QRect withGaps = places.chips[i].adjusted(-1, -1, 2, 2);
+        const QRect withGaps = places.rows.empty() ? places.chips[i].adjusted(-1, -1, 2, 2) : places.rows[i];
         if (withGaps.contains(position)) return broker().replicas[places.first + i].partition;
     }
     return std::nullopt;
@@ -147,7 +142,9 @@ QString BrokerCard::toolTipAt(const QPoint& position) const {
 
     QStringList lines;
     if (const std::optional<std::int32_t> partition = partitionAt(position)) {
-        lines << replicaDescription(it.topic, *it.findReplica(*partition));
+        const CanvasReplica& replica = *it.findReplica(*partition);
+        lines << replicaDescription(it.topic, replica);
+        if (replica.log) lines << logDescription(*replica.log);
         if (!contents_.isPast) lines << tr("Drag it to another broker, or right-click for its actions.");
     } else {
         lines << tr("Broker %1").arg(it.id) + u", "_s + it.state << it.address << details();

@@ -1,6 +1,6 @@
 #pragma once
-// A broker on the canvas, with a chip for each of its replicas of the chosen topic. It repaints only when
-// its contents change. CanvasInput handles its mouse and keys. UI thread.
+// A broker on the canvas, with a chip or a log for each of its replicas of the chosen topic. It repaints only
+// when its contents change. CanvasInput handles its mouse and keys. UI thread.
 
 #include "ui/features/canvas/broker_painter.h"
 #include "ui/features/canvas/node_card.h"
@@ -17,14 +17,12 @@ public:
     /// With `continues`, `broker` is a later state of what was shown, so changed leaders are pointed out.
     void setBroker(const CanvasBroker& broker, bool isPast, bool continues);
     const CanvasBroker& broker() const { return contents_.broker; }
-    void setDensity(CardDensity density);
+    void setDensity(CardDensity density, int logRows);
     CardDensity density() const { return contents_.density; }
     void setMarks(CardMarks marks);
     const CardMarks& marks() const { return contents_.marks; }
     /// Keeps this partition's chip in view, and names it to screen readers.
     void setCurrentPartition(std::optional<std::int32_t> partition);
-    /// Advances the sparklines. Call it once per second.
-    void advance(const api::BrokerRow& now);
 
     /// Empty if the partition has no chip of its own here.
     QRect chipRect(std::int32_t partition) const;

@@ -7,6 +7,7 @@
 #include "ui/core/widgets/painting.h"
 #include "ui/core/widgets/replica_chips.h"
 #include "ui/features/canvas/canvas_painting.h"
+#include "ui/features/canvas/log_painting.h"
 
 #include <QCoreApplication>
 #include <numeric>
@@ -25,18 +26,18 @@ constexpr int canvas_chip_gap = 3;
 
 /// The parts of a card. Those that its density lacks are empty.
 struct CardAreas {
-    QRectF title, bytesIn, bytesOut, figures, bar, replicas;
+    QRectF title, bar, replicas;
 };
 
 CardAreas cardAreas(const BrokerCardContents& card, QSize size) {
     const qreal scale = canvasScale();
     const bool hasChips = !card.broker.topic.isEmpty();
 
-    if (card.density == CardDensity::rich) {
-        const auto row = [&](qreal top, qreal height) {
-            return QRectF(12, top * scale, size.width() - 24, height * scale);
-        };
-        return {row(8, 20), row(31, 17), row(51, 17), row(72, 16), row(89, 16), row(108, 43)};
+    if (card.density <= CardDensity::rich) {
+        const QRectF title(12, 2, size.width() - 24, card_header_height * scale - 2);
+        const QRectF bar(title.bottomLeft(),
+                         QSizeF(title.width(), card.density == CardDensity::rich ? 22 * scale : 0));
+        return {title, bar, QRectF(bar.bottomLeft(), QPointF(bar.right(), size.height() - 4))};
     }
 
     CardAreas areas;
@@ -63,11 +64,8 @@ class BrokerCardPainter {
 public:
     BrokerCardPainter(QPainter& painter, const BrokerCardContents& card, QSize size)
         : painter_(painter), card_(card), broker_(card.broker), frame_(QPointF(), size),
-          areas_(cardAreas(card, size)), az_(style::azColors(style::azIndex(broker_.az))),
-          notes_(cardNotes(card)) {
-        // A rich card has a badge for the state.
-        if (!broker_.isOnline && card.density != CardDensity::rich)
-            notes_.insert(notes_.begin(), {{broker_.state}, broker_.stateColors});
+          areas_(cardAreas(card, size)), notes_(cardNotes(card)) {
+        if (!broker_.isOnline) notes_.insert(notes_.begin(), {{broker_.state}, broker_.stateColors});
     }
 
     void paint() {
@@ -75,6 +73,7 @@ public:
             painter_.setOpacity(0.45);
         paintFrame();
 
+        if (card_.density == CardDensity::logs) paintLogs();
         if (card_.density == CardDensity::rich) paintRich();
         if (card_.density == CardDensity::compact) paintCompact();
         if (card_.density == CardDensity::line) paintLine();
@@ -89,10 +88,10 @@ private:
     void paintFrame() {
         const CardMarks& marks = card_.marks;
         QPen outline(hasFailed() ? c_.bad.shape : c_.line, 1);
-        QColor fill = hasFailed() ? c_.bad.tint : c_.surface;
+        QColor fill = hasFailed() && card_.density > CardDensity::rich ? c_.bad.tint : c_.surface;
 
         if (broker_.membership != CanvasBroker::Membership::stays) fill.setAlphaF(0.45F);
-        if (broker_.membership == CanvasBroker::Membership::joins) outline = QPen(az_.line, 1, Qt::DashLine);
+        if (broker_.membership == CanvasBroker::Membership::joins) outline = QPen(c_.accent, 1, Qt::DashLine);
         if (marks.isSelected) {
             outline.setColor(c_.accentLine);
             if (!hasFailed()) fill = c_.accentTint;
@@ -133,17 +132,16 @@ private:
         return rect.adjusted(width + 6, 0, 0, 0);
     }
 
-    /// A dot for an online broker, a cross for a failed one, and otherwise a ring.
+    /// A cross for a failed broker, and a ring for any other that is not online.
     QRectF paintStateAndName() {
         const QRectF mark(areas_.title.left(), areas_.title.center().y() - 3.5, 7, 7);
         const QColor& color = broker_.stateColors->shape;
-        painter_.setPen(broker_.isOnline ? QPen(Qt::NoPen) : QPen(color, 1.5));
-        painter_.setBrush(broker_.isOnline ? QBrush(color) : QBrush());
-
+        painter_.setPen(QPen(color, 1.5));
+        painter_.setBrush(Qt::NoBrush);
         if (hasFailed()) {
             painter_.drawLine(mark.topLeft(), mark.bottomRight());
             painter_.drawLine(mark.topRight(), mark.bottomLeft());
-        } else {
+        } else if (!broker_.isOnline) {
             painter_.drawEllipse(mark);
         }
         return paintName(areas_.title.adjusted(13, 0, 0, 0));
@@ -165,7 +163,7 @@ private:
 
     void paintMeter(const QRectF& meter) {
         const BrokerBar& bar = broker_.bar;
-        const QColor color = bar.alert ? bar.alert->shape : broker_.isOnline ? az_.line : c_.textFaint;
+        const QColor color = bar.alert ? bar.alert->shape : broker_.isOnline ? c_.accent : c_.textFaint;
         drawMeter(painter_, meter, bar.now.value_or(0), color);
         if (!bar.after) return;
 
@@ -212,63 +210,69 @@ private:
         }
     }
 
-    void paintRich() {
-        const QRectF& title = areas_.title;
-        const qreal badge =
-            drawBadge(painter_, title.right(), title.center().y(), broker_.state, *broker_.stateColors);
-        const QRectF rest = paintName(title.adjusted(0, 0, -badge - 6, 0)).adjusted(2, 0, 0, 0);
-        if (!paintNotes(rest, Qt::AlignLeft)) {
-            // A client takes a host without a port for one with 9092.
-            const QString host = broker_.address.section(u':', 0, -2),
-                          port = broker_.address.mid(host.size());
-            const bool isDefaultPort = port == u":9092";
-            drawFitting(painter_, rest, Qt::AlignLeft,
-                        {isDefaultPort ? host : broker_.address, host == u"127.0.0.1" ? port : host},
-                        c_.textMuted);
+    Wordings leadershipText() const {
+        if (broker_.topic.isEmpty())
+            return broker_.counts ? Wordings{leaderCountText({shownCount(broker_.counts->leaders), 0})}
+                                  : Wordings();
+
+        const auto led =
+            std::ranges::count(broker_.replicas, api::ReplicaState::leader, &CanvasReplica::state);
+        const auto planned =
+            std::ranges::count(broker_.replicas, CanvasReplica::Move::arriving, &CanvasReplica::move);
+        const auto held = std::ssize(broker_.replicas) - planned;
+        return {held == 0 ? BrokerCardText::tr("No replica")
+                          : BrokerCardText::tr("Leads %1 of %2").arg(led).arg(held)};
+    }
+
+    void paintHeader() {
+        const QRectF rest = paintName(areas_.title);
+        if (!paintNotes(rest, Qt::AlignRight))
+            drawFitting(painter_, rest, Qt::AlignRight, leadershipText(), c_.textMuted);
+    }
+
+    void paintLogs() {
+        paintHeader();
+
+        for (std::size_t i = 0; i < card_.places.rows.size(); ++i) {
+            const CanvasReplica& replica = broker_.replicas[i];
+            QRectF row = card_.places.rows[i];
+            if (replica.partition == card_.marks.partition) {
+                painter_.setPen(Qt::NoPen);
+                painter_.setBrush(c_.accentTint);
+                painter_.drawRoundedRect(row, 6, 6);
+            }
+
+            const bool isPlanned = replica.move == CanvasReplica::Move::arriving;
+            row.setLeft(card_.places.chips[i].right() + 10);
+            drawReplicaLog(painter_, row.adjusted(0, 0, -8, 0),
+                           isPlanned ? BrokerCardText::tr("Planned") : replicaRoleText(replica.state),
+                           replica.state, replica.log);
         }
+    }
 
+    void paintRich() {
+        paintHeader();
         paintBar(areas_.bar);
-        if (broker_.membership == CanvasBroker::Membership::joins) return;
-
-        const Wordings leaders =
-            broker_.counts ? Wordings{leaderCountText(broker_.counts->leaders)} : Wordings();
-        const qreal used = drawFitting(painter_, areas_.figures, Qt::AlignLeft, leaders, c_.text);
-        drawFitting(painter_, areas_.figures.adjusted(used + 8, 0, 0, 0), Qt::AlignRight, broker_.disk,
-                    c_.textMuted);
         if (broker_.topic.isEmpty()) paintReplicaSummary(areas_.replicas);
-
-        paintTraffic(areas_.bytesIn, BrokerCardText::tr("in"), card_.bytesIn, broker_.bytesIn);
-        paintTraffic(areas_.bytesOut, BrokerCardText::tr("out"), card_.bytesOut, broker_.bytesOut);
     }
 
-    void paintTraffic(const QRectF& rect, const QString& name, const Sparkline& line, const QString& rate) {
-        painter_.setFont(style::font(style::Text::caption));
-        drawFitting(painter_, rect, Qt::AlignLeft, {name}, c_.textMuted);
-        painter_.setFont(style::font(style::Text::body));
-        drawFitting(painter_, rect, Qt::AlignRight, {rate}, broker_.isOnline ? c_.text : c_.textMuted);
-
-        const qreal rateWidth = style::tabularWidth(painter_.font(), u"888.8 MB/s"_s);
-        const QRectF plot = rect.adjusted(30 * canvasScale(), 1, -rateWidth - 8, -1);
-        painter_.fillRect(QRectF(plot.left(), plot.bottom(), plot.width(), 1), c_.lineSoft);
-
-        const bool isUnmeasured = rate == format::none && line.isAllZero();
-        if (!card_.isPast && !isUnmeasured)
-            line.paint(painter_, plot, broker_.isOnline ? az_.line : c_.textFaint);
-    }
-
-    /// Draws one square per replica if they fit on a line, and otherwise a proportional sample.
+    /// Draws one square per replica if they fit, and otherwise a proportional sample.
     void paintReplicaSummary(const QRectF& rect) {
         constexpr int side = 12, step = 16;
         const std::array<int, 4>& counts = broker_.replicaStates;
         const int total = std::accumulate(counts.begin(), counts.end(), 0);
-        const int fitting = static_cast<int>(rect.width()) / step;
+        const QRectF legendLine(rect.topLeft(), QSizeF(rect.width(), 22 * canvasScale()));
+        const int columns = std::max(1, static_cast<int>(rect.width()) / step);
+        const int fitting =
+            columns * std::clamp(static_cast<int>(rect.bottom() - legendLine.bottom()) / step, 1, 12);
         const auto kinds =
             static_cast<int>(std::ranges::count_if(counts, [](int count) { return count > 0; }));
         const std::array names{BrokerCardText::tr("■ %1 leading"), BrokerCardText::tr("□ %1 in sync"),
                                BrokerCardText::tr("▨ %1 catching up"), BrokerCardText::tr("☒ %1 offline")};
 
         QStringList legend;
-        QRectF square(rect.left(), rect.top() + 5, side, side);
+        const QRectF first(legendLine.bottomLeft(), QSizeF(side, side));
+        int drawn = 0;
         for (std::size_t state = 0; state < counts.size(); ++state) {
             if (counts[state] == 0) continue;
             legend << names[state].arg(format::number(counts[state]));
@@ -276,14 +280,14 @@ private:
             const int shown =
                 total <= fitting ? counts[state] : 1 + counts[state] * (fitting - kinds) / total;
             for (int i = 0; i < shown; ++i) {
-                drawReplicaCell(painter_, square, static_cast<api::ReplicaState>(state), az_.line);
-                square.translate(step, 0);
+                const QRectF square = first.translated(QPoint(drawn % columns, drawn / columns) * step);
+                drawReplicaCell(painter_, square, static_cast<api::ReplicaState>(state), c_.accent);
+                ++drawn;
             }
         }
 
         if (legend.isEmpty()) return;
-        drawFitting(painter_, rect.adjusted(0, side + 7, 0, 0), Qt::AlignLeft,
-                    {legend.join(u"  "_s), legend.last()}, c_.textMuted);
+        drawFitting(painter_, legendLine, Qt::AlignLeft, {legend.join(u"  "_s), legend.last()}, c_.textMuted);
     }
 
     void paintRing(const QRectF& chip, const QColor& color) {
@@ -294,18 +298,17 @@ private:
 
     /// Outlines the replica's chip, or the one that stands for it, if it is marked or has just been elected.
     void paintMark(const QRectF& chip, const CanvasReplica& replica) {
-        const QColor& yellow = style::darkColors().warning.shape; // The light theme's is too close to AZ b.
-        if (replica.partition == card_.marks.partition)
+        if (replica.partition == card_.marks.partition && card_.density != CardDensity::logs)
             paintRing(chip, c_.text);
         else if (card_.elections.partitions.contains(replica.partition))
-            paintRing(chip, yellow);
+            paintRing(chip, c_.accent);
     }
 
     void paintChips() {
         const ChipPlaces& places = card_.places;
         for (std::size_t i = 0; i < places.chips.size(); ++i) {
             const CanvasReplica& replica = broker_.replicas[places.first + i];
-            drawCanvasReplica(painter_, places.chips[i], replica, az_);
+            drawCanvasReplica(painter_, places.chips[i], replica);
             paintMark(places.chips[i], replica);
         }
         if (!places.overflow.isEmpty()) paintOverflow();
@@ -329,7 +332,7 @@ private:
         painter_.setPen(Qt::NoPen);
         painter_.setBrush(c_.track);
         painter_.drawRoundedRect(chip, 4, 4);
-        if (hidesLeader) painter_.fillRect(chip.adjusted(3, chip.height() - 2, -3, 0), az_.line);
+        if (hidesLeader) painter_.fillRect(chip.adjusted(3, chip.height() - 2, -3, 0), c_.accent);
 
         const QString hidden = u"+%1"_s.arg(broker_.replicas.size() - places.chips.size());
         drawFitting(painter_, chip, Qt::AlignHCenter, {hidden, u"…"_s}, c_.text);
@@ -342,9 +345,21 @@ private:
     const QRectF frame_;
     const CardAreas areas_;
     const style::Colors& c_ = style::colors();
-    const style::AzColors& az_;
     std::vector<BrokerNote> notes_;
 };
+
+ChipPlaces placeLogRows(const QRect& area, int count, int rowsPerCard, int chipWidth) {
+    const int rowHeight = std::min(area.height() / std::max(count, rowsPerCard), qRound(60 * canvasScale()));
+    const int side = std::min(rowHeight - 3, qRound(24 * canvasScale()));
+
+    ChipPlaces places;
+    for (int i = 0; i < count; ++i) {
+        const int top = area.top() + i * rowHeight;
+        places.rows.emplace_back(area.left() - 8, top, area.width() + 16, rowHeight);
+        places.chips.emplace_back(area.left(), top + (rowHeight - side) / 2, std::max(side, chipWidth), side);
+    }
+    return places;
+}
 
 } // namespace
 
@@ -357,19 +372,23 @@ ChipPlaces placeChips(const BrokerCardContents& card, QSize size, std::optional<
     const qreal widestText =
         style::tabularWidth(style::font(style::Text::caption), format::id(replicas.back().partition));
     const int chipWidth = std::max(side, qRound(widestText) + 5);
+    const int count = static_cast<int>(replicas.size());
+    if (card.density == CardDensity::logs) return placeLogRows(area, count, card.logRows, chipWidth);
+
     const int columns = std::max(2, (area.width() + canvas_chip_gap) / (chipWidth + canvas_chip_gap));
 
-    // Chips get lower if that makes room for a second row.
-    const int count = static_cast<int>(replicas.size());
-    const int halfHeight = (area.height() - canvas_chip_gap) / 2;
-    const int rows = count > columns && halfHeight >= side * 7 / 10 ? 2 : 1;
-    const int chipHeight = std::min(side, rows == 2 ? halfHeight : area.height());
+    // Chips get lower if that makes room for more rows.
+    const int room = area.height() + canvas_chip_gap;
+    const int mostRows = std::max(1, room / (side * 7 / 10 + canvas_chip_gap));
+    const int rows = std::min((count + columns - 1) / columns, mostRows);
+    const int chipHeight = std::min(side, room / rows - canvas_chip_gap);
     const int cells = std::min(count, rows * columns);
 
     const QSize step(chipWidth + canvas_chip_gap, chipHeight + canvas_chip_gap);
     const int usedWidth = std::min(cells, columns) * step.width() - canvas_chip_gap;
     const int left = card.density == CardDensity::rich ? area.left() : area.right() + 1 - usedWidth;
-    const int top = area.top() + (area.height() + canvas_chip_gap - rows * step.height()) / 2;
+    const int spare = room - rows * step.height();
+    const int top = area.top() + (card.density == CardDensity::rich ? std::min(spare, 4) : spare / 2);
 
     ChipPlaces places;
     for (int i = 0; i < cells; ++i) {
@@ -397,7 +416,7 @@ std::vector<BrokerNote> cardNotes(const BrokerCardContents& card) {
 
     const QString change = (gained > 0 ? u"+"_s : QString()) + format::number(gained);
     notes.push_back({{BrokerCardText::tr("%1 leader(s)", nullptr, std::abs(gained)).arg(change), change},
-                     &style::colors().warning});
+                     &style::colors().info});
     return notes;
 }
 

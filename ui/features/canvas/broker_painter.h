@@ -3,8 +3,8 @@
 
 #include "ui/features/canvas/canvas_layout.h"
 #include "ui/features/canvas/canvas_state.h"
-#include "ui/features/canvas/sparkline.h"
 
+#include <QPainter>
 #include <set>
 
 namespace ui {
@@ -30,17 +30,18 @@ struct RecentElections {
 struct ChipPlaces {
     std::size_t first = 0; ///< The index in CanvasBroker::replicas of the first chip.
     std::vector<QRect> chips;
-    QRect overflow; ///< Stands for the other replicas; empty if all fit.
+    std::vector<QRect> rows; ///< At CardDensity::logs: the row of each chip and its log.
+    QRect overflow;          ///< Stands for the other replicas; empty if all fit.
 };
 
 /// Everything that a card's appearance depends on.
 struct BrokerCardContents {
     CanvasBroker broker;
     CardDensity density = CardDensity::rich;
+    int logRows = 0; ///< As in CanvasRequest, so that the rows of all cards are level.
     CardMarks marks;
     RecentElections elections;
     ChipPlaces places;
-    Sparkline bytesIn, bytesOut;
     bool isPast = false;
 };
 

@@ -48,6 +48,11 @@ void CanvasInput::select(std::set<std::int32_t> brokers) {
     setCurrentPartition(std::nullopt);
 }
 
+void CanvasInput::dismiss() {
+    select({});
+    emit dismissed();
+}
+
 void CanvasInput::setCurrentPartition(std::optional<std::int32_t> partition) {
     current_ = partition;
     hovered_.reset();
@@ -127,7 +132,7 @@ void CanvasInput::press(BrokerCard& card, const QMouseEvent& event) {
     if (event.modifiers() & Qt::ControlModifier) return toggle(card.broker().id);
     if (event.modifiers() & Qt::ShiftModifier) return selectUpTo(card);
 
-    isDoubleClick_ = event.type() == QEvent::MouseButtonDblClick;
+    isPlainClick_ = true;
     anchor_ = card.broker().id;
     if (const std::optional<std::int32_t> partition = card.partitionAt(event.pos())) {
         selection_.clear();
@@ -168,11 +173,11 @@ void CanvasInput::move(BrokerCard& card, const QMouseEvent& event) {
 void CanvasInput::release(BrokerCard& card, const QMouseEvent& event) {
     if (event.button() != Qt::LeftButton) return;
 
-    const bool isSecondClick = std::exchange(isDoubleClick_, false);
+    const bool isClick = std::exchange(isPlainClick_, false);
     if (!drag_) {
         pressedAt_.reset();
         if (card.overflowRect().contains(event.pos())) return listReplicas(card);
-        if (isSecondClick) activate(card);
+        if (isClick) activate(card);
         return;
     }
 
@@ -192,7 +197,7 @@ void CanvasInput::endDrag() {
     if (!drag_) return;
 
     canvas_.card(drag_->source())->unsetCursor();
-    isDoubleClick_ = false;
+    isPlainClick_ = false;
     scrollTimer_.stop();
     drag_.reset();
     applyMarks();
@@ -219,7 +224,7 @@ bool CanvasInput::pressKey(BrokerCard& card, const QKeyEvent& event) {
     } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
         activate(card);
     } else if (key == Qt::Key_Escape) {
-        select({});
+        dismiss();
     } else if (key == Qt::Key_R && !modifiers) {
         listReplicas(card);
     } else {
@@ -244,7 +249,8 @@ bool CanvasInput::pressEditKey(BrokerCard& card, int key) {
 }
 
 void CanvasInput::pressArrow(BrokerCard& card, const QPoint& direction, Qt::KeyboardModifiers modifiers) {
-    if (!modifiers && direction.x() != 0 && stepAlongChips(card, direction.x())) return;
+    const int step = card.density() == CardDensity::logs ? direction.y() : direction.x();
+    if (!modifiers && step != 0 && stepAlongChips(card, step)) return;
 
     BrokerCard* next = neighborCard(canvas_, card, direction);
     if (!next) return;
@@ -256,7 +262,8 @@ void CanvasInput::pressArrow(BrokerCard& card, const QPoint& direction, Qt::Keyb
         selectUpTo(*next);
     } else if (modifiers & Qt::ControlModifier) {
         setCurrentPartition(std::nullopt);
-    } else {
+    } else if (card.density() != CardDensity::logs || step != 0 || !currentReplica(*next)) {
+        // Sideways among logs, the current partition stays, so that its replicas can be compared.
         anchor_ = next->broker().id;
         select({anchor_});
     }

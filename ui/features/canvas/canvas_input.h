@@ -18,9 +18,12 @@ public:
     bool isDragging() const { return drag_ != nullptr; }
 
     void select(std::set<std::int32_t> brokers);
+    /// Clears the selection at the user's request.
+    void dismiss();
     const std::set<std::int32_t>& selection() const { return selection_; }
     /// Marks the partition's replicas, and brings their chips into view.
     void setCurrentPartition(std::optional<std::int32_t> partition);
+    std::optional<std::int32_t> currentPartition() const { return current_; }
     /// The partition under the pointer, or else the current one.
     std::optional<std::int32_t> markedPartition() const { return hovered_ ? hovered_ : current_; }
 
@@ -42,6 +45,7 @@ signals:
     void moveRequested(const api::PartitionKey& key, std::int32_t from);
     void leaderRequested(const api::PartitionKey& key, std::int32_t broker);
 
+    void dismissed();
     void marksChanged();
     void dragEnded();
 
@@ -75,7 +79,7 @@ private:
     std::int32_t tabStop_ = -1;                     ///< The broker that last had the focus.
     std::optional<std::int32_t> current_, hovered_; ///< Partitions of the chosen topic.
     std::optional<QPoint> pressedAt_;               ///< Set while the button is held on a chip.
-    bool isDoubleClick_ = false; ///< It takes effect on release, because a drag may still follow.
+    bool isPlainClick_ = false; ///< It takes effect on release, because a drag may still follow.
     std::unique_ptr<ReplicaDrag> drag_;
     QTimer scrollTimer_;
 };

@@ -21,11 +21,21 @@ CardLimits cardLimits(CardDensity density, const CanvasRequest& request) {
     const auto scaled = [&](int length) { return qRound(length * request.scale); };
     const int longId = 8 * std::max(0, request.idDigits - 3);
 
+    const int logsHeight = card_header_height + 20 * request.logRows + 4;
+    if (density == CardDensity::logs)
+        return {density,
+                scaled(160 + longId),
+                scaled(720),
+                scaled(logsHeight),
+                scaled(std::max(logsHeight, 720)),
+                8,
+                8,
+                scaled(26)};
     if (density == CardDensity::rich)
-        return {density, scaled(220 + longId), scaled(560), scaled(156), scaled(156), 8, 10, scaled(30)};
+        return {density, scaled(190 + longId), scaled(720), scaled(100), scaled(720), 8, 8, scaled(26)};
     if (density == CardDensity::compact)
-        return {density, scaled(160 + longId), scaled(420), scaled(34), scaled(52), 4, 7, scaled(22)};
-    return {density, scaled(121 + longId), scaled(320), scaled(20), scaled(28), 2, 5, scaled(20)};
+        return {density, scaled(160 + longId), scaled(420), scaled(34), scaled(72), 4, 7, scaled(22)};
+    return {density, scaled(121 + longId), scaled(320), scaled(20), scaled(34), 2, 5, scaled(20)};
 }
 
 int divideRoundingUp(int count, int divisor) {
@@ -78,7 +88,8 @@ public:
             ++lanes;
 
         int cardHeight = limits_.minHeight;
-        while (cardHeight < limits_.maxHeight && fits(lanes, cardHeight + 1)) ++cardHeight;
+        for (int step = 1024; step > 0; step /= 2)
+            if (cardHeight + step <= limits_.maxHeight && fits(lanes, cardHeight + step)) cardHeight += step;
         return arrange(lanes, cardHeight);
     }
 
@@ -171,7 +182,9 @@ private:
 } // namespace
 
 CanvasLayout layOutCanvas(const CanvasRequest& request) {
-    for (const CardDensity density : {CardDensity::rich, CardDensity::compact}) {
+    for (const CardDensity density : {CardDensity::logs, CardDensity::rich, CardDensity::compact}) {
+        if (density == CardDensity::logs && request.logRows == 0) continue;
+
         const CardArranger arranger(request, density);
         if (!arranger.isWideEnough(1)) continue;
 

@@ -1,6 +1,7 @@
 #pragma once
-// Arranges the canvas. The result depends only on the numbers of nodes and the available size, never on their
-// state, so nothing moves during a fault. Lengths are pixels. Pure; any thread. Source: decision 0158.
+// Arranges the canvas. The result depends only on the numbers of nodes and replicas and the available size,
+// never on their state, so nothing moves during a fault. Lengths are pixels. Pure; any thread. Source:
+// decision 0158.
 
 #include <QRect>
 #include <vector>
@@ -9,7 +10,8 @@ namespace ui {
 
 /// From the most detailed card to the smallest.
 enum class CardDensity {
-    rich,    ///< With sparklines and a summary of the replicas.
+    logs,    ///< A row for the log of each replica.
+    rich,    ///< Rows of chips.
     compact, ///< Two lines.
     line,    ///< One line.
 };
@@ -22,6 +24,7 @@ struct CanvasRequest {
 
     std::vector<Az> azs;
     int racklessControllers = 0;
+    int logRows = 0; ///< The most replicas of the chosen topic on one broker.
     QSize available;
     double scale = 1; ///< The size of the font, relative to the default.
     int idDigits = 2; ///< The length of the longest broker ID.
@@ -42,6 +45,8 @@ struct CanvasLayout {
 
 /// The height of an AZ's title row at scale 1.
 inline constexpr int az_header_height = 30;
+/// Likewise, that of a card with logs.
+inline constexpr int card_header_height = 28;
 
 /// Chooses the most detailed cards that fit. An AZ may get several lanes of cards, and many AZs wrap.
 CanvasLayout layOutCanvas(const CanvasRequest& request);

@@ -94,7 +94,7 @@ void CanvasOverlay::paintEvent(QPaintEvent*) {
     painter.setPen(dragged_->isRefused ? c.bad.text : c.text);
     painter.drawText((hintRect_ - drag_hint_margins).adjusted(0, 0, 2, 0), Qt::TextWordWrap, dragged_->hint);
 
-    drawCanvasReplica(painter, dragged_->rect, dragged_->replica, style::azColors(dragged_->colorIndex));
+    drawCanvasReplica(painter, dragged_->rect, dragged_->replica);
 }
 
 } // namespace ui

@@ -19,7 +19,6 @@ public:
 
     struct DraggedChip {
         CanvasReplica replica;
-        int colorIndex = 0;
         QRect rect;
         QString hint; ///< What a drop would do, or why it is refused.
         bool isRefused = false;

@@ -26,45 +26,37 @@ qreal drawFitting(QPainter& painter, const QRectF& rect, Qt::Alignment alignment
     return style::tabularWidth(painter.font(), text);
 }
 
-void drawCanvasReplica(QPainter& painter, const QRectF& rect, const CanvasReplica& replica,
-                       const style::AzColors& az) {
+void drawCanvasReplica(QPainter& painter, const QRectF& rect, const CanvasReplica& replica) {
     using Move = CanvasReplica::Move;
     const style::Colors& c = style::colors();
     const bool isLeader = replica.state == api::ReplicaState::leader;
-    const bool isOffline = replica.state == api::ReplicaState::offline;
-    const bool isGrey = isOffline || replica.move == Move::leaving || replica.move == Move::removing;
+    const bool isOutOfSync = replica.state > api::ReplicaState::in_sync;
+    const bool isPlanned = replica.move == Move::arriving;
+    const bool leaves = replica.move == Move::leaving || replica.move == Move::removing;
+    const QColor color = isOutOfSync || leaves ? c.textMuted : c.accent;
 
-    QPen outline(isGrey ? c.line : az.line, 1);
-    if (replica.move == Move::arriving || replica.move == Move::copying) outline.setDashPattern({3, 2});
+    QPen outline(color, 1.2);
+    if (isOutOfSync) outline.setDashPattern({2, 3});
     const QRectF box = rect.adjusted(0.5, 0.5, -0.5, -0.5);
+    const qreal radius = isPlanned ? box.height() / 2 : 4;
     painter.setPen(outline);
-    painter.setBrush(isLeader ? outline.color() : c.surface);
-    painter.drawRoundedRect(box, 4, 4);
+    painter.setBrush(isLeader ? color : isPlanned ? c.accentTint : c.surface);
+    painter.drawRoundedRect(box, radius, radius);
 
-    QColor shade = az.line;
-    shade.setAlphaF(0.35F);
     const QRectF inside = box.adjusted(1, 1, -1, -1);
-    if (isOffline) {
-        painter.setPen(QPen(c.bad.shape, 1));
-        painter.drawLine(inside.bottomLeft(), inside.topRight());
-    } else if (replica.copied) {
-        painter.fillRect(inside.adjusted(0, inside.height() * (1 - *replica.copied), 0, 0), shade);
-    } else if (replica.state == api::ReplicaState::catching_up) {
-        shade.setAlphaF(0.7F);
-        painter.fillRect(inside, QBrush(shade, Qt::BDiagPattern));
-    }
+    if (replica.copied && !isLeader)
+        painter.fillRect(inside.adjusted(0, inside.height() * (1 - *replica.copied), 0, 0), c.accentTint);
 
     if (replica.willLead) {
-        const QPointF corner = box.topLeft();
         painter.setPen(Qt::NoPen);
-        painter.setBrush(az.line);
-        painter.drawPolygon(QPolygonF({corner, corner + QPointF(8, 0), corner + QPointF(0, 8)}));
+        painter.setBrush(c.accent);
+        painter.drawPolygon(QPolygonF({{0, 0}, {8, 0}, {0, 8}}).translated(box.topLeft()));
     }
 
-    const QColor onFill = c.dark ? c.window : c.surface;
-    painter.setPen(isGrey ? c.textMuted : isLeader ? onFill : az.text);
+    painter.setPen(isLeader ? c.surface : color);
     painter.setFont(style::font(style::Text::caption));
     style::drawTabular(painter, rect, Qt::AlignHCenter, format::id(replica.partition));
+    if (leaves) painter.drawLine(inside.bottomLeft(), inside.topRight());
 }
 
 QString plainToolTip(const QString& text) {

@@ -16,9 +16,9 @@ QString fittingText(const QFont& font, const Wordings& wordings, qreal width);
 qreal drawFitting(QPainter& painter, const QRectF& rect, Qt::Alignment alignment, const Wordings& wordings,
                   const QColor& color);
 
-/// Draws a chip with the partition's number. Its shape shows the replica's state, as the guide describes.
-void drawCanvasReplica(QPainter& painter, const QRectF& rect, const CanvasReplica& replica,
-                       const style::AzColors& az);
+/// Draws a chip with the partition's number. Filled is the leader, outlined is in sync, dashed is out of
+/// sync, and round is planned.
+void drawCanvasReplica(QPainter& painter, const QRectF& rect, const CanvasReplica& replica);
 
 /// Escapes a tooltip that contains names from the network.
 QString plainToolTip(const QString& text);

@@ -3,6 +3,7 @@
 #include "analysis/figures.h"
 #include "analysis/reassignments.h"
 #include "analysis/summary.h"
+#include "api/rows/internal.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/count_text.h"
@@ -55,6 +56,7 @@ public:
         addControllers();
         for (const auto& [id, counts] : api::replica_counts_by_broker(rows_))
             addBroker(rows_.brokers.at({id}), counts);
+        addNewBrokers(options_.startingBrokers);
         if (options_.preview) addPlannedBrokers(options_.preview->plan);
 
         countReplicas();
@@ -63,7 +65,6 @@ public:
         addBrokerBars(state_, rows_, options_);
 
         summarizeAzs();
-        summarizeCluster();
         return std::move(state_);
     }
 
@@ -79,17 +80,16 @@ private:
         for (const auto& [name, row] : rows_.azs) {
             CanvasAz& az = state_.azs[name];
             az.subnet = qt(row.subnet);
-            if (row.cut) az.cutOff = {CanvasText::tr("cut off")};
+            if (row.cut) az.cutOff = {CanvasText::tr("Cut off")};
         }
 
         for (const auto& [key, fault] : rows_.faults) {
             if (fault.kind != api::FaultKind::az_cut) continue;
 
             const qint64 seconds = std::max<qint64>(0, (options_.timeMs - fault.since_ms) / 1000);
-            const QString withTime = CanvasText::tr("cut off %1:%2")
-                                         .arg(seconds / 60, 2, 10, QChar(u'0'))
-                                         .arg(seconds % 60, 2, 10, QChar(u'0'));
-            state_.azs[fault.az].cutOff = {withTime, CanvasText::tr("cut off")};
+            const QString withTime =
+                CanvasText::tr("Cut off for %1").arg(format::durationMs(std::max<qint64>(1, seconds) * 1000));
+            state_.azs[fault.az].cutOff = {withTime, CanvasText::tr("Cut off")};
         }
     }
 
@@ -169,8 +169,8 @@ private:
             broker.notes.push_back({{broker.disk.last(), u"!"_s}, alert});
     }
 
-    void addPlannedBrokers(const api::ClusterPlan& plan) {
-        for (const api::NewBroker& added : plan.added_brokers) {
+    void addNewBrokers(const std::vector<api::NewBroker>& brokers) {
+        for (const api::NewBroker& added : brokers) {
             if (findBroker(added.id)) continue; // The preview is older than the rows.
             if (!state_.azs.contains(added.az)) state_.azs[added.az].isPlanned = true;
 
@@ -179,7 +179,10 @@ private:
             broker.state = CanvasText::tr("planned");
             broker.stateColors = &style::colors().info;
         }
+    }
 
+    void addPlannedBrokers(const api::ClusterPlan& plan) {
+        addNewBrokers(plan.added_brokers);
         for (const std::int32_t id : plan.removed_brokers) {
             if (CanvasBroker* broker = findBroker(id)) {
                 broker->membership = CanvasBroker::Membership::leaves;
@@ -194,26 +197,19 @@ private:
         for (const auto& [key, row] : rows_.partitions) {
             if (std::exchange(topic, key.topic) != key.topic) isHidden = isTopicHidden(topic);
 
-            bool isInSync = true;
+            if (isHidden) continue;
+
             for (const std::int32_t id : row.replicas) {
                 const api::ReplicaState state = api::replica_state(row, id, reach_);
-                isInSync &= state <= api::ReplicaState::in_sync || api::contains(row.adding, id);
-
-                CanvasBroker* broker = isHidden ? nullptr : findBroker(id);
-                if (broker) ++broker->replicaStates[static_cast<std::size_t>(state)];
+                if (CanvasBroker* broker = findBroker(id))
+                    ++broker->replicaStates[static_cast<std::size_t>(state)];
             }
-
-            const bool isSummarized = options_.topic.empty() || options_.topic == topic;
-            if (!isSummarized) continue;
-            if (!isHidden || !options_.topic.empty()) ++partitions_;
-            if (!isInSync) outOfSync_.add(isHidden && options_.topic.empty());
         }
     }
 
     void addTransfers() {
         std::map<std::int32_t, BrokerTransfers> transfers;
         for (const api::OngoingMove& move : api::ongoing_moves(rows_)) {
-            if (options_.topic.empty() || options_.topic == move.key.topic) ++moving_;
             for (const std::int32_t id : move.removing) ++transfers[id].outgoing;
 
             for (const std::int32_t id : move.adding) {
@@ -288,6 +284,7 @@ private:
         const auto add = [&](std::int32_t id, Move move) {
             CanvasReplica replica{.partition = row.key.partition, .move = move};
             if (move != Move::arriving) replica.state = api::replica_state(row, id, reach_);
+            if (move != Move::arriving) replica.log = replicaLogOf(rows_, row, id, group_);
             if (move == Move::copying) replica.copied = api::fraction_copied(row, id);
             replica.willLead = after && after->leader == id && row.leader != id;
             if (CanvasBroker* broker = findBroker(id)) broker->replicas.push_back(replica);
@@ -326,51 +323,12 @@ private:
 
     void summarizeAzs() {
         for (auto& [name, az] : state_.azs) {
-            int existing = 0;
-            double bytesIn = 0;
-            for (const std::int32_t id : az.brokers) {
-                if (rows_.brokers.contains({id})) ++existing;
-                if (findBroker(id)->isOnline) bytesIn += rows_.brokers.at({id}).bytes_in_rate;
-            }
+            const auto exists = [this](std::int32_t id) { return rows_.brokers.contains({id}); };
+            const auto existing = static_cast<int>(std::ranges::count_if(az.brokers, exists));
 
-            const QString count = CanvasText::tr("%n broker(s)", nullptr, existing);
-            if (bytesIn > 0) az.summary << count + u" · "_s + format::byteRate(bytesIn);
-            az.summary << (az.isPlanned ? CanvasText::tr("planned") : count);
+            if (az.isPlanned) az.summary << CanvasText::tr("planned");
+            if (existing > 3) az.summary << CanvasText::tr("%n broker(s)", nullptr, existing);
         }
-    }
-
-    void summarizeCluster() {
-        if (!areTopicsKnown_) return;
-        if (!options_.topic.empty() && partitions_ == 0) {
-            state_.summary = options_.isPast ? CanvasText::tr("The topic did not exist at that time.")
-                                             : CanvasText::tr("The topic does not exist.");
-            return;
-        }
-
-        const auto isCounted = [&](const auto& entry) {
-            const CanvasBroker& broker = entry.second;
-            const auto exists = [](const CanvasReplica& it) {
-                return it.move != CanvasReplica::Move::arriving;
-            };
-            return options_.topic.empty() ? rows_.brokers.contains({broker.id})
-                                          : std::ranges::any_of(broker.replicas, exists);
-        };
-        const auto brokers = static_cast<int>(std::ranges::count_if(state_.brokers, isCounted));
-        const QString partitions =
-            CanvasText::tr("%1 partition(s)", nullptr, partitions_).arg(format::number(partitions_));
-        QStringList parts{CanvasText::tr("%n broker(s)", nullptr, brokers), partitions};
-        if (!options_.topic.empty())
-            parts = {CanvasText::tr("%1 on %n broker(s)", nullptr, brokers).arg(partitions)};
-
-        const bool isStale = isMetadataStale(rows_.cluster, options_.timeMs);
-        if (rows_.cluster.state == api::ClusterState::running && !isStale) {
-            if (outOfSync_.total() > 0)
-                parts << CanvasText::tr("%1 not in sync").arg(splitCountText(outOfSync_));
-            if (moving_ > 0) parts << CanvasText::tr("%1 moving").arg(format::number(moving_));
-            if (outOfSync_.total() == 0 && moving_ == 0 && partitions_ > 0)
-                parts << CanvasText::tr("all in sync");
-        }
-        state_.summary = parts.join(u" · "_s);
     }
 
     const api::RowStore& rows_;
@@ -379,10 +337,7 @@ private:
     const bool areTopicsKnown_;
     CanvasState state_;
 
-    // These count the partitions of the chosen topic, or else of the cluster.
-    int partitions_ = 0;
-    int moving_ = 0;
-    api::SplitCount outOfSync_;
+    const api::GroupRow* group_ = shownGroupOf(rows_, options_.topic);
 };
 
 } // namespace
@@ -392,18 +347,27 @@ const CanvasReplica* CanvasBroker::findReplica(std::int32_t partition) const {
     return found != replicas.end() && found->partition == partition ? &*found : nullptr;
 }
 
+std::string busiestTopic(const api::RowStore& rows) {
+    const auto load = [](const api::TopicRow& topic) {
+        return std::pair(topic.records_in_rate, topic.records);
+    };
+
+    const api::TopicRow* busiest = nullptr;
+    for (const auto& [key, topic] : rows.topics)
+        if (!api::is_internal_topic(key.name) && (!busiest || load(topic) > load(*busiest))) busiest = &topic;
+    return busiest ? busiest->name : std::string();
+}
+
 CanvasState canvasStateOf(const api::RowStore& rows, const CanvasOptions& options) {
     return CanvasStateBuilder(rows, options).build();
 }
 
 QString replicaDescription(const QString& topic, const CanvasReplica& replica) {
     using Move = CanvasReplica::Move;
-    const std::array roles{CanvasText::tr("leader"), CanvasText::tr("in sync"), CanvasText::tr("catching up"),
-                           CanvasText::tr("offline")};
 
     QStringList words{topic + u'-' + format::id(replica.partition)};
     words << (replica.move == Move::arriving ? CanvasText::tr("planned to arrive")
-                                             : roles[static_cast<std::size_t>(replica.state)]);
+                                             : replicaRoleText(replica.state).toLower());
 
     if (replica.move == Move::leaving) words << CanvasText::tr("planned to leave");
     if (replica.move == Move::copying) words << CanvasText::tr("being added");

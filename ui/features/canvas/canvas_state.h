@@ -4,13 +4,13 @@
 
 #include "analysis/partition_state.h"
 #include "analysis/replica_counts.h"
+#include "ui/core/models/replica_log.h"
 #include "ui/core/style/colors.h"
+#include "ui/features/planning/plan_preview.h"
 
 #include <QStringList>
 
 namespace ui {
-
-struct PlanPreview;
 
 enum class BarMeasure { replicas, leaders, diskUsage, dataSize, bytesIn };
 
@@ -30,8 +30,9 @@ struct CanvasReplica {
     std::int32_t partition = 0;
     api::ReplicaState state = api::ReplicaState::in_sync;
     Move move = Move::none;
-    bool willLead = false;        ///< The planned changes make it the leader.
-    std::optional<double> copied; ///< From 0 to 1, while it is being copied.
+    bool willLead = false;         ///< The planned changes make it the leader.
+    std::optional<double> copied;  ///< From 0 to 1, while it is being copied.
+    std::optional<ReplicaLog> log; ///< Unset if it was not measured.
     bool operator==(const CanvasReplica&) const = default;
 };
 
@@ -78,7 +79,7 @@ struct CanvasBroker {
 struct CanvasAz {
     QString subnet;
     Wordings summary;
-    Wordings cutOff; ///< "cut off 00:12"; empty if it is connected.
+    Wordings cutOff; ///< "Cut off for 12 s"; empty if it is connected.
     bool isPlanned = false;
     std::vector<std::int32_t> brokers;
     std::vector<std::int32_t> controllers;
@@ -101,7 +102,6 @@ struct CanvasState {
     std::map<api::LinkKey, api::LinkRow> links;
     std::vector<CanvasMove> moves;
     std::string topic;
-    QString summary; ///< "30 brokers · 1 480 partitions · all in sync"
     qint64 timeMs = 0;
     bool isPast = false;
     bool isExternal = false;
@@ -113,7 +113,11 @@ struct CanvasOptions {
     const PlanPreview* preview = nullptr;
     qint64 timeMs = 0; ///< The wall time that the rows describe.
     bool isPast = false;
+    std::vector<api::NewBroker> startingBrokers; ///< Those of an applied plan, which may have no row yet.
 };
+
+/// The topic that gets the most records, or else has the most. Empty if only internal topics exist.
+std::string busiestTopic(const api::RowStore& rows);
 
 /// Takes time in proportion to the number of replicas.
 CanvasState canvasStateOf(const api::RowStore& rows, const CanvasOptions& options);

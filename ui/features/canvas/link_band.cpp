@@ -22,7 +22,7 @@ constexpr int arc_depth_step = 20; ///< The extra depth of an arc for each colum
 
 // The line width grows logarithmically with the rate, so a busy link stands out without hiding the others.
 qreal linkLineWidth(double rate) {
-    return rate < 1 ? 1.2 : std::clamp(1.2 + 0.75 * std::log10(1 + rate / 1e3), 1.5, 6.0);
+    return rate < 1 ? 1.2 : std::clamp(1.2 + 0.5 * std::log10(1 + rate / 1e3), 1.5, 4.0);
 }
 
 QString impairmentsText(const api::LinkState& state) {
@@ -80,8 +80,11 @@ void LinkPill::setState(const api::LinkRow* there, const api::LinkRow* back) {
     setToolTip(tr("AZ %1 → AZ %2: %3\nAZ %2 → AZ %1: %4\nClick to cut, slow or heal it")
                    .arg(a, b, format::byteRate(f.bytes_rate), format::byteRate(r.bytes_rate)));
 
-    if (caption == caption_) return;
-    caption_ = caption;
+    constexpr qsizetype max_name_length = 4;
+    const QString names =
+        std::max(a.size(), b.size()) > max_name_length ? QString() : u"%1 ↔ %2  "_s.arg(a, b);
+    if (names + caption == caption_) return;
+    caption_ = names + caption;
     update();
 }
 
@@ -104,7 +107,7 @@ void LinkPill::paintEvent(QPaintEvent*) {
     painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
 
     painter.setFont(pillFont());
-    painter.setPen(cut_ ? c.bad.text : impaired_ ? c.warning.text : c.text);
+    painter.setPen(cut_ ? c.bad.text : impaired_ ? c.warning.text : c.textMuted);
     style::drawTabular(painter, pill, Qt::AlignHCenter, caption_);
 }
 
@@ -174,8 +177,8 @@ LinkBand::Arc LinkBand::arcOf(const LinkPill& pill) const {
         if (found == columnEdges_.end()) return 0;
 
         const auto [left, right] = found->second;
-        // Long arcs start at the column's center, and short ones nearer the neighboring column.
-        return (left + right) / 2.0 + side * (right - left) * (distance(pill) == 1 ? 0.22 : 0.0);
+        // The middle of a column is left to the routes of the consumers.
+        return (left + right) / 2.0 + side * (right - left) * (distance(pill) == 1 ? 0.22 : 0.16);
     };
 
     return {centre(pill.a(), 1), centre(pill.b(), -1),
@@ -186,7 +189,9 @@ void LinkBand::place() {
     for (LinkPill* pill : pills_) {
         const Arc arc = arcOf(*pill);
         const QSize size = pill->sizeHint();
-        const int x = qRound((arc.from + arc.to) / 2 - size.width() / 2.0);
+        const auto column = columnEdges_.find(pill->a());
+        const int gap = column == columnEdges_.end() ? 0 : column->second.second + 4;
+        const int x = gap - size.width() / 2;
         pill->setGeometry(std::clamp(x, 0, std::max(0, width() - size.width())),
                           qRound(arc.depth - size.height() / 2.0), size.width(), size.height());
     }
@@ -207,10 +212,9 @@ void LinkBand::paintEvent(QPaintEvent*) {
         const Arc arc = arcOf(*pill);
         QPen pen(pill->isCut()        ? c.bad.shape
                  : pill->isImpaired() ? c.warning.shape
-                                      : c.accentLine,
+                                      : c.line,
                  pill->isCut() ? 1.5 : linkLineWidth(pill->rate()));
         if (pill->isCut()) pen.setStyle(Qt::DashLine);
-        if (pill->rate() < 1 && !pill->isImpaired()) pen.setColor(c.line);
         pen.setCapStyle(Qt::FlatCap);
         painter.setPen(pen);
 

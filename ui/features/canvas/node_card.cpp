@@ -6,6 +6,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/canvas/canvas_painting.h"
 
+#include <QAccessibleWidget>
 #include <QContextMenuEvent>
 #include <QKeyEvent>
 #include <QPainter>
@@ -14,7 +15,21 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+QAccessibleInterface* accessibleCanvasPart(const QString& className, QObject* object) {
+    auto* widget = qobject_cast<QWidget*>(object);
+    if (className == "ui::NodeCard"_L1) return new QAccessibleWidget(widget, QAccessible::Button);
+
+    const bool isGroup =
+        className == "ui::AzCanvas"_L1 || className == "ui::AzColumn"_L1 || className == "ui::LinkBand"_L1;
+    return isGroup ? new QAccessibleWidget(widget, QAccessible::Grouping) : nullptr;
+}
+
+} // namespace
+
 NodeCard::NodeCard(QWidget* parent) : QWidget(parent) {
+    QAccessible::installFactory(accessibleCanvasPart);
     setFocusPolicy(Qt::StrongFocus);
 }
 
@@ -29,8 +44,8 @@ void NodeCard::keyPressEvent(QKeyEvent* event) {
     QWidget::keyPressEvent(event);
 }
 
-void NodeCard::mouseDoubleClickEvent(QMouseEvent*) {
-    emit activated();
+void NodeCard::mousePressEvent(QMouseEvent* event) {
+    if (event->button() == Qt::LeftButton) emit activated();
 }
 
 void NodeCard::drawFocus(QPainter& painter) const {
@@ -93,12 +108,10 @@ void ControllerCard::paintEvent(QPaintEvent*) {
     const bool hasFailed = isExpected && !isResponsive() && row_.state != api::NodeState::starting;
     const bool isActive = isResponsive() && row_.active;
 
-    QColor fill = c.surface;
-    fill.setAlphaF(0.55F);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(hasFailed ? c.bad.shape : c.line);
-    painter.setBrush(fill);
+    painter.setBrush(c.surface);
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
 
     // The role matters more than the word "Controller".
@@ -109,8 +122,8 @@ void ControllerCard::paintEvent(QPaintEvent*) {
     const Wordings name{tr("Controller %1").arg(row_.id), format::id(row_.id)};
     const qreal nameWidth = drawFitting(painter, nameArea, Qt::AlignLeft, name, c.text);
 
-    const QColor color = isActive ? c.ok.text : hasFailed ? c.bad.text : c.textMuted;
-    drawFitting(painter, inside.adjusted(nameWidth + 5, 0, 0, 0), Qt::AlignRight, {message(), role}, color);
+    const QColor color = isActive ? c.text : hasFailed ? c.bad.text : c.textMuted;
+    drawFitting(painter, inside.adjusted(nameWidth + 5, 0, 0, 0), Qt::AlignRight, {role}, color);
     drawFocus(painter);
 }
 

@@ -8,7 +8,7 @@
 
 namespace ui {
 
-/// Base class: a focusable card that Enter activates and that has a context menu.
+/// Base class: a focusable card that Enter or a click activates and that has a context menu.
 class NodeCard : public QWidget {
     Q_OBJECT
 public:
@@ -21,7 +21,7 @@ signals:
 protected:
     void contextMenuEvent(QContextMenuEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     void drawFocus(QPainter& painter) const;
 };
 

@@ -9,7 +9,6 @@ ReplicaDrag::ReplicaDrag(AzCanvas& canvas, const BrokerCard& source, std::int32_
     : canvas_(canvas), key_{canvas.state().topic, partition}, source_(source.broker().id),
       check_(std::move(check)) {
     chip_.replica = *source.broker().findReplica(partition);
-    chip_.colorIndex = style::azIndex(source.broker().az);
     chip_.rect = source.chipRect(partition);
     globalPos_ = source.mapToGlobal(chip_.rect.center());
     checkTargets();

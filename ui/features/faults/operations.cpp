@@ -191,7 +191,7 @@ void fillBrokerMenu(QMenu& menu, ClusterContext& cluster, std::int32_t broker, Q
     link(Operations::tr("Configuration"), u"configuration"_s, {id});
 
     fillMenu(menu, cluster, {growStorageAction(broker)}, window);
-    fillBrokersPlanMenu(menu, cluster, {broker}, window);
+    fillBrokersPlanMenu(*menu.addMenu(Operations::tr("Plan a change")), cluster, {broker}, window);
 }
 
 void addOperations(PaneRegistry& registry) {

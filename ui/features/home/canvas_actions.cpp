@@ -5,7 +5,6 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/canvas/az_canvas.h"
-#include "ui/features/canvas/client_strip.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
 #include "ui/features/faults/what_if_dialog.h"
@@ -24,23 +23,24 @@ namespace {
 class CanvasActions : public QObject {
     Q_DECLARE_TR_FUNCTIONS(ui::CanvasActions)
 public:
-    CanvasActions(ClusterContext& cluster, AzCanvas& canvas, ClientStrip& clients)
+    CanvasActions(ClusterContext& cluster, AzCanvas& canvas)
         : QObject(&canvas), cluster_(cluster), canvas_(canvas) {
         connect(&canvas, &AzCanvas::azMenu, this, &CanvasActions::showAzMenu);
         connect(&canvas, &AzCanvas::controllerMenu, this, &CanvasActions::showControllerMenu);
         connect(&canvas, &AzCanvas::linkMenu, this, &CanvasActions::showLinkMenu);
         connect(&canvas, &AzCanvas::addBrokerRequested, this, &CanvasActions::addBroker);
-        connect(&clients, &ClientStrip::menuRequested, this, &CanvasActions::showClientMenu);
-        connect(&clients, &ClientStrip::activated, this, &CanvasActions::openClient);
+        for (const ClientRow* row : {&canvas.producers(), &canvas.consumers()}) {
+            connect(row, &ClientRow::menuRequested, this, &CanvasActions::showClientMenu);
+            connect(row, &ClientRow::activated, this, &CanvasActions::openClient);
+            connect(row, &ClientRow::moreRequested, this, [this] { cluster_.go(u"groups"_s); });
+        }
 
         CanvasInput* input = &canvas.input();
         connect(input, &CanvasInput::brokersMenu, this, &CanvasActions::showBrokersMenu);
-        connect(input, &CanvasInput::brokerActivated, this, &CanvasActions::openBroker);
         connect(input, &CanvasInput::additionRequested, this, &CanvasActions::addBroker);
         connect(input, &CanvasInput::removalRequested, this, &CanvasActions::removeBrokers);
 
         connect(input, &CanvasInput::replicaMenu, this, &CanvasActions::showReplicaMenu);
-        connect(input, &CanvasInput::replicaActivated, this, &CanvasActions::openPartition);
         connect(input, &CanvasInput::replicaDropped, this, &CanvasActions::moveReplica);
         connect(input, &CanvasInput::moveRequested, this, &CanvasActions::promptMove);
         connect(input, &CanvasInput::leaderRequested, this, &CanvasActions::makeLeader);
@@ -119,25 +119,25 @@ private:
         });
     }
 
-    void showClientMenu(const ClientSummary& client, const QPoint& at) {
+    void showClientMenu(const CanvasClient& client, const QPoint& at) {
         showMenu(at, [&](QMenu& menu) {
             const auto& generators = cluster_.bridge().applications();
             const auto generator = generators.find({client.loadGenerator.value_or(-1)});
             if (generator != generators.end())
                 fillMenu(menu, cluster_, loadGeneratorActions(cluster_, generator->second), window());
             else
-                menu.addAction(tr("Show client"), this, [this, client] { openClient(client); });
+                menu.addAction(tr("Show in Applications"), this, [this, client] { openClient(client); });
         });
     }
 
-    void openClient(const ClientSummary& client) {
+    void openClient(const CanvasClient& client) {
         if (client.loadGenerator)
             cluster_.go(u"applications"_s, {format::id(*client.loadGenerator)});
+        else if (client.kind == CanvasClient::Kind::group)
+            cluster_.go(u"group"_s, {qt(client.name)});
         else
-            cluster_.go(u"clients"_s, {qt(client.clientId)});
+            cluster_.go(u"groups"_s, {u"client"_s, qt(client.name)});
     }
-
-    void openBroker(std::int32_t id) { cluster_.go(u"partitions"_s, {u"broker"_s, format::id(id)}); }
 
     void openPartition(const api::PartitionKey& key) {
         cluster_.go(u"partitions"_s, {u"partition"_s, qt(key.topic), format::id(key.partition)});
@@ -182,8 +182,8 @@ private:
 
 } // namespace
 
-void connectCanvasActions(ClusterContext& cluster, AzCanvas& canvas, ClientStrip& clients) {
-    new CanvasActions(cluster, canvas, clients);
+void connectCanvasActions(ClusterContext& cluster, AzCanvas& canvas) {
+    new CanvasActions(cluster, canvas);
 }
 
 } // namespace ui

@@ -4,10 +4,9 @@
 namespace ui {
 
 class AzCanvas;
-class ClientStrip;
 class ClusterContext;
 
 /// The connections last as long as the canvas. While the past is shown, its menus offer only to go live.
-void connectCanvasActions(ClusterContext& cluster, AzCanvas& canvas, ClientStrip& clients);
+void connectCanvasActions(ClusterContext& cluster, AzCanvas& canvas);
 
 } // namespace ui

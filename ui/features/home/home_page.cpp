@@ -2,22 +2,23 @@
 
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/bridge/monotonic_time.h"
+#include "ui/core/bridge/polling_focus.h"
 #include "ui/core/bridge/replay.h"
+#include "ui/features/brokers/node_inspector.h"
 #include "ui/features/canvas/az_canvas.h"
-#include "ui/features/canvas/client_strip.h"
 #include "ui/features/home/canvas_actions.h"
-#include "ui/features/home/cluster_totals.h"
+#include "ui/features/home/canvas_toolbar.h"
 #include "ui/features/home/default_port.h"
 #include "ui/features/home/msk_status.h"
-#include "ui/features/home/overview_charts.h"
-#include "ui/features/home/overview_toolbar.h"
-#include "ui/features/msk/cost_page.h"
+#include "ui/features/partitions/partition_inspector.h"
 #include "ui/features/planning/plan_panel.h"
 #include "ui/features/planning/planned_changes.h"
 #include "ui/features/planning/planning_actions.h"
 #include "ui/features/replay/replay_bar.h"
 
 #include <QResizeEvent>
+#include <QSettings>
 
 namespace ui {
 
@@ -26,58 +27,60 @@ using namespace std::chrono_literals;
 
 HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     build();
-    connectCanvasActions(cluster_, *canvas_, *clients_);
-    connect(toolbar_, &OverviewToolbar::topicChosen, this, &HomePage::chooseTopic);
-    connect(toolbar_, &OverviewToolbar::measureChanged, this, &HomePage::refreshCanvas);
+    connectCanvasActions(cluster_, *canvas_);
+    connectInspectors();
     followCluster();
 
-    // The canvas and the totals each read all partitions, so they take separate turns of the event loop.
-    canvasTimer_.setSingleShot(true);
-    canvasTimer_.callOnTimeout(this, [this] {
-        refreshCanvas();
-        if (!totalsTimer_.isActive()) totalsTimer_.start(25ms);
+    connect(toolbar_, &CanvasToolbar::topicChosen, this, [this](const QString& topic) {
+        open({u"topic"_s, topic});
+        cluster_.navigator().replace({cluster_.key(), u"home"_s, {u"topic"_s, topic}});
     });
-    totalsTimer_.setSingleShot(true);
-    totalsTimer_.callOnTimeout(totals_, &ClusterTotals::refresh);
 
-    tickTimer_.callOnTimeout(this, &HomePage::tick);
-    tickTimer_.start(1s);
-    refresh();
+    refreshTimer_.setSingleShot(true);
+    refreshTimer_.callOnTimeout(this, &HomePage::refresh);
 }
 
 void HomePage::build() {
-    totals_ = new ClusterTotals(cluster_.bridge(), this);
-    clients_ = new ClientStrip(this);
-    toolbar_ = new OverviewToolbar(cluster_, this);
+    toolbar_ = new CanvasToolbar(cluster_, this);
     canvas_ = new AzCanvas(this);
 
-    auto* charts = new OverviewCharts(cluster_, *this);
-    connect(totals_, &ClusterTotals::forecastChanged, charts, &OverviewCharts::setDiskForecast);
-
-    auto* content = new QWidget;
-    QVBoxLayout* column = beginColumn(content);
-    column->addWidget(canvas_);
-    column->addWidget(makeDefaultPortLabel(cluster_, content));
-    column->addWidget(charts, 1);
-    if (!cluster_.isExternal()) column->addWidget(makeCostCard(cluster_, content));
-
-    // The canvas's height depends on its width, so a scroll bar that came and went could oscillate.
-    QScrollArea* scrollArea = makeScrollArea(content, this);
-    scrollArea->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
+    QScrollArea* scrollArea = makeScrollArea(canvas_, this);
+    scrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scrollArea->viewport()->installEventFilter(this);
 
-    auto* middle = new QHBoxLayout;
-    middle->setSpacing(2);
-    middle->addWidget(scrollArea, 1);
-    middle->addWidget(new PlanPanel(cluster_, this));
+    // At most one of the inspectors is shown.
+    QWidget* middle = withInspector(scrollArea, partitionInspector_ = new PartitionInspector(cluster_, this));
+    middle = withInspector(middle, nodeInspector_ = new NodeInspector(cluster_, this));
+    middle = withInspector(middle, planPanel_ = new PlanPanel(cluster_, this));
 
     QVBoxLayout* page = beginColumn(this, 6);
-    if (!cluster_.isExternal()) page->addWidget(makeMskStatus(cluster_, this));
-    page->addWidget(totals_);
-    page->addWidget(clients_);
     page->addWidget(toolbar_);
-    page->addLayout(middle, 1);
+    page->addWidget(middle, 1);
+    if (!cluster_.isExternal()) page->addWidget(makeMskStatus(cluster_, this));
+    page->addWidget(makeDefaultPortWarning(cluster_, this));
     page->addWidget(new ReplayBar(cluster_, this));
+}
+
+void HomePage::connectInspectors() {
+    CanvasInput* input = &canvas_->input();
+    connect(input, &CanvasInput::replicaActivated, partitionInspector_, &PartitionInspector::setPartition);
+    connect(input, &CanvasInput::brokerActivated, nodeInspector_, &NodeInspector::setNode);
+    connect(canvas_, &AzCanvas::controllerActivated, nodeInspector_, &NodeInspector::setNode);
+    connect(input, &CanvasInput::marksChanged, this, &HomePage::followSelection);
+
+    connect(input, &CanvasInput::dismissed, partitionInspector_, &Inspector::dismiss);
+    connect(input, &CanvasInput::dismissed, nodeInspector_, &Inspector::dismiss);
+}
+
+/// An open inspector follows the arrow keys.
+void HomePage::followSelection() {
+    const CanvasInput& input = canvas_->input();
+    if (!qobject_cast<BrokerCard*>(focusWidget())) return;
+
+    if (partitionInspector_->isVisible() && input.currentPartition())
+        partitionInspector_->setPartition(api::PartitionKey{topic_, *input.currentPartition()});
+    if (nodeInspector_->isVisible() && input.selection().size() == 1)
+        nodeInspector_->setNode(*input.selection().begin());
 }
 
 void HomePage::followCluster() {
@@ -89,55 +92,45 @@ void HomePage::followCluster() {
     // Changes of state look immediate. Rates and offsets change all the time, and repainting for each change
     // would take a fifth of a core.
     const auto soon = within(100ms);
-    const auto later = within(1s);
+    const auto later = within(750ms);
     connect(bridge, &SessionBridge::faultsChanged, this, soon);
     connect(bridge, &SessionBridge::reachChanged, this, soon);
     connect(bridge, &SessionBridge::eventsArrived, this, within(200ms));
     connect(bridge, &SessionBridge::azsChanged, this,
             within(5s)); // Heartbeats change these two even when idle.
     connect(bridge, &SessionBridge::linksChanged, this, within(5s));
-    connect(bridge, &SessionBridge::controllersChanged, this, later);
-    connect(bridge, &SessionBridge::brokersChanged, this, later);
+    for (const auto signal :
+         {&SessionBridge::clusterChanged, &SessionBridge::controllersChanged, &SessionBridge::brokersChanged,
+          &SessionBridge::groupsChanged, &SessionBridge::applicationsChanged})
+        connect(bridge, signal, this, later);
     connect(bridge, &SessionBridge::partitionsChanged, this, later);
     connect(&InternalItems::instance(), &InternalItems::changed, this, soon);
 
-    connect(bridge, &SessionBridge::clusterChanged, this, [this, later, shown = cluster_.state()]() mutable {
-        if (std::exchange(shown, cluster_.state()) == cluster_.state()) return later();
-        refresh();
+    // The sentence changes together with the sidebar.
+    connect(&Health::of(*bridge), &Health::changed, this, [this, bridge] {
+        if (isVisible() && Replay::of(*bridge).isLive()) toolbar_->refreshHealth();
     });
-
-    connect(bridge, &SessionBridge::topicsChanged, this, [this, later, known = std::size_t{0}]() mutable {
-        const std::size_t count = cluster_.bridge().topics().size();
-        if (std::exchange(known, count) != count && isVisible()) totals_->refresh();
-        later();
-    });
-
-    // The headline changes together with the banner and the sidebar.
-    connect(&Health::of(*bridge), &Health::changed, this,
-            [this, soon, later, shown = api::Summary()]() mutable {
-                const api::Summary& summary = Health::of(cluster_.bridge()).summary();
-                if (std::exchange(shown, summary) == summary) return later();
-                totals_->refresh();
-                soon();
-            });
-
     connect(&PlannedChanges::of(*bridge), &PlannedChanges::changed, this, within(0ms));
     connect(&Replay::of(*bridge), &Replay::changed, this, within(40ms));
     connect(&Replay::of(*bridge), &Replay::liveChanged, this, &HomePage::refresh);
+
+    // Kafka has no API that lists the clients of a broker.
+    if (cluster_.isExternal()) return;
+    auto* poller = new Poller(cluster_, *this, [] { return api::DescribeTraffic{.window_s = 10}; });
+    poller->bind(&api::TrafficResponse::traffic, traffic_, later);
 }
 
 void HomePage::open(const QStringList& path) {
-    if (path.value(0) != "topic"_L1) return;
-    topic_ = path.value(1).toStdString();
-    refreshCanvas();
+    if (path.value(0) == "plan"_L1) planPanel_->reveal();
+    if (path.value(0) == "topic"_L1) {
+        topic_ = path.value(1).toStdString();
+        isTopicSettled_ = true;
+    }
+    refresh();
 
     bool hasPartition = false;
     const int partition = path.value(2).toInt(&hasPartition);
     if (hasPartition) canvas_->input().setCurrentPartition(partition);
-}
-
-void HomePage::chooseTopic(const QString& topic) {
-    cluster_.navigator().replace({cluster_.key(), u"home"_s, {u"topic"_s, topic}});
 }
 
 bool HomePage::find() {
@@ -148,6 +141,12 @@ bool HomePage::find() {
 void HomePage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     refresh();
+    focusPolling();
+}
+
+void HomePage::hideEvent(QHideEvent* event) {
+    Page::hideEvent(event);
+    focusPolling();
 }
 
 bool HomePage::eventFilter(QObject*, QEvent* event) {
@@ -157,50 +156,59 @@ bool HomePage::eventFilter(QObject*, QEvent* event) {
 }
 
 void HomePage::refreshWithin(std::chrono::milliseconds delay) {
-    const bool isDueEarlier = canvasTimer_.isActive() && canvasTimer_.remainingTimeAsDuration() <= delay;
-    if (isVisible() && !isDueEarlier) canvasTimer_.start(delay);
+    const bool isDueEarlier = refreshTimer_.isActive() && refreshTimer_.remainingTimeAsDuration() <= delay;
+    if (isVisible() && !isDueEarlier) refreshTimer_.start(delay);
+}
+
+void HomePage::focusPolling() {
+    api::SetPollingFocus focus;
+    if (isVisible() && !topic_.empty()) focus.topics = {topic_};
+    PollingFocus::of(cluster_.bridge()).set(this, focus);
+}
+
+void HomePage::settleTopic() {
+    const api::RowStore& rows = cluster_.bridge().rows();
+    const bool wasShown = !topic_.empty() && canvas_->state().topic == topic_;
+    if (wasShown && !rows.topics.contains({topic_}) && cluster_.isRunning()) isTopicSettled_ = false;
+    if (isTopicSettled_) return;
+
+    topic_ = busiestTopic(rows);
+    isTopicSettled_ = !topic_.empty() && rows.topics.at({topic_}).records_in_rate > 0;
 }
 
 void HomePage::refresh() {
-    totals_->refresh();
-    refreshClients();
-    refreshCanvas();
-}
+    SessionBridge& bridge = cluster_.bridge();
+    const Replay& moment = Replay::of(bridge);
+    if (moment.isLive()) settleTopic();
 
-void HomePage::refreshCanvas() {
-    const Replay& moment = Replay::of(cluster_.bridge());
-    const std::shared_ptr<const PlanPreview> preview = PlannedChanges::of(cluster_.bridge()).preview();
-    const CanvasOptions options{.topic = topic_,
-                                .measure = toolbar_->measure(),
-                                .preview = moment.isLive() ? preview.get() : nullptr,
-                                .timeMs = moment.timeMs(),
-                                .isPast = !moment.isLive()};
+    if (canvas_->state().topic != topic_) {
+        partitionInspector_->dismiss();
+        History::of(bridge).setShownTopic(topic_);
+        focusPolling();
+    }
+
+    const PlannedChanges& changes = PlannedChanges::of(bridge);
+    const std::shared_ptr<const PlanPreview> preview = changes.preview();
+    CanvasOptions options{.topic = topic_,
+                          .measure = static_cast<BarMeasure>(QSettings().value(bar_measure_setting).toInt()),
+                          .timeMs = moment.timeMs(),
+                          .isPast = !moment.isLive()};
+    std::vector<CanvasClient> clients;
+    if (moment.isLive()) {
+        options.preview = preview.get();
+        options.startingBrokers = changes.startingBrokers();
+        routes_.observe(bridge.rows(), monotonicMs());
+        clients = canvasClientsOf({bridge.rows(), Health::of(bridge), traffic_, routes_}, topic_);
+    }
 
     canvas_->setState(canvasStateOf(moment.rows(), options));
+    canvas_->setClients(clients);
     canvas_->setAddDisabledReason(membershipDisabledReason(cluster_));
-    toolbar_->setState(canvas_->state());
-}
-
-void HomePage::refreshClients() {
-    SessionBridge& bridge = cluster_.bridge();
-
-    // Kafka has no API that lists the clients of a broker.
-    clients_->setVisible(!cluster_.isExternal() || !bridge.applications().empty());
-    if (Replay::of(bridge).isLive()) {
-        clients_->setClients(summarizeClients(bridge.rows(), &Health::of(bridge)),
-                             tr("No clients are connected."));
-    } else
-        clients_->setClients({}, tr("A replay does not show clients."));
-}
-
-void HomePage::tick() {
-    // Clients are refreshed only here, so that short-lived ones do not flicker.
-    refreshClients();
-    clients_->advance();
-    canvas_->advance(cluster_.bridge().rows());
+    toolbar_->setTopic(topic_);
+    toolbar_->refreshHealth();
 
     // The canvas shows for how long an AZ has been cut off.
-    if (!cluster_.bridge().faults().empty()) refreshWithin(0ms);
+    if (!bridge.faults().empty()) refreshWithin(1s);
 }
 
 } // namespace ui

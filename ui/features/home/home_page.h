@@ -1,55 +1,64 @@
 #pragma once
-// The Overview page. It arranges the totals, the clients, the canvas, the planned changes, the charts and the
-// replay bar, and decides when they are refreshed. UI thread. Source: decision 0158.
+// The Canvas page. It arranges the health sentence, the canvas, its inspectors and the replay bar, and
+// decides when they are refreshed. UI thread. Source: decisions 0158 and 0189.
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/features/canvas/canvas_clients.h"
 
 #include <QTimer>
 
 namespace ui {
 
 class AzCanvas;
-class ClientStrip;
-class ClusterTotals;
-class OverviewToolbar;
+class CanvasToolbar;
+class NodeInspector;
+class PartitionInspector;
+class PlanPanel;
+
+/// The key in QSettings of the BarMeasure on the brokers' cards.
+inline constexpr QLatin1StringView bar_measure_setting("canvas/bars");
 
 class HomePage : public Page {
     Q_OBJECT
 public:
     HomePage(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    /// {"topic", NAME} chooses a topic, and {"topic", NAME, PARTITION} also marks a partition. An empty path
-    /// keeps the choice.
+    /// {"topic", NAME} chooses a topic, or all if NAME is empty. {"topic", NAME, PARTITION} also marks a
+    /// partition, and {"plan"} opens the planned changes. An empty path keeps the choice.
     void open(const QStringList& path) override;
     /// Opens the list of topics.
     bool find() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
     /// Watches the height of the scroll area's viewport.
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void build();
+    void connectInspectors();
+    void followSelection();
     void followCluster();
-    void chooseTopic(const QString& topic);
+    void focusPolling();
+    void settleTopic();
     void refreshWithin(std::chrono::milliseconds delay);
     void refresh();
-    void refreshCanvas();
-    void refreshClients();
-    /// Advances the sparklines once per second, even while another page is shown.
-    void tick();
 
     ClusterContext& cluster_;
+    /// Empty for all topics. It stays when another topic becomes busier, so that nothing moves by itself.
     std::string topic_;
-    ClusterTotals* totals_ = nullptr;
-    ClientStrip* clients_ = nullptr;
-    OverviewToolbar* toolbar_ = nullptr;
+    bool isTopicSettled_ = false; ///< The user has chosen it, or records have been seen to arrive.
+    std::vector<api::TopicTraffic> traffic_;
+    ClientRoutes routes_;
+
+    CanvasToolbar* toolbar_ = nullptr;
     AzCanvas* canvas_ = nullptr;
-    QTimer tickTimer_;
-    QTimer canvasTimer_;
-    QTimer totalsTimer_;
+    PartitionInspector* partitionInspector_ = nullptr;
+    NodeInspector* nodeInspector_ = nullptr;
+    PlanPanel* planPanel_ = nullptr;
+    QTimer refreshTimer_;
 };
 
 } // namespace ui

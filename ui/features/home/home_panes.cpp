@@ -11,6 +11,7 @@
 #include <QClipboard>
 #include <QCoreApplication>
 #include <QGuiApplication>
+#include <QSettings>
 
 namespace ui {
 
@@ -41,6 +42,32 @@ void copyBootstrapServers(ClusterContext* cluster, QWidget*) {
     QGuiApplication::clipboard()->setText(QString::fromStdString(cluster->bridge().cluster().bootstrap));
 }
 
+void addBarMeasureActions(PaneRegistry& registry) {
+    // In the order of BarMeasure.
+    const QStringList titles{HomePanes::tr("Bars: replicas"), HomePanes::tr("Bars: leaders"),
+                             HomePanes::tr("Bars: disk %"), HomePanes::tr("Bars: disk bytes"),
+                             HomePanes::tr("Bars: bytes in")};
+
+    for (int measure = 0; measure < titles.size(); ++measure) {
+        const auto choose = [measure](ClusterContext* cluster, QWidget*) {
+            QSettings().setValue(bar_measure_setting, measure);
+            cluster->navigator().open({cluster->key(), u"home"_s, {u"topic"_s, QString()}});
+        };
+        const auto isChosen = [measure](const ClusterContext*) {
+            return QSettings().value(bar_measure_setting).toInt() == measure;
+        };
+
+        registry.add(ActionInfo{.id = u"canvas.bars.%1"_s.arg(measure),
+                                .title = titles[measure],
+                                .menu = u"view"_s,
+                                .group = 2,
+                                .submenu = HomePanes::tr("Compare brokers"),
+                                .run = choose,
+                                .keywords = u"canvas, compare brokers"_s,
+                                .isChecked = isChosen});
+    }
+}
+
 } // namespace
 
 void addHomePanes(PaneRegistry& registry) {
@@ -52,7 +79,7 @@ void addHomePanes(PaneRegistry& registry) {
                  .icon = u"home"_s,
                  .create = makePage<HomePage>,
                  .section = PaneSection::cluster,
-                 .keywords = u"home, canvas, replay, availability zones, AZ, controllers, KRaft quorum"_s,
+                 .keywords = u"home, overview, replay, availability zones, AZ, controllers, KRaft quorum"_s,
                  .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
                           api::DataKind::quorum, api::DataKind::prometheus}});
 
@@ -79,6 +106,7 @@ void addHomePanes(PaneRegistry& registry) {
                             .run = copyBootstrapServers});
     registry.add(defaultPortAction());
     registry.add(showOnCanvasAction());
+    addBarMeasureActions(registry);
 }
 
 } // namespace ui

@@ -4,17 +4,14 @@
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/models/partition_text.h"
-#include "ui/core/widgets/filter_chip.h"
-#include "ui/core/widgets/wrap_layout.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/partitions/partition_delegates.h"
-#include "ui/features/partitions/partition_detail.h"
+#include "ui/features/partitions/partition_inspector.h"
 #include "ui/features/partitions/partition_matrix.h"
 #include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/planning/planning_actions.h"
 
-#include <QButtonGroup>
 #include <QHeaderView>
-#include <QListWidget>
 #include <QSettings>
 #include <algorithm>
 
@@ -25,45 +22,49 @@ using api::PartitionState;
 
 namespace {
 
-QLatin1StringView matrixKey(bool isBesideTable) {
-    return isBesideTable ? "partitions/matrix"_L1 : "partitions/matrixOnly"_L1;
-}
+constexpr auto matrix_setting = "partitions/matrix"_L1;
+constexpr auto unhealthy_key = "unhealthy"_L1;
 
-const style::StateColors& chipColors(int key) {
-    return stateColors(static_cast<PartitionState>(key));
+constexpr std::array unhealthy_states{PartitionState::offline,         PartitionState::under_min_isr,
+                                      PartitionState::volume_full,     PartitionState::writes_wait,
+                                      PartitionState::min_isr_unknown, PartitionState::at_min_isr,
+                                      PartitionState::under_replicated};
+
+/// "12 partitions · at min ISR: 6 + 50 internal". Hidden topics are listed only while they are not healthy.
+QString partitionStatesText(const api::RowStore& rows, const PartitionsModel& model) {
+    api::PartitionCounts user, internal;
+    for (const auto& [key, row] : rows.partitions)
+        if (!model.isHidden(row)) (isTopicHidden(key.topic) ? internal : user).add(model.stateOf(row));
+
+    const std::int64_t all = user.all() + internal.all();
+    if (all == 0) return {};
+
+    QStringList parts{partitionCountText(all, internal.all())};
+    for (const PartitionState state : unhealthy_states) {
+        const api::SplitCount count{user.count(state), internal.count(state)};
+        if (count.total() > 0) parts << displayName(state) + u": "_s + splitCountText(count);
+    }
+    return parts.join(u" · "_s);
 }
 
 } // namespace
 
 PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), model_(cluster.bridge(), {}), filter_(model_) {
-    detail_ = new PartitionDetail(cluster_, this);
-    auto* top = new QSplitter(Qt::Horizontal, this);
-    top->setChildrenCollapsible(false);
+    QVBoxLayout* page = buildControls();
 
-    groups_ = new QListWidget(this);
-    groups_->setObjectName(u"partitionGroups"_s);
-    groups_->setMinimumWidth(150);
-    groups_->hide();
+    auto* content = new QWidget(this);
+    QVBoxLayout* column = beginColumn(content);
+    column->addWidget(tableCard_ = buildTable(), 1);
+    column->addWidget(buildMatrix(), 1);
+    page->addWidget(withInspector(content, detail_ = new PartitionInspector(cluster_, this)), 1);
+    page->addLayout(lineOf({summary_ = makeSummary(this)}, {new OngoingMovesLink(cluster_, this)}));
+    summary_->setObjectName(u"partitionCounts"_s);
 
-    auto* groupsCard = new Card(this);
-    groupsCard->body()->setContentsMargins(4, 6, 4, 6);
-    groupsCard->body()->addWidget(groups_);
-    groupsCard->hide();
-
-    top->addWidget(groupsCard);
-    top->addWidget(tableCard_ = buildTable());
-    top->addWidget(buildMatrix());
-    top->setStretchFactor(1, 5);
-    top->setStretchFactor(2, 1);
-    top->setSizes({180, 700, 280});
-
-    QVBoxLayout* column = beginColumn(this);
-    column->addLayout(buildHead());
-    column->addLayout(buildBar());
-    column->addWidget(makeSplitter(Qt::Vertical, top, 1, detail_, 0), 1);
-
-    connect(groups_, &QListWidget::currentRowChanged, this, &PartitionsPage::filterByGroup);
+    connect(detail_, &Inspector::closed, this, [this] {
+        table_->selectionModel()->clear();
+        matrix_->setCurrent({});
+    });
 
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(200);
@@ -76,63 +77,37 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     connect(&bridge, &SessionBridge::reachChanged, this, &PartitionsPage::refreshSoon);
     connect(&bridge, &SessionBridge::reset, this, &PartitionsPage::refreshSoon);
     connect(&model_, &QAbstractItemModel::modelReset, this, [this] {
-        if (selectedKey_) choose(*selectedKey_);
+        if (const auto key = detail_->partition()) choose(*key);
     });
 
     refresh();
 }
 
-QLayout* PartitionsPage::buildHead() {
-    QHBoxLayout* row = lineOf({summary_ = makeSummary(this)}, {});
-    auto* chips = new WrapLayout;
-    row->addLayout(chips);
-
-    for (const auto state :
-         {PartitionState::offline, PartitionState::under_min_isr, PartitionState::volume_full,
-          PartitionState::writes_wait, PartitionState::min_isr_unknown, PartitionState::at_min_isr,
-          PartitionState::under_replicated, PartitionState::healthy}) {
-        auto* chip = new FilterChip(displayName(state), static_cast<int>(state), chipColors, this);
-        chip->setObjectName(u"chip."_s + keyOf(state));
-        connect(chip, &FilterChip::toggled, this, &PartitionsPage::filterByChips);
-
-        chips_.push_back(chip);
-        chips->addWidget(chip);
-    }
-    return row;
-}
-
-QLayout* PartitionsPage::buildBar() {
+QVBoxLayout* PartitionsPage::buildControls() {
     filterEdit_ = new FilterEdit(tr("Filter partitions"), this);
     filterEdit_->setObjectName(u"partitionFilter"_s);
-    connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
-        filter_.setText(text);
-        refreshSoon();
-    });
+    connect(filterEdit_, &QLineEdit::textChanged, this, &PartitionsPage::applyFilters);
 
-    auto* row = new QHBoxLayout;
-    constexpr auto number = [](Grouping grouping) { return static_cast<int>(grouping); };
-    grouping_ = addSegments(*row,
-                            {{number(Grouping::none), tr("All")},
-                             {number(Grouping::topic), tr("By topic")},
-                             {number(Grouping::broker), tr("By broker")}},
-                            number(Grouping::none), this);
-    connect(grouping_, &QButtonGroup::idClicked, this,
-            [this](int id) { setGrouping(static_cast<Grouping>(id)); });
+    Choice::Items states{{tr("All states"), QString()}, {tr("not healthy"), QString(unhealthy_key)}};
+    for (const PartitionState state : unhealthy_states) states.emplaceBack(displayName(state), keyOf(state));
+    states.emplaceBack(displayName(PartitionState::healthy), keyOf(PartitionState::healthy));
 
-    matrixToggle_ = new QPushButton(tr("Matrix"), this);
-    matrixToggle_->setObjectName(u"showMatrix"_s);
-    style::setKind(matrixToggle_, "segment"_L1);
-    matrixToggle_->setCheckable(true);
-    matrixToggle_->setToolTip(tr("Every replica of the cluster as a square, by broker"));
-    connect(matrixToggle_, &QPushButton::clicked, this, [this](bool shown) {
-        QSettings().setValue(matrixKey(fitsMatrixBesideTable()), shown);
-        wantsDetail_ = false;
+    stateChoice_ = withName(new Choice(tr("State"), states, this), "partitionState");
+    topicChoice_ = withName(new Choice(tr("Topic"), {}, this), "partitionTopic");
+    brokerChoice_ = withName(new Choice(tr("Broker"), {}, this), "partitionBroker");
+    for (const Choice* choice : {stateChoice_, topicChoice_, brokerChoice_})
+        connect(choice, &Choice::changed, this, &PartitionsPage::applyFilters);
+
+    matrixToggle_ = makeButton(tr("Matrix"), "showMatrix", this, [this] {
+        QSettings().setValue(matrix_setting, matrixToggle_->isChecked());
         refresh();
     });
+    style::setKind(matrixToggle_, "segment"_L1);
+    matrixToggle_->setCheckable(true);
+    matrixToggle_->setChecked(QSettings().value(matrix_setting).toBool());
+    matrixToggle_->setToolTip(tr("Every replica of the cluster as a square, by broker"));
 
-    QBoxLayout* bar = filterBar(filterEdit_, {}, {new OngoingMovesLink(cluster_, this), matrixToggle_});
-    bar->insertLayout(1, row);
-    return bar;
+    return beginPage(this, {filterEdit_, stateChoice_, topicChoice_, brokerChoice_}, {matrixToggle_});
 }
 
 QWidget* PartitionsPage::buildTable() {
@@ -187,11 +162,7 @@ QWidget* PartitionsPage::buildMatrix() {
         if (const auto replica = matrix_->replicaAtCursor())
             fillReplicaPlanMenu(menu, cluster_, replica->partition, replica->broker, window());
     });
-    connect(matrix_, &PartitionMatrix::partitionSelected, this, [this](const api::PartitionKey& key) {
-        wantsDetail_ = true;
-        choose(key);
-        showMatrix();
-    });
+    connect(matrix_, &PartitionMatrix::partitionSelected, this, &PartitionsPage::choose);
     return matrixCard_;
 }
 
@@ -203,24 +174,10 @@ void PartitionsPage::open(const QStringList& path) {
         InternalItems::instance().setShown(true);
     clearFilters();
 
-    if (kind == "state"_L1) {
-        for (const QString& wanted : path.mid(1)) {
-            if (const auto state = partitionStateOf(wanted)) {
-                for (FilterChip* chip : chips_)
-                    if (chip->key() == static_cast<int>(*state)) chip->setChecked(true);
-            }
-        }
-    } else if (kind == "broker"_L1 || kind == "topic"_L1) {
-        const Grouping grouping = kind == "topic"_L1 ? Grouping::topic : Grouping::broker;
-        grouping_->button(static_cast<int>(grouping))->setChecked(true);
-        setGrouping(grouping);
-        for (int i = 0; i < groups_->count(); ++i)
-            if (groups_->item(i)->data(Qt::UserRole).toString() == path.value(1)) groups_->setCurrentRow(i);
-    } else if (kind == "partition"_L1) {
-        wantsDetail_ = true;
-        choose({path.value(1).toStdString(), path.value(2).toInt()});
-    }
-
+    if (kind == "state"_L1) stateChoice_->choose(path.size() > 2 ? QString(unhealthy_key) : path.value(1));
+    if (kind == "topic"_L1) topicChoice_->choose(path.value(1));
+    if (kind == "broker"_L1) brokerChoice_->choose(path.value(1).toInt());
+    if (kind == "partition"_L1) choose({path.value(1).toStdString(), path.value(2).toInt()});
     refresh();
 }
 
@@ -229,34 +186,10 @@ void PartitionsPage::showEvent(QShowEvent* event) {
     refresh();
 }
 
-void PartitionsPage::resizeEvent(QResizeEvent* event) {
-    Page::resizeEvent(event);
-    showMatrix();
-    refreshSoon();
-}
-
-// The matrix is beside the table if both fit, and otherwise replaces it. Each case remembers the user's
-// choice.
-bool PartitionsPage::fitsMatrixBesideTable() const {
-    constexpr std::size_t maxBrokers = 6;
-    constexpr int minWidth = 980;
-    return width() >= minWidth && cluster_.bridge().brokers().size() <= maxBrokers;
-}
-
 void PartitionsPage::showMatrix() {
-    constexpr std::size_t manyPartitions = 60;
-    const bool isBeside = fitsMatrixBesideTable();
-    const bool byDefault = isBeside && cluster_.bridge().partitions().size() > manyPartitions;
-    const bool wanted = QSettings().value(matrixKey(isBeside), byDefault).toBool();
-    const bool isShown = wanted && !cluster_.bridge().partitions().empty();
-
-    matrixToggle_->setChecked(wanted);
+    const bool isShown = matrixToggle_->isChecked() && !cluster_.bridge().partitions().empty();
     matrixCard_->setVisible(isShown);
-    tableCard_->setVisible(isBeside || !isShown);
-
-    // The matrix of a large cluster needs the whole height, until the user asks for a partition.
-    constexpr std::size_t manyBrokers = 40;
-    detail_->setVisible(!isShown || wantsDetail_ || cluster_.bridge().brokers().size() <= manyBrokers);
+    tableCard_->setVisible(!isShown);
 }
 
 void PartitionsPage::refreshSoon() {
@@ -266,46 +199,11 @@ void PartitionsPage::refreshSoon() {
 void PartitionsPage::refresh() {
     const api::RowStore& rows = cluster_.bridge().rows();
 
-    api::PartitionCounts counts, internal; // Hidden topics are listed only while they are not healthy.
-    qint64 topics = 0;
-    const std::string* lastTopic = nullptr;
-    for (const auto& [key, row] : rows.partitions) {
-        if (model_.isHidden(row)) continue;
+    listFilterItems();
+    summary_->setText(partitionStatesText(rows, model_));
+    const auto all = std::ranges::count_if(rows.partitions,
+                                           [this](const auto& it) { return !model_.isHidden(it.second); });
 
-        counts.add(model_.stateOf(row));
-        if (isTopicHidden(key.topic)) {
-            internal.add(model_.stateOf(row));
-            continue;
-        }
-
-        topics += !lastTopic || *lastTopic != key.topic;
-        lastTopic = &key.topic;
-    }
-
-    for (FilterChip* chip : chips_) {
-        const auto state = static_cast<PartitionState>(chip->key());
-        const api::SplitCount count{counts.count(state) - internal.count(state), internal.count(state)};
-        chip->setCount(count.total(), shortSplitCountText(count));
-
-        // These states are rare, so their chips are hidden while the count is zero.
-        if (state == PartitionState::writes_wait || state == PartitionState::volume_full ||
-            state == PartitionState::min_isr_unknown)
-            chip->setVisible(chip->isChecked() || counts.count(state) > 0);
-    }
-
-    const qint64 all = counts.all();
-    QString summaryText = tr("%1 in %2 topic(s)", nullptr, format::plural(topics))
-                              .arg(format::number(all - internal.all()), format::number(topics));
-    if (internal.all() > 0) summaryText = partitionCountText(all, internal.all());
-    if (filter_.rowCount() != all)
-        summaryText = tr("%1 of %2").arg(format::number(filter_.rowCount()), summaryText);
-
-    const bool worstFirst = table_->horizontalHeader()->sortIndicatorSection() == PartitionsModel::state;
-    summary_->setText(all == 0     ? QString()
-                      : worstFirst ? summaryText + u" · "_s + tr("worst first")
-                                   : summaryText);
-
-    if (groupBy_ != Grouping::none) refreshGroups();
     showMatrix();
     if (matrixCard_->isVisible()) {
         const bool isFiltered = filter_.rowCount() != all;
@@ -313,14 +211,10 @@ void PartitionsPage::refresh() {
             return !isFiltered ||
                    filter_.mapFromSource(model_.index(model_.rowOf(key), firstColumn)).isValid();
         });
-        matrix_->setCurrent(selectedKey_);
+        matrix_->setCurrent(detail_->partition());
     }
 
-    if (filter_.rowCount() > 0) {
-        if (!table_->currentIndex().isValid() && !selectedKey_)
-            table_->setCurrentIndex(filter_.index(0, firstColumn));
-        return;
-    }
+    if (filter_.rowCount() > 0) return;
 
     if (all > 0) {
         empty_->offer(
@@ -334,102 +228,33 @@ void PartitionsPage::refresh() {
     }
 }
 
-void PartitionsPage::refreshGroups() {
-    struct Group {
-        QString id, name;
-        qint64 all = 0, bad = 0;
-    };
-
-    std::map<std::pair<std::int32_t, QString>, Group> groups; // By broker ID, so that 2 is before 10.
-    const api::RowStore& rows = cluster_.bridge().rows();
-    for (const auto& [key, row] : rows.partitions) {
-        if (model_.isHidden(row)) continue;
-        const bool bad = model_.stateOf(row) != PartitionState::healthy;
-
-        const auto add = [&](const QString& id, const QString& name) {
-            Group& group = groups[{groupBy_ == Grouping::broker ? id.toInt() : 0, id}];
-            group.id = id;
-            group.name = name;
-            ++group.all;
-            group.bad += bad ? 1 : 0;
-        };
-
-        if (groupBy_ == Grouping::topic)
-            add(qt(key.topic), readableName(key.topic));
-        else
-            for (const std::int32_t id : row.replicas) add(QString::number(id), tr("Broker %1").arg(id));
-    }
-
-    const QString kept =
-        groups_->currentItem() ? groups_->currentItem()->data(Qt::UserRole).toString() : QString();
-    const QSignalBlocker quiet(groups_);
-    if (groups_->count() != static_cast<int>(groups.size())) {
-        groups_->clear();
-        for (std::size_t i = 0; i < groups.size(); ++i) groups_->addItem(QString());
-    }
-
-    int line = 0, keptLine = -1;
-    for (const auto& [order, group] : groups) {
-        QListWidgetItem* item = groups_->item(line++);
-        const QString text = group.bad > 0 ? u"%1   ⚠ %2 / %3"_s.arg(group.name, format::number(group.bad),
-                                                                     format::number(group.all))
-                                           : u"%1   %2"_s.arg(group.name, format::number(group.all));
-        if (item->text() != text) item->setText(text);
-
-        item->setData(Qt::UserRole, group.id);
-        item->setToolTip(tr("%1 of %2 partition(s) are not healthy", nullptr, format::plural(group.all))
-                             .arg(group.bad)
-                             .arg(group.all));
-        if (group.id == kept) keptLine = line - 1;
-    }
-
-    // The filter must not outlast a deleted topic or a drained broker.
-    groups_->setCurrentRow(keptLine);
-    if (keptLine < 0 && !kept.isEmpty()) filterByGroup();
+void PartitionsPage::listFilterItems() {
+    topicChoice_->setItems(topicItems(cluster_.bridge(), tr("All topics")));
+    brokerChoice_->setItems(Choice::Items{{tr("All brokers"), -1}} + brokerItems(cluster_.bridge()));
 }
 
-void PartitionsPage::setGrouping(Grouping grouping) {
-    groupBy_ = grouping;
-    groups_->parentWidget()->setVisible(grouping != Grouping::none);
-    groups_->setVisible(grouping != Grouping::none);
-    groups_->setAccessibleName(grouping == Grouping::topic ? tr("Topics") : tr("Brokers"));
+void PartitionsPage::applyFilters() {
+    const QString chosen = qt(stateChoice_->text());
+    std::set<PartitionState> states;
+    if (chosen == unhealthy_key) states.insert(unhealthy_states.begin(), unhealthy_states.end());
+    if (const auto state = partitionStateOf(chosen)) states.insert(*state);
 
-    {
-        const QSignalBlocker quiet(groups_);
-        groups_->clear();
-        refreshGroups();
-    }
-    filterByGroup();
-}
-
-void PartitionsPage::filterByGroup() {
-    const QListWidgetItem* item = groupBy_ == Grouping::none ? nullptr : groups_->currentItem();
-    const QString id = item ? item->data(Qt::UserRole).toString() : QString();
-    filter_.setTopic(groupBy_ == Grouping::topic ? id : QString());
-    filter_.setBroker(groupBy_ == Grouping::broker && item ? id.toInt() : -1);
+    filter_.setText(filterEdit_->text());
+    filter_.setStates(std::move(states));
+    filter_.setTopic(qt(topicChoice_->text()));
+    filter_.setBroker(brokerChoice_->currentIndex() > 0 ? brokerChoice_->number() : -1);
     refreshSoon();
 }
 
-void PartitionsPage::filterByChips() {
-    std::set<PartitionState> states;
-    for (const FilterChip* chip : chips_)
-        if (chip->isChecked()) states.insert(static_cast<PartitionState>(chip->key()));
-    filter_.setStates(std::move(states));
-    refresh();
-}
-
 void PartitionsPage::clearFilters() {
-    for (FilterChip* chip : chips_) chip->setChecked(false);
     filterEdit_->clear();
-    grouping_->button(static_cast<int>(Grouping::none))->setChecked(true);
-    setGrouping(Grouping::none);
+    for (Choice* choice : {stateChoice_, topicChoice_, brokerChoice_}) choice->setCurrentIndex(0);
     refresh();
 }
 
 void PartitionsPage::choose(const api::PartitionKey& key) {
-    selectedKey_ = key;
-    detail_->setPartition(selectedKey_);
-    matrix_->setCurrent(selectedKey_);
+    detail_->setPartition(key);
+    matrix_->setCurrent(detail_->partition());
     const int row = model_.rowOf(key);
     const QModelIndex at = row < 0 ? QModelIndex() : filter_.mapFromSource(model_.index(row, firstColumn));
     if (!at.isValid()) return;
@@ -440,9 +265,8 @@ void PartitionsPage::choose(const api::PartitionKey& key) {
 void PartitionsPage::onCurrentChanged(const QModelIndex& index) {
     const QModelIndex at = filter_.mapToSource(index);
     if (!at.isValid()) return;
-    selectedKey_ = model_.row(at.row()).key;
-    detail_->setPartition(selectedKey_);
-    matrix_->setCurrent(selectedKey_);
+    detail_->setPartition(model_.row(at.row()).key);
+    matrix_->setCurrent(detail_->partition());
 }
 
 } // namespace ui

@@ -8,13 +8,9 @@
 
 #include <vector>
 
-class QButtonGroup;
-class QListWidget;
-
 namespace ui {
 
-class FilterChip;
-class PartitionDetail;
+class PartitionInspector;
 class PartitionMatrix;
 
 class PartitionsPage : public Page {
@@ -22,28 +18,22 @@ class PartitionsPage : public Page {
 public:
     explicit PartitionsPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    /// {"state", "offline"}, {"broker", "2"}, {"topic", "orders"}, {"partition", "orders", "3"}, or none.
+    /// {"state", "offline"}, {"state", "unhealthy"}, {"broker", "2"}, {"topic", "orders"}, {"partition",
+    /// "orders", "3"}, or none.
     void open(const QStringList& path) override;
 
 protected:
     void showEvent(QShowEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum class Grouping { none, topic, broker };
-
-    QLayout* buildHead();
-    QLayout* buildBar();
+    QVBoxLayout* buildControls();
     QWidget* buildTable();
     QWidget* buildMatrix();
     void refreshSoon();
     void refresh();
-    void refreshGroups();
-    bool fitsMatrixBesideTable() const;
     void showMatrix();
-    void setGrouping(Grouping grouping);
-    void filterByGroup();
-    void filterByChips();
+    void applyFilters();
+    void listFilterItems();
     void choose(const api::PartitionKey& key);
     void onCurrentChanged(const QModelIndex& index);
     void clearFilters();
@@ -52,20 +42,17 @@ private:
     PartitionsModel model_;
     PartitionsFilter filter_;
     QLabel* summary_ = nullptr;
-    std::vector<FilterChip*> chips_;
     QLineEdit* filterEdit_ = nullptr;
-    QButtonGroup* grouping_ = nullptr;
-    QListWidget* groups_ = nullptr;
+    Choice* stateChoice_ = nullptr;
+    Choice* topicChoice_ = nullptr;
+    Choice* brokerChoice_ = nullptr;
     DataTable* table_ = nullptr;
     EmptyState* empty_ = nullptr;
     QWidget* tableCard_ = nullptr;
     Card* matrixCard_ = nullptr;
     PartitionMatrix* matrix_ = nullptr;
     QPushButton* matrixToggle_ = nullptr;
-    PartitionDetail* detail_ = nullptr;
-    std::optional<api::PartitionKey> selectedKey_;
-    bool wantsDetail_ = false; ///< A partition was chosen since the matrix was switched on.
-    Grouping groupBy_ = Grouping::none;
+    PartitionInspector* detail_ = nullptr;
     QTimer refreshTimer_;
 };
 

@@ -3,7 +3,7 @@
 #include "api/commands/topic_commands.h"
 #include "ui/core/models/topic_rules.h"
 #include "ui/features/partitions/partition_delegates.h"
-#include "ui/features/partitions/partition_detail.h"
+#include "ui/features/partitions/partition_inspector.h"
 
 #include "ui/core/models/column_id.h"
 #include "ui/core/panes/dialog_frame.h"
@@ -36,7 +36,7 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
         if (current.isValid()) fillPartitionPlanMenu(menu, cluster_, model_.row(current.row()).key, window());
     });
 
-    detail_ = new PartitionDetail(cluster_, this);
+    detail_ = new PartitionInspector(cluster_, this);
 
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
         emit partitionActivated(model_.row(filter_.mapToSource(index).row()).key.partition);
@@ -47,14 +47,10 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
                 detail_->setPartition(at.isValid() ? std::optional(model_.row(at.row()).key) : std::nullopt);
             });
 
-    beginTab(this, bar)->addWidget(makeSplitter(Qt::Vertical, card, 1, detail_, 0), 1);
+    beginTab(this, bar)->addWidget(withInspector(card, detail_), 1);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &PartitionsTab::refresh);
 
-    // Select a row at once, so that the detail card is not empty.
-    connect(&filter_, &QAbstractItemModel::rowsInserted, card, &TableCard::ensureSelection);
-    connect(&filter_, &QAbstractItemModel::modelReset, card, &TableCard::ensureSelection);
-    card->ensureSelection();
-
+    connect(detail_, &Inspector::closed, card, &TableCard::clearSelection);
     refresh();
 }
 
@@ -67,8 +63,8 @@ void PartitionsTab::choose(int partition) {
 
 void PartitionsTab::refresh() {
     style::setTone(note_, style::Tone::muted);
-    note_->setText(tr("★ preferred leader; filled: leader; outlined: in sync; hatched: catching up; dashed "
-                      "✕: offline. The colour shows the AZ. Enter shows a partition's records."));
+    note_->setText(
+        tr("★ preferred leader; filled: leader; outlined: in sync; dashed: out of sync; ✕: offline"));
     enableUnless(add_, topicAdminDisabledReason(cluster_),
                  tr("Increase the partition count. Keys may then map to other partitions"));
 }

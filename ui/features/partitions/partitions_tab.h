@@ -7,7 +7,7 @@
 
 namespace ui {
 
-class PartitionDetail;
+class PartitionInspector;
 
 class PartitionsTab : public QWidget {
     Q_OBJECT
@@ -29,7 +29,7 @@ private:
     PartitionsModel model_;
     PartitionsFilter filter_;
     DataTable* table_ = nullptr;
-    PartitionDetail* detail_ = nullptr;
+    PartitionInspector* detail_ = nullptr;
     QLabel* note_ = nullptr;
     QPushButton* add_ = nullptr;
 };

@@ -147,14 +147,6 @@ QString applyDisabledReason(const ClusterContext& cluster) {
     return changes ? noPlanReason(changes->previewer()) : PlanApply::tr("No changes are planned.");
 }
 
-void applyPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreviewer& previewer) {
-    if (!previewer.preview()->isReplanned)
-        return applyShownPlan(cluster, dialog, previewer, previewer.preview());
-
-    const DialogFrame* question = openApplyQuestion(cluster, previewer, &dialog);
-    QObject::connect(question, &QDialog::accepted, &dialog, &QDialog::accept);
-}
-
 void promptApplyPlan(ClusterContext& cluster, QWidget* window) {
     if (applyDisabledReason(cluster).isEmpty())
         openApplyQuestion(cluster, PlannedChanges::of(cluster.bridge()).previewer(), window);

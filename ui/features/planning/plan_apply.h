@@ -16,10 +16,6 @@ QString planStartDisabledReason(const ClusterContext& cluster);
 /// The first of those two reasons, for the cluster's planned changes.
 QString applyDisabledReason(const ClusterContext& cluster);
 
-/// Sends the previewer's plan as the work of `dialog`, which shows it. It asks first if the moves were
-/// planned again, because that can happen just before the click. Once the cluster has accepted the plan, the
-/// planned changes are cleared and the canvas is shown. REQUIRES: noPlanReason() is empty.
-void applyPlan(ClusterContext& cluster, DialogFrame& dialog, const PlanPreviewer& previewer);
 /// Asks whether to apply the current plan of the planned changes. It sends that plan or, after
 /// isPlanOutdated(), none.
 void promptApplyPlan(ClusterContext& cluster, QWidget* window);

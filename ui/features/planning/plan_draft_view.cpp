@@ -32,11 +32,9 @@ void scrollToChangeRow(QWidget* row) {
 
 PlanDraftView::PlanDraftView(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster), changes_(PlannedChanges::of(cluster.bridge())) {
-    QLabel* title = makeNote(tr("Planned changes"), this, style::Text::title, style::Tone::normal);
     undo_ = makeLinkButton(tr("Undo"), "undoChange", this, [this] { changes_.undo(); });
     redo_ = makeLinkButton(tr("Redo"), "redoChange", this, [this] { changes_.redo(); });
-    QHBoxLayout* header = lineOf({title}, {undo_, redo_});
-    header->setStretch(0, 100);
+    QHBoxLayout* header = lineOf({undo_, redo_}, {});
 
     list_ = new QVBoxLayout;
     list_->setSpacing(6);

@@ -16,24 +16,21 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 PlanPanel::PlanPanel(ClusterContext& cluster, QWidget* parent)
-    : Card(parent), cluster_(cluster), changes_(PlannedChanges::of(cluster.bridge())),
+    : Inspector(parent), cluster_(cluster), changes_(PlannedChanges::of(cluster.bridge())),
       activity_(PlanActivity::of(cluster.bridge())) {
     setObjectName(u"planPanel"_s);
-    setAccessibleName(tr("Planned changes"));
-    setFixedWidth(290);
+    setHeading(tr("Planned changes"));
 
     auto* sections = new QWidget;
     QVBoxLayout* column = beginColumn(sections, 14);
-    column->setContentsMargins(0, 0, 8, 0);
     column->addWidget(progress_ = new PlanProgressView(cluster, sections));
     column->addWidget(moves_ = buildMoves());
     column->addWidget(offer_ = buildBalanceOffer());
     column->addWidget(draft_ = new PlanDraftView(cluster, sections));
     column->addStretch(1);
 
-    body()->setContentsMargins(12, 12, 4, 12);
-    body()->addWidget(makeScrollArea(sections, this), 1);
-    body()->addWidget(footer_ = buildFooter());
+    body()->addWidget(sections, 1);
+    Card::body()->addWidget(footer_ = buildFooter());
 
     connect(&changes_, &PlannedChanges::changed, this, &PlanPanel::refresh);
     connect(&activity_, &PlanActivity::changed, this, &PlanPanel::refresh);
@@ -74,7 +71,6 @@ QWidget* PlanPanel::buildFooter() {
                                [this] { promptApplyPlan(cluster_, window()); });
 
     QVBoxLayout* column = beginColumn(footer, 6);
-    column->setContentsMargins(0, 0, 8, 0);
     column->addWidget(applyNote_);
     column->addLayout(lineOf({}, {discard_, apply_}));
     return footer;
@@ -111,11 +107,19 @@ void PlanPanel::refresh() {
     draft_->setVisible(showsDraft());
     footer_->setVisible(showsDraft());
 
-    setVisible(plan || hasMoves || offersBalance || showsDraft());
+    const bool hasContent = plan || hasMoves || offersBalance || showsDraft();
+    const bool isEdited =
+        shownDraft_.changes != changes_.draft().changes || shownDraft_.fixed != changes_.draft().fixed;
+    shownDraft_ = changes_.draft();
+    if (std::exchange(hadContent_, hasContent) != hasContent || isEdited) reveal();
+}
+
+void PlanPanel::reveal() {
+    setVisible(hadContent_);
 }
 
 void PlanPanel::showEvent(QShowEvent* event) {
-    Card::showEvent(event);
+    Inspector::showEvent(event);
     window()->installEventFilter(this);
 }
 

@@ -1,10 +1,11 @@
 #pragma once
-// The panel beside the canvas: the planned changes, the running plan and the moves of other tools. It has a
-// fixed width, scrolls its own contents, and hides itself while it has nothing to show. Ctrl+Z and
-// Ctrl+Shift+Z work while its parent is visible. UI thread.
+// The inspector beside the canvas: the planned changes, the running plan and the moves of other tools. It
+// opens when they change, and hides itself while it has nothing to show. Ctrl+Z and Ctrl+Shift+Z work while
+// its parent is visible. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
-#include "ui/core/widgets/card.h"
+#include "ui/core/widgets/inspector.h"
+#include "ui/features/planning/plan_preview.h"
 
 class QPushButton;
 
@@ -14,10 +15,13 @@ class PlanActivity;
 class PlannedChanges;
 class PlanProgressView;
 
-class PlanPanel : public Card {
+class PlanPanel : public Inspector {
     Q_OBJECT
 public:
     PlanPanel(ClusterContext& cluster, QWidget* parent);
+
+    /// Opens it again after the user has closed it.
+    void reveal();
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -33,6 +37,8 @@ private:
     ClusterContext& cluster_;
     PlannedChanges& changes_;
     PlanActivity& activity_;
+    PlanDraft shownDraft_;
+    bool hadContent_ = false;
 
     PlanProgressView* progress_ = nullptr;
     QWidget* moves_ = nullptr;

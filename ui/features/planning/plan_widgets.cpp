@@ -145,7 +145,8 @@ PlanLimitsEdit::PlanLimitsEdit(const api::PlanLimits& limits, QWidget* parent)
     throttle_->setToolTip(tr("Replication throttle for each broker, inbound and outbound"));
 
     movesPerBroker_->setRange(1, 100);
-    movesPerBroker_->setToolTip(tr("How many replicas one broker sends or receives at a time"));
+    movesPerBroker_->setToolTip(
+        tr("How many replicas one broker sends or receives at a time. Many nearly empty ones count as one."));
 
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);

@@ -58,7 +58,7 @@ QString PlannedChanges::busyReason() const {
 
     const std::optional<api::PlanProgress>& plan = bridge_.cluster().plan;
     if (!plan || api::has_ended(plan->state)) return {};
-    return tr("Another plan has not ended. Let it finish, or cancel it on Overview.");
+    return tr("Another plan has not ended. Let it finish, or cancel it on the canvas.");
 }
 
 QString PlannedChanges::lockedReason() const {
@@ -148,11 +148,28 @@ void PlannedChanges::redo() {
 }
 
 void PlannedChanges::setApplying(bool isApplying) {
+    if (isApplying) {
+        earlierPlanMs_ = bridge_.cluster().plan.value_or(api::PlanProgress()).started_ms;
+        appliedBrokers_.clear();
+    }
+
     isApplying_ = isApplying;
     announceLock();
 }
 
+std::vector<api::NewBroker> PlannedChanges::startingBrokers() const {
+    const api::PlanProgress plan = bridge_.cluster().plan.value_or(api::PlanProgress());
+    if (bridge_.cluster().state != api::ClusterState::running) return {};
+    if (plan.started_ms == earlierPlanMs_) return appliedBrokers_; // The plan's row has not arrived yet.
+
+    const bool isAdding =
+        !api::has_ended(plan.state) &&
+        std::ranges::equal(plan.added_brokers, appliedBrokers_, {}, {}, &api::NewBroker::id);
+    return isAdding ? appliedBrokers_ : std::vector<api::NewBroker>();
+}
+
 void PlannedChanges::clear() {
+    if (preview()) appliedBrokers_ = preview()->plan.added_brokers;
     undoDrafts_.clear();
     redoDrafts_.clear();
     previewer_.setDraft({});

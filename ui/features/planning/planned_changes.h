@@ -55,6 +55,8 @@ public:
     void setApplying(bool isApplying);
     /// Forgets the changes and their history, once they have been applied.
     void clear();
+    /// The brokers that the applied plan is adding. They have no rows for a moment.
+    std::vector<api::NewBroker> startingBrokers() const;
 
 signals:
     /// The changes, the preview, the limits or the lock have changed.
@@ -73,6 +75,8 @@ private:
     std::vector<PlanDraft> redoDrafts_;
     api::PlanLimits limits_;
     bool isApplying_ = false;
+    std::int64_t earlierPlanMs_ = 0; ///< Identifies the plan before the one that was applied last.
+    std::vector<api::NewBroker> appliedBrokers_;
     QString announcedBusyReason_;
     mutable std::optional<api::Placement> currentPlacement_; ///< A cache, for when there is no preview.
 };

@@ -67,7 +67,7 @@ QString plannedBrokerReason(const ClusterContext& cluster, const std::vector<std
     return {};
 }
 
-/// The path of Overview that shows the change's topic, if it has only one.
+/// The path of the canvas that shows the change's topic, if it has only one.
 QStringList canvasPathOf(const api::PlacementChange& change) {
     const auto pathOf = [](const auto& it) -> QStringList {
         if constexpr (requires { it.key; }) {
@@ -189,6 +189,8 @@ void PlanningActions::addGoals() {
     using Goal = ReplicaChangeDialog::Goal;
 
     addForTopics({});
+    actions.front().keywords =
+        u"reassign partitions, reassignment, move replicas, rebalance partitions, throttle"_s;
     add(u"plan.moveReplica"_s, tr("Move a replica…"), planningDisabledReason,
         std::bind_front(promptReplicaChange, Goal::move));
     add(u"plan.makeLeader"_s, tr("Make a replica the leader…"), planningDisabledReason,
@@ -246,9 +248,12 @@ std::vector<ActionInfo> inPlanningSubmenu(std::vector<ActionInfo> actions, const
 std::vector<ActionInfo> clusterMenuPlanningActions(const ClusterContext& cluster) {
     PlanningActions list;
     list.addGoals();
-    for (const ActionInfo& control : planControlActions(cluster)) list.actions.push_back(control);
+    std::vector<ActionInfo> actions = inPlanningSubmenu(std::move(list.actions), u"change"_s, {});
 
-    return inPlanningSubmenu(std::move(list.actions), u"cluster"_s, PlanningActions::tr("Plan"));
+    for (const ActionInfo& control :
+         inPlanningSubmenu(planControlActions(cluster), u"change"_s, PlanningActions::tr("Plan")))
+        actions.push_back(control);
+    return actions;
 }
 
 std::vector<ActionInfo> editMenuPlanningActions(const ClusterContext& cluster) {
@@ -268,15 +273,6 @@ std::vector<ActionInfo> paletteOnlyPlanningActions(const ClusterContext& cluster
 } // namespace
 
 void addPlanningActions(PaneRegistry& registry) {
-    registry.add(ActionInfo{
-        .id = u"cluster.reassign"_s,
-        .title = PlanningActions::tr("Reassign partitions…"),
-        .menu = u"change"_s,
-        .group = 3,
-        .disabledReason = [](const ClusterContext* cluster) { return planningDisabledReason(*cluster); },
-        .run = [](ClusterContext* cluster, QWidget* window) { promptBalance(*cluster, window); },
-        .keywords = u"reassignment, move replicas, rebalance partitions, throttle"_s});
-
     registry.add(ActionSource{clusterMenuPlanningActions});
     registry.add(ActionSource{editMenuPlanningActions});
     registry.add(ActionSource{paletteOnlyPlanningActions});
@@ -347,7 +343,7 @@ void fillPartitionPlanMenu(QMenu& menu, ClusterContext& cluster, const api::Part
     }
     list.addCancelMove(cluster, key);
 
-    menu.addAction(PlanningActions::tr("Show on Overview"), &cluster, [&cluster, key] {
+    menu.addAction(PlanningActions::tr("Show on the canvas"), &cluster, [&cluster, key] {
         cluster.go(u"home"_s, {u"topic"_s, qt(key.topic), QString::number(key.partition)});
     });
     menu.addSeparator();

@@ -42,16 +42,13 @@ ReplayBar::ReplayBar(ClusterContext& cluster, QWidget* parent)
     setProperty("card", true);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(8, 4, 8, 2);
-    column->setSpacing(2);
-    column->addLayout(buildControls());
-    column->addWidget(axis_ = withName(new ReplayAxis(*replay_, this), "replayAxis"));
+    axis_ = withName(new ReplayAxis(*replay_, this), "replayAxis");
+    axis_->setAccessibleDescription(tr("Drag along the time axis to replay the cluster on the canvas."));
+    setLayout(buildControls());
 
     connect(replay_, &Replay::changed, this, &ReplayBar::refresh);
     connect(replay_, &Replay::playbackChanged, this, &ReplayBar::refreshPlayback);
     connect(&replay_->history(), &History::appended, this, &ReplayBar::refresh);
-    connect(axis_, &ReplayAxis::zoomChanged, this, &ReplayBar::refresh);
     connect(&style::Theme::instance(), &style::Theme::changed, this, &ReplayBar::refreshPlayback);
 
     clock_.setInterval(1000);
@@ -79,17 +76,11 @@ QLayout* ReplayBar::buildControls() {
     play_ = makeToolButton(tr("Play"), "replayPlay", [this] { togglePlayback(*replay_); });
     forward_ = makeToolButton(tr("Next event"), "replayForward", [this] { replay_->stepForward(); });
 
-    Choice::Items speeds;
-    for (const double speed : {0.01, 0.1, 0.5, 1.0, 10.0}) speeds.append({u"%1×"_s.arg(speed), speed});
-    speed_ = withName(new Choice(tr("Replay speed"), speeds, this), "replaySpeed");
+    speed_ = new MenuButton({}, "replaySpeed", this, [this](QMenu& menu) { fillOptions(menu); });
+    speed_->setAccessibleName(tr("Replay speed and zoom"));
     speed_->setToolTip(tr("Replay speed. Time in which nothing happens is skipped."));
-    connect(speed_, &Choice::changed, this, [this] { replay_->setSpeed(speed_->currentData().toDouble()); });
+    style::setKind(speed_, "link"_L1);
 
-    sentence_ = withName(makeSummary(this), "replaySentence");
-    sentence_->setTextFormat(Qt::PlainText);
-
-    zoomOut_ = makeToolButton(tr("Zoom out"), "replayZoomOut", [this] { axis_->zoom(4); });
-    zoomIn_ = makeToolButton(tr("Zoom in"), "replayZoomIn", [this] { axis_->zoom(0.25); });
     live_ = makePrimaryButton(tr("Go live"), "replayLive", this, [this] { replay_->goLive(); });
     live_->setAccessibleName(tr("Return to the present"));
 
@@ -104,27 +95,26 @@ QLayout* ReplayBar::buildControls() {
     liveState_->addWidget(live_);
 
     auto* row = new QHBoxLayout;
+    row->setContentsMargins(8, 2, 8, 2);
     row->setSpacing(2);
     for (QWidget* control : QWidgetList{back_, play_, forward_, speed_}) row->addWidget(control);
     row->addSpacing(10);
-    row->addWidget(sentence_, 1);
-    for (QWidget* control : QWidgetList{zoomOut_, zoomIn_, liveState_}) row->addWidget(control);
+    row->addWidget(axis_, 1);
+    row->addWidget(liveState_, 0, Qt::AlignVCenter);
     return row;
 }
 
-QString ReplayBar::sentence() const {
-    if (replay_->isLive()) return tr("Drag along the time axis to replay the cluster on the canvas.");
+void ReplayBar::fillOptions(QMenu& menu) {
+    for (const double speed : {0.01, 0.1, 0.5, 1.0, 10.0}) {
+        QAction* choice =
+            menu.addAction(u"%1×"_s.arg(speed), this, [this, speed] { replay_->setSpeed(speed); });
+        choice->setCheckable(true);
+        choice->setChecked(speed == replay_->speed());
+    }
 
-    const std::optional<ReplayStep>& step = replay_->step();
-    if (!step) return tr("No event was recorded before this time.");
-
-    const bool isExternal = replay_->rows().cluster.external.has_value();
-    const QString text = replaySentence(*step, isExternal);
-    if (replay_->moment() < step->last) return tr("In progress: %1.").arg(text);
-
-    const qint64 ageMs = (replay_->moment() - step->last) / moments_per_ms;
-    if (ageMs > 0) return tr("%1 (%2 earlier).").arg(text, format::durationMs(ageMs));
-    return isExternal ? tr("%1 (seen in a poll).").arg(text) : QString(text + u'.');
+    menu.addSeparator();
+    menu.addAction(tr("Zoom in"), this, [this] { axis_->zoom(0.25); });
+    menu.addAction(tr("Zoom out"), this, [this] { axis_->zoom(4); })->setEnabled(axis_->isZoomed());
 }
 
 void ReplayBar::refresh() {
@@ -132,8 +122,6 @@ void ReplayBar::refresh() {
 
     const bool isLive = replay_->isLive();
     liveState_->setCurrentIndex(isLive ? 0 : 1);
-    sentence_->setText(sentence());
-    style::setTone(sentence_, isLive ? style::Tone::muted : style::Tone::normal);
 
     const QString noEvent = tr("No earlier event is recorded.");
     const QString atPresent = isLive ? tr("The canvas shows the present.") : QString();
@@ -142,8 +130,6 @@ void ReplayBar::refresh() {
                  replayToolTip(play_, replay_play_keys));
     enableUnless(forward_, atPresent, replayToolTip(forward_, replay_forward_keys));
     enableUnless(live_, atPresent, replayToolTip(live_, replay_live_keys));
-    enableUnless(zoomOut_, axis_->isZoomed() ? QString() : tr("The axis shows the whole recording."),
-                 zoomOut_->accessibleName());
 }
 
 void ReplayBar::refreshPlayback() {
@@ -152,12 +138,10 @@ void ReplayBar::refreshPlayback() {
     const QColor color = style::colors().text;
     back_->setIcon(style::icon(u"back"_s, color));
     forward_->setIcon(style::icon(u"forward"_s, color));
-    zoomOut_->setIcon(style::icon(u"minus"_s, color));
-    zoomIn_->setIcon(style::icon(u"plus"_s, color));
 
     play_->setIcon(style::icon(replay_->isPlaying() ? u"pause"_s : u"play"_s, color));
     play_->setAccessibleName(replay_->isPlaying() ? tr("Pause") : tr("Play"));
-    speed_->choose(replay_->speed());
+    speed_->setText(u"%1×"_s.arg(replay_->speed()));
     refresh();
 }
 
@@ -179,6 +163,19 @@ void ReplayBar::hideEvent(QHideEvent* event) {
     QTimer::singleShot(0, replay_, [replay = replay_, bar = QPointer(this)] {
         if (!bar || !bar->isVisible()) replay->goLive();
     });
+}
+
+QString shownStepSentence(const Replay& replay) {
+    const std::optional<ReplayStep>& step = replay.step();
+    if (!step) return ReplayBar::tr("No event was recorded before this time.");
+
+    const bool isExternal = replay.rows().cluster.external.has_value();
+    const QString text = replaySentence(*step, isExternal);
+    if (replay.moment() < step->last) return ReplayBar::tr("In progress: %1.").arg(text);
+
+    const qint64 ageMs = (replay.moment() - step->last) / moments_per_ms;
+    if (ageMs > 0) return ReplayBar::tr("%1 (%2 earlier).").arg(text, format::durationMs(ageMs));
+    return isExternal ? ReplayBar::tr("%1 (seen in a poll).").arg(text) : QString(text + u'.');
 }
 
 void addReplayActions(PaneRegistry& registry) {

@@ -1,5 +1,5 @@
 #pragma once
-// The time axis under the canvas, with the controls and the sentence of the cluster's Replay. Only the canvas
+// The time axis under the canvas, with the controls of the cluster's Replay. Only the canvas
 // shows the past, so hiding the bar returns to the present. UI thread.
 
 #include "ui/core/bridge/replay.h"
@@ -7,14 +7,13 @@
 
 #include <QFrame>
 
-class QLabel;
+class QMenu;
 class QPushButton;
 class QStackedWidget;
 class QToolButton;
 
 namespace ui {
 
-class Choice;
 class PaneRegistry;
 class ReplayAxis;
 
@@ -30,7 +29,7 @@ protected:
 private:
     QLayout* buildControls();
     QToolButton* makeToolButton(const QString& title, const char* name, std::function<void()> pressed);
-    QString sentence() const;
+    void fillOptions(QMenu& menu);
     void refresh();
     void refreshPlayback();
 
@@ -39,14 +38,14 @@ private:
     QToolButton* back_ = nullptr;
     QToolButton* play_ = nullptr;
     QToolButton* forward_ = nullptr;
-    QToolButton* zoomOut_ = nullptr;
-    QToolButton* zoomIn_ = nullptr;
-    Choice* speed_ = nullptr;
-    QLabel* sentence_ = nullptr;
+    QPushButton* speed_ = nullptr;
     QPushButton* live_ = nullptr;
     QStackedWidget* liveState_ = nullptr;
     QTimer clock_;
 };
+
+/// What happened at the moment that `replay` shows. REQUIRES: it is not live.
+QString shownStepSentence(const Replay& replay);
 
 /// Adds the replay's controls to the View menu and the command palette.
 void addReplayActions(PaneRegistry& registry);

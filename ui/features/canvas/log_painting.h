@@ -1,0 +1,19 @@
+#pragma once
+// Draws a replica as the recent end of its log, on the canvas and in the inspector. The tick is the high
+// watermark, the triangle is the group's commit, and a hatched tail will be truncated. UI thread.
+
+#include "ui/core/models/replica_log.h"
+
+class QPainter;
+class QRectF;
+
+namespace ui {
+
+/// At scale 1: the height from which the texts are above the bar, and not beside it.
+inline constexpr int two_line_log_height = 32;
+
+/// Without a `log`, it draws only `title` and an empty outline.
+void drawReplicaLog(QPainter& painter, const QRectF& rect, const QString& title, api::ReplicaState state,
+                    const std::optional<ReplicaLog>& log);
+
+} // namespace ui
