@@ -1,5 +1,6 @@
 #include "kafka/broker/logins.h"
 
+#include "api/rows/listener_names.h"
 #include "base/base64.h"
 #include "base/log.h"
 #include "base/utf8.h"
@@ -64,14 +65,14 @@ std::string sanitize_client_text(std::string_view text) {
 }
 
 bool requests_iam(const net::Connection& connection) {
-    return node::listener_kind(connection.listener()) == api::ListenerKind::iam;
+    return api::listener_kind(connection.listener()) == api::ListenerKind::iam;
 }
 
 api::AccessRefused login_failure(const net::Connection& connection, api::RefusalCause cause,
                                  std::string_view user, std::string_view detail) {
     api::AccessRefused event;
     event.cause = cause;
-    event.listener = node::listener_kind(connection.listener());
+    event.listener = api::listener_kind(connection.listener());
     event.host = connection.remote().host;
     event.process = connection.peer_process.value_or(0);
 

@@ -1,5 +1,6 @@
 #include "kafka/broker/security_configs.h"
 
+#include "api/rows/listener_names.h"
 #include "io/net/tls/tls.h"
 #include "kafka/iam/login.h"
 #include "kafka/node/listeners.h"
@@ -34,7 +35,7 @@ void add_sasl_configs(metadata::StaticConfig& settings, const node::Config& conf
     for (const node::Listener& listener : node::listeners_of(config)) {
         if (!base::requires_sasl(listener.protocol)) continue;
 
-        const bool is_iam = node::listener_kind(listener.name) == api::ListenerKind::iam;
+        const bool is_iam = api::listener_kind(listener.name) == api::ListenerKind::iam;
         (is_iam ? has_iam : has_other) = true;
         settings[listener_scoped_key(listener.name, mechanisms_key)] = is_iam ? of_iam : enabled;
     }

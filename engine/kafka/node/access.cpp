@@ -1,5 +1,6 @@
 #include "kafka/node/access.h"
 
+#include "api/rows/listener_names.h"
 #include "base/log.h"
 #include "base/topics/foreign_topics.h"
 #include "base/topics/service_topics.h"
@@ -267,7 +268,7 @@ kafka::ErrorCode AccessControl::check_reserved_name(const Request& request, Oper
 
 void AccessControl::report_denial(const Request& request, api::AccessRefused event) {
     const base::Caller& caller = request.caller();
-    if (!request.forwarded()) event.listener = listener_kind(request.connection().listener());
+    if (!request.forwarded()) event.listener = api::listener_kind(request.connection().listener());
     event.host = caller.host;
     event.process = request.connection().peer_process.value_or(0);
     event.client_id = request.header().client_id.value_or("");

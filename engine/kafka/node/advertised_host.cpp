@@ -1,5 +1,6 @@
 #include "kafka/node/advertised_host.h"
 
+#include "api/rows/listener_names.h"
 #include "base/log.h"
 #include "base/text.h"
 #include "io/net/container/container_host.h"
@@ -24,7 +25,7 @@ bool advertises_loopback(const Listener& listener) {
 
 std::string fix_for_localhost(const Config& config, const Listener& used) {
     for (const Listener& other : config.listeners) {
-        if (other.container && listener_kind(other.name) == listener_kind(used.name) &&
+        if (other.container && api::listener_kind(other.name) == api::listener_kind(used.name) &&
             !advertises_loopback(other))
             return fmt::format("Change the port of its bootstrap server to {}.", other.endpoint.port);
     }

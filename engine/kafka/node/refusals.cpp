@@ -1,5 +1,6 @@
 #include "kafka/node/refusals.h"
 
+#include "api/rows/listener_names.h"
 #include "kafka/node/node.h"
 
 #include <fmt/format.h>
@@ -81,19 +82,14 @@ std::string deduplication_key(const api::AccessRefused& denial) {
 
 } // namespace
 
-api::ListenerKind listener_kind(std::string_view name) {
-    name = name.substr(0, name.find(public_suffix));
-    if (name == plaintext_listener) return api::ListenerKind::plaintext;
-    if (name == "SASL_SSL") return api::ListenerKind::scram;
-    if (name == iam_listener) return api::ListenerKind::iam;
-    if (name == "SASL_PLAINTEXT") return api::ListenerKind::sasl_plaintext;
-    return api::ListenerKind::tls;
-}
+static_assert(api::listener_kind(plaintext_listener) == api::ListenerKind::plaintext);
+static_assert(api::listener_kind(iam_listener) == api::ListenerKind::iam);
+static_assert(api::is_public_listener_name(public_suffix));
 
 api::AccessRefused to_event(const net::Refusal& refusal) {
     api::AccessRefused event;
     event.cause = cause_of(refusal);
-    event.listener = listener_kind(refusal.listener);
+    event.listener = api::listener_kind(refusal.listener);
     event.host = refusal.remote.host;
     event.detail = refusal.why;
     event.principal = refusal.subject;

@@ -35,8 +35,6 @@ private:
     std::map<std::string, Entry> recent_; ///< Keyed by deduplication_key().
 };
 
-/// Maps a listener name to its kind, such as "SASL_SSL" to `scram`. Other listeners count as `tls`.
-api::ListenerKind listener_kind(std::string_view name);
 /// Converts a network-level rejection to a public API event.
 api::AccessRefused to_event(const net::Refusal& refusal);
 

@@ -2,6 +2,7 @@
 
 #include "analysis/access.h"
 #include "analysis/text/access_text.h"
+#include "api/rows/listener_names.h"
 #include "base/log.h"
 #include "base/text.h"
 #include "io/net/tls/tls.h"
@@ -18,7 +19,7 @@ namespace {
 
 void add_bound_listener(std::vector<api::BoundListener>& all, const node::Listener& listener,
                         api::ListenerReach public_reach) {
-    api::BoundListener bound{.kind = node::listener_kind(listener.name),
+    api::BoundListener bound{.kind = api::listener_kind(listener.name),
                              .security_group_port = listener.security_group_port};
     if (!base::is_loopback_ipv4(listener.endpoint.host)) bound.reach = public_reach;
     if (listener.tls) bound.certificate = static_cast<api::ClientCertificate>(listener.tls->client_auth());
