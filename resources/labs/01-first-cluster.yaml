@@ -249,7 +249,7 @@ steps:
       This lab has a local copy of MSK's API, so you need no AWS account.
     task: Press Ctrl+K and choose **New MSK-style cluster…**. Create the MSK cluster `shop` in three AZs.
     hint: >-
-      Enter the name, and set **Number of zones** to 3. In the lab's
+      Enter the name, and set **Zones** to 3. In the lab's
       terminal, `create_cluster.py` does the same with boto3.
     page: account
     check:

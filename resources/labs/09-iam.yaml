@@ -311,7 +311,7 @@ steps:
         Serverless has one bootstrap address, on the IAM port, and no Kafka ACLs. Clients that need passwords or
         certificates need a provisioned cluster.
     task: Create a Serverless cluster. It is local and free, and is deleted with the lab.
-    hint: Press Ctrl+K and choose **New MSK-style cluster…**. Set **Cluster type** to **Serverless**.
+    hint: Press Ctrl+K and choose **New MSK-style cluster…**. Set **Cluster type** to **MSK Serverless**.
     page: account
     check:
       - shell: ripariumctl aws call kafka ListClustersV2 clusterTypeFilter=SERVERLESS

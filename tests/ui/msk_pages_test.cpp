@@ -11,7 +11,6 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/msk/account_page.h"
 #include "ui/features/msk/configurations_tab.h"
-#include "ui/features/msk/msk_cluster_dialog.h"
 #include "ui/features/pipelines/pipeline_requests.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standard_panes.h"
@@ -115,7 +114,7 @@ private slots:
     }
 
     void the_wizard_validates_like_msk_and_starts_its_cluster() {
-        (new ui::MskClusterDialog(window_->openClusters().account(), window_.get()))->open();
+        window_->registry().action(u"cluster.new_msk"_s)->run(nullptr, window_.get());
         QVERIFY(soon([&] { return showsText(u"On AWS, without traffic: $"_s); }));
         fillIn(u"no_underscore"_s);
         QVERIFY(soon([&] { return showsText(u"must not start with a hyphen"_s); }));
@@ -285,7 +284,7 @@ private slots:
         QCOMPARE(window_->currentCluster(), first);
         QVERIFY(remove(made["clusterArn"_L1].toString()));
 
-        (new ui::MskClusterDialog(window_->openClusters().account(), window_.get()))->open();
+        window_->registry().action(u"cluster.new_msk"_s)->run(nullptr, window_.get());
         QVERIFY(soon([&] { return showsText(u"On AWS"_s); }));
         fillIn(u"second"_s);
         QVERIFY(soon([&] { return window_->currentCluster()->name() == "second"_L1; }));

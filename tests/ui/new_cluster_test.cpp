@@ -42,6 +42,31 @@ struct NewClusterWizardFixture {
 class NewClusterTest : public QObject {
     Q_OBJECT
 private slots:
+    void six_azs_are_offered_but_not_accepted_for_msk() {
+        NewClusterWizardFixture w;
+        w.click(u"azs6"_s);
+        QCOMPARE(w.layout().azs.size(), std::size_t{6});
+        QVERIFY(w.dialog->submitButton()->isEnabled());
+
+        w.dialog->setType(ui::NewClusterDialog::Type::provisioned);
+        VERIFY_CONTAINS(w.dialog->submitButton()->toolTip(), u"two or three AZs");
+        w.dialog->setType(ui::NewClusterDialog::Type::serverless);
+        QVERIFY(w.dialog->submitButton()->isEnabled());
+    }
+
+    void one_click_starts_a_cluster_even_if_the_usual_name_is_taken() {
+        support::WindowFixture f;
+        const auto restoreHome = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
+        qputenv("HOME", f.dir().path().toUtf8());
+        QVERIFY(QDir::home().mkpath(u"Riparium/my-cluster"_s));
+
+        f.find<QPushButton>("welcomeNew")->click();
+        f.find<QPushButton>("createAndStart")->click();
+        QVERIFY(f.window().currentCluster());
+        QCOMPARE(f.window().currentCluster()->name(), u"my-cluster-2"_s);
+        QCOMPARE(f.session().count<api::StartCluster>(), 1);
+    }
+
     void a_preset_is_applied_with_one_click() {
         NewClusterWizardFixture w;
         w.click(u"preset.single"_s);

@@ -260,8 +260,16 @@ void MainWindow::newCluster() {
         if (start) cluster->start();
     });
 
-    connect(dialog, &NewClusterDialog::mskDialogRequested, this,
-            [this] { runAction(u"cluster.new_msk"_s, nullptr); });
+    // A lab's cluster has an account of its own.
+    ClusterContext* shown = sidebar().shownCluster();
+    if (shown && &shown->account() != &openClusters_->account() && shown->account().isOpen()) {
+        dialog->offerMsk(shown->account(),
+                         tr("It is created in the temporary AWS account of %1, and is deleted with it.")
+                             .arg(shown->name()));
+        return ui::openDialog(*shown, dialog);
+    }
+
+    dialog->offerMsk(openClusters_->account());
     dialog->open();
 }
 

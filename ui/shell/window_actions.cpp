@@ -9,7 +9,7 @@
 #include "ui/features/components/components_page.h"
 #include "ui/features/help/help_actions.h"
 #include "ui/features/migration/migration_actions.h"
-#include "ui/features/msk/msk_cluster_dialog.h"
+#include "ui/features/msk/msk_cluster_options.h"
 #include "ui/features/timeline/logs_page.h"
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/delete_cluster_dialog.h"
@@ -24,6 +24,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/migration_support.h"
 #include "ui/shell/new_cluster/edit_layout_dialog.h"
+#include "ui/shell/new_cluster/new_cluster_dialog.h"
 #include "ui/shell/scenarios/scenarios_page.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_tabs.h"
@@ -132,18 +133,9 @@ void addAccessActions(PaneRegistry& registry, MainWindow& window) {
         .offeredFor = OfferedFor::local});
 }
 
-void openMskClusterDialog(MainWindow& window) {
-    AccountLink& own = window.openClusters().account();
-    ClusterContext* shown = window.sidebar().shownCluster();
-    if (!shown || &shown->account() == &own || !shown->account().isOpen())
-        return (new MskClusterDialog(own, &window))->open();
-
-    auto* dialog = new MskClusterDialog(shown->account(), &window);
-    dialog->addText(
-        WindowActions::tr("It is created in the temporary AWS account of %1, and is deleted with it.")
-            .arg(shown->name()),
-        style::Tone::warning);
-    ui::openDialog(*shown, dialog);
+void newMskCluster(MainWindow& window) {
+    window.newCluster();
+    window.findChildren<NewClusterDialog*>().last()->setType(NewClusterDialog::Type::provisioned);
 }
 
 void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
@@ -156,9 +148,8 @@ void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
 
     registry.add(ActionInfo{.id = u"cluster.new_msk"_s,
                             .title = WindowActions::tr("New MSK-style cluster…"),
-                            .menu = u"file"_s,
                             .needsCluster = false,
-                            .run = [&window](ClusterContext*, QWidget*) { openMskClusterDialog(window); }});
+                            .run = [&window](ClusterContext*, QWidget*) { newMskCluster(window); }});
 
     registry.add(ActionInfo{.id = u"cluster.import"_s,
                             .title = WindowActions::tr("Import CloudFormation or Terraform…"),

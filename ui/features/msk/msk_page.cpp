@@ -3,7 +3,7 @@
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/features/msk/configurations_tab.h"
-#include "ui/features/msk/msk_cluster_dialog.h"
+#include "ui/features/msk/msk_cluster_options.h"
 #include "ui/features/msk/scram_secrets_tab.h"
 
 #include <QGridLayout>

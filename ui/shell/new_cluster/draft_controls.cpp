@@ -43,15 +43,10 @@ private:
     LayoutDraft& draft_;
 };
 
-/// Appends a label and a number field to `row`.
-QSpinBox* addDraftNumber(QWidgetList& row, const QString& title, const char* name, int maximum) {
+QSpinBox* makeDraftNumber(const QString& title, const char* name, int maximum) {
     QSpinBox* field = withName(new QSpinBox, name);
     field->setAccessibleName(title);
     field->setRange(1, maximum);
-
-    auto* label = new QLabel(title);
-    label->setIndent(12);
-    row << label << field;
     return field;
 }
 
@@ -67,20 +62,25 @@ QWidget* makeSegmentButton(const QString& text, const QString& name, QButtonGrou
     return button;
 }
 
-void addDraftSizeFields(FormLayout& form, LayoutDraft& draft, int maxAzs) {
+void addDraftSizeFields(FormLayout& form, LayoutDraft& draft) {
     auto* azs = new QButtonGroup(&form);
     QWidgetList row;
-    for (int count = 1; count <= maxAzs; ++count) {
+    for (int count = 1; count <= int{api::max_local_azs}; ++count) {
         row << makeSegmentButton(QString::number(count), u"azs%1"_s.arg(count), *azs, count);
         row.back()->setAccessibleName(DraftControls::tr("%n availability zone(s)", nullptr, count));
     }
 
+    form.add(DraftControls::tr("Zones"), row.front(), row.mid(1));
+
     QSpinBox* brokers =
-        addDraftNumber(row, DraftControls::tr("Brokers"), "brokerCount", int{api::max_local_brokers});
-    QSpinBox* storage = addDraftNumber(row, DraftControls::tr("Storage per broker"), "storage", 16384);
+        makeDraftNumber(DraftControls::tr("Brokers"), "brokerCount", int{api::max_local_brokers});
+    QSpinBox* storage = makeDraftNumber(DraftControls::tr("Storage per broker"), "storage", 16384);
     storage->setSuffix(DraftControls::tr(" GiB"));
     storage->setToolTip(DraftControls::tr("The size of each broker's volume. No disk space is reserved."));
-    form.add(DraftControls::tr("Zones"), row.front(), row.mid(1));
+
+    auto* storageLabel = new QLabel(storage->accessibleName());
+    storageLabel->setIndent(12);
+    form.add(brokers->accessibleName(), brokers, {storageLabel, storage});
 
     const auto show = [&draft, azs, brokers, storage] {
         const int count = static_cast<int>(draft.layout().broker_count());

@@ -28,7 +28,7 @@ public:
               parent),
           draft_(cluster.layout(), stored) {
         setObjectName(u"editLayoutDialog"_s);
-        addDraftSizeFields(form(), draft_, int{api::max_local_azs});
+        addDraftSizeFields(form(), draft_);
         body().addWidget(makeScrollArea(new DraftCanvas(draft_), this), 1);
         note_ = withName(addText({}), "layoutNote");
         addDraftUndo(*this, draft_);

@@ -2,8 +2,10 @@
 
 #include "analysis/layout_edit.h"
 #include "planner/placement.h"
+#include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
 
+#include <QFileInfo>
 #include <QScopedValueRollback>
 #include <algorithm>
 #include <set>
@@ -38,6 +40,10 @@ LayoutDraft::LayoutDraft(int addressRange) {
     state_.layout = api::preset("ha").value();
     state_.layout.name = "my-cluster";
     state_.layout.address_range = addressRange;
+
+    // The proposal must be free, so that one click creates it.
+    for (int number = 2; QFileInfo::exists(expandUserPath(folder())); ++number)
+        state_.layout.name = "my-cluster-" + std::to_string(number);
 }
 
 LayoutDraft::LayoutDraft(api::ClusterLayout layout, api::LayoutResponse stored) : stored_(std::move(stored)) {

@@ -145,16 +145,4 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout, bool
             : tr("New topics have one replica: a failed broker's partitions are offline until it returns."));
 }
 
-ClientsCard::ClientsCard(QWidget* parent) : Card(tr("Clients"), parent) {
-    auto* form = new FormLayout;
-    body()->addLayout(form);
-    form->addRow(tr("Security"), security_ = makeNote({}, this));
-    form->addRow(u"Kafka"_s, makeNote(tr("the 4.x protocol, with MSK's defaults"), this));
-}
-
-void ClientsCard::setSecure(bool secure) {
-    security_->setText(secure ? tr("TLS with a certificate or a password, on this machine only")
-                              : tr("plaintext, on this machine only"));
-}
-
 } // namespace ui

@@ -1,5 +1,5 @@
 #pragma once
-// The side panels of the New cluster dialog: fault tolerance and client connection details. UI thread.
+// The side panel of the New cluster dialog. UI thread.
 
 #include "api/rows/layout.h"
 #include "ui/core/widgets/card.h"
@@ -23,16 +23,6 @@ private:
     Line* azFailureRow_ = nullptr;
     Line* processKillRow_ = nullptr;
     QLabel* topicDefaultsLabel_ = nullptr; ///< The replication defaults for new topics.
-};
-
-class ClientsCard : public Card {
-    Q_OBJECT
-public:
-    explicit ClientsCard(QWidget* parent = nullptr);
-    void setSecure(bool secure);
-
-private:
-    QLabel* security_ = nullptr;
 };
 
 } // namespace ui

@@ -1,6 +1,7 @@
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/msk/msk_cluster_options.h"
 #include "ui/features/storage/remote_store_fields.h"
 #include "ui/shell/new_cluster/draft_canvas.h"
 #include "ui/shell/new_cluster/draft_controls.h"
@@ -61,12 +62,9 @@ NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent)
     body().addWidget(buildBody(), 1);
     addButtons();
 
-    addRule([this] { return draft_.layout().tiered_storage ? remoteStore_->problem() : QString(); });
-    addRule([this] {
-        const std::vector<api::LayoutProblem> problems = draft_.problems();
-        return problems.empty() ? QString() : qt(problems.front().message);
-    });
+    addRule([this] { return layoutProblem(); });
 
+    connect(type_, &Choice::changed, this, &NewClusterDialog::refresh);
     connect(&draft_, &LayoutDraft::changed, this, &NewClusterDialog::refresh);
     refresh();
 
@@ -76,10 +74,18 @@ NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent)
     name_->selectAll();
 }
 
+void NewClusterDialog::offerMsk(AccountLink& account, const QString& warning) {
+    account_ = &account;
+    accountWarning_ = warning;
+    type_->setItems(Choice::numbered({tr("Custom"), tr("MSK Provisioned"), tr("MSK Serverless")}));
+}
+
 QWidget* NewClusterDialog::buildIdentity() {
     auto* page = new QWidget(this);
     identity_ = &addForm(page);
 
+    type_ =
+        withName(identity_->addChoice(tr("Cluster type"), Choice::numbered({tr("Custom")})), "clusterType");
     name_ = withName(identity_->addLine(tr("Name"), qt(draft_.layout().name)), "name");
     name_->setMaxLength(100);
     folder_ = withName(identity_->addPath(tr("Data folder"), FormLayout::Path::folder), "folder");
@@ -114,12 +120,12 @@ QWidget* NewClusterDialog::buildSize() {
         draft_.usePreset(qt(api::preset_names()[static_cast<std::size_t>(preset)]));
     });
 
-    constexpr int max_msk_azs = 3;
-    addDraftSizeFields(*fields, draft_, max_msk_azs);
+    addDraftSizeFields(*fields, draft_);
+    layoutParts_ << page;
     return page;
 }
 
-QLayout* NewClusterDialog::buildOptions() {
+QWidget* NewClusterDialog::buildOptions() {
     auto *services = new Card(tr("Services"), this), *brokers = new Card(tr("Security and storage"), this);
     for (const ServiceSettings& service : standardServices()) {
         const auto& option = service.layoutSwitch;
@@ -144,12 +150,14 @@ QLayout* NewClusterDialog::buildOptions() {
                                      tr("Enforces the storage size, as MSK does."), u"enforce_volume_size"_s);
     connect(volumeLimitCheckBox_, &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
 
-    auto* row = new QHBoxLayout;
+    customOptions_ = new QWidget(this);
+    auto* row = new QHBoxLayout(customOptions_);
+    row->setContentsMargins(0, 0, 0, 0);
     for (Card* card : {services, brokers}) {
         card->body()->addStretch();
         row->addWidget(card, 1);
     }
-    return row;
+    return customOptions_;
 }
 
 QWidget* NewClusterDialog::buildRemoteStore() {
@@ -172,16 +180,18 @@ QWidget* NewClusterDialog::buildRemoteStore() {
 QWidget* NewClusterDialog::buildBody() {
     auto* content = new QWidget;
     faultTolerance_ = new FaultToleranceCard(content);
-    clients_ = new ClientsCard(content);
 
     auto *main = new QVBoxLayout, *side = new QVBoxLayout;
     for (QVBoxLayout* column : {main, side}) column->setSpacing(12);
-    main->addWidget(new DraftCanvas(draft_, content), 1);
-    main->addLayout(buildOptions());
+
+    auto* canvas = new DraftCanvas(draft_, content);
+    layoutParts_ << canvas << faultTolerance_;
+    mainColumn_ = main;
+    main->addWidget(canvas, 1);
+    main->addWidget(buildOptions());
 
     side->addWidget(buildRemoteStore());
     side->addWidget(faultTolerance_);
-    side->addWidget(clients_);
     side->addStretch(1);
 
     auto* row = new QHBoxLayout(content);
@@ -193,17 +203,14 @@ QWidget* NewClusterDialog::buildBody() {
 }
 
 void NewClusterDialog::addButtons() {
-    const auto switchToMsk = [this] {
-        reject();
-        emit mskDialogRequested();
+    const auto createAndStart = [this] {
+        if (isMsk()) return mskOptions_->createCluster(beginWork());
+        emit createRequested(true);
     };
-
-    addButton(tr("MSK-style…"), "asOnMsk", switchToMsk, QDialogButtonBox::ResetRole)
-        ->setToolTip(tr("Choose the instance type, version, storage and access control, and see the price"));
 
     addDraftUndo(*this, draft_);
 
-    withName(setSubmit(tr("Create and start"), [this] { emit createRequested(true); }), "createAndStart");
+    withName(setSubmit(tr("Create and start"), createAndStart), "createAndStart");
     createButton_ = addSecondSubmit(tr("Create"), "create", [this] { emit createRequested(false); });
 }
 
@@ -219,7 +226,17 @@ QString NewClusterDialog::document() const {
     return folder() + u'/' + qt(draft_.layout().name) + u".riparium"_s;
 }
 
+QString NewClusterDialog::layoutProblem() const {
+    if (isMsk()) return mskOptions_ ? mskOptions_->problem() : QString();
+    if (draft_.layout().tiered_storage && !remoteStore_->problem().isEmpty()) return remoteStore_->problem();
+
+    const std::vector<api::LayoutProblem> problems = draft_.problems();
+    return problems.empty() ? QString() : qt(problems.front().message);
+}
+
 QString NewClusterDialog::nameProblem() const {
+    if (isMsk()) return MskClusterOptions::nameProblem(name_->text());
+
     for (const api::LayoutProblem& problem : api::problems_of(draft_.layout()))
         if (problem.path == "name") return qt(problem.message);
     if (QFileInfo::exists(document()))
@@ -250,15 +267,39 @@ void NewClusterDialog::refreshButtons() {
     enableUnless(createButton_, submitButton()->toolTip());
 }
 
+void NewClusterDialog::refreshType() {
+    if (isMsk() && !mskOptions_) {
+        mainColumn_->addWidget(mskOptions_ = new MskClusterOptions(*account_, this));
+        connect(mskOptions_, &MskClusterOptions::loaded, this, &NewClusterDialog::refreshButtons);
+        connect(mskOptions_, &MskClusterOptions::loadFailed, this, &DialogFrame::showError);
+    }
+
+    const bool isServerless = type_->number() == int(Type::serverless);
+    if (isMsk()) mskOptions_->setCluster(draft_.layout(), draft_.storageGib(), isServerless);
+    if (mskOptions_) mskOptions_->setVisible(isMsk());
+    for (QWidget* part : std::as_const(layoutParts_)) part->setVisible(!isServerless);
+
+    customOptions_->setVisible(!isMsk());
+    createButton_->setVisible(!isMsk());
+    remoteStore_->parentWidget()->setVisible(!isMsk() && tieredCheckBox_->isChecked());
+    identity_->setFieldVisible(folder_, !isMsk());
+
+    const bool warns = !accountWarning_.isEmpty();
+    const QString hint = warns
+                             ? accountWarning_
+                             : tr("Uses MSK's options, rules and defaults. The brokers run on this machine.");
+    identity_->setHint(type_, isMsk() ? hint : QString(), warns);
+}
+
 void NewClusterDialog::refresh() {
     refreshFields();
+    refreshType();
     const QStorageInfo disk(nearestExistingFolder(folder()));
     identity_->setHint(folder_, tr("%1 free").arg(format::bytes(disk.bytesAvailable())));
 
     const api::ClusterLayout& layout = draft_.layout();
     const auto isAboutAzs = [](const api::LayoutProblem& problem) { return problem.path.starts_with("azs"); };
     faultTolerance_->setClusterLayout(layout, std::ranges::none_of(draft_.problems(), isAboutAzs));
-    clients_->setSecure(!layout.listeners.plaintext);
 
     const auto brokers = static_cast<int>(layout.broker_count());
     faultTolerance_->setSubtitle(tr("%1, %2, %3 × %4 GiB")

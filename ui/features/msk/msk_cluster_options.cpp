@@ -1,4 +1,4 @@
-#include "ui/features/msk/msk_cluster_dialog.h"
+#include "ui/features/msk/msk_cluster_options.h"
 
 #include "aws/types/kafka.h"
 #include "ui/core/style/format.h"
@@ -26,32 +26,14 @@ Choice::Items monitoringLevelItems() {
         {u"DEFAULT"_s, u"PER_BROKER"_s, u"PER_TOPIC_PER_BROKER"_s, u"PER_TOPIC_PER_PARTITION"_s});
 }
 
-MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
-    : DialogFrame(tr("New MSK-style cluster"),
-                  tr("Uses MSK's options, rules and defaults. The brokers run on this machine."), parent),
-      account_(account) {
-    setObjectName(u"mskCluster"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
+MskClusterOptions::MskClusterOptions(AccountLink& account, QWidget* parent)
+    : Card(parent), account_(account), form_(new FormLayout) {
+    body()->addLayout(form_);
     buildForm();
+    body()->addWidget(price_ = makeNote({}, this, style::Text::strong, style::Tone::normal));
+    body()->addStretch();
+    connect(brokerType_, &Choice::changed, this, &MskClusterOptions::updateForm);
 
-    price_ = addText({});
-    style::styleLabel(price_, style::Text::strong);
-
-    setSubmit(tr("Create and start"), [this] {
-        beginWork();
-        account_.expectCluster();
-        account_.call(
-            request(), this, [this](const auto&) { finish(); },
-            [this](const QString& why) {
-                account_.takeClusterExpected();
-                showError(why);
-            });
-    });
-
-    for (Choice* choice : {clusterType_, brokerType_, zones_})
-        connect(choice, &Choice::changed, this, &MskClusterDialog::updateForm);
-    for (QSpinBox* box : {brokers_, storage_})
-        connect(box, &QSpinBox::valueChanged, this, &MskClusterDialog::updateForm);
     // Authentication requires TLS.
     for (QCheckBox* login : {iam_, scram_}) {
         connect(login, &QCheckBox::toggled, this, [this](bool on) {
@@ -59,27 +41,49 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
         });
     }
 
-    name_->selectAll();
     loadOptions();
 }
 
-void MskClusterDialog::buildForm() {
-    name_ = form().addLine(tr("Cluster name"), u"demo-cluster-1"_s);
-    form().addRule(name_, [this] {
-        static const QRegularExpression fits(u"^[0-9A-Za-z][0-9A-Za-z-]{0,63}$"_s);
-        if (fits.match(name_->text().trimmed()).hasMatch()) return QString();
-        return tr("The name must have 1 to 64 letters, digits or hyphens, and must not start with a hyphen.");
-    });
+void MskClusterOptions::setCluster(const api::ClusterLayout& layout, int storageGib, bool isServerless) {
+    layout_ = layout;
+    storageGib_ = storageGib;
+    isServerless_ = isServerless;
+    updateForm();
+}
 
-    clusterType_ =
-        form().addChoice(tr("Cluster type"), Choice::numbered({tr("Provisioned"), u"Serverless"_s}));
-    version_ = form().addChoice(tr("Apache Kafka version"), {});
-    brokerType_ = form().addChoice(tr("Broker size"), {});
-    zones_ = form().addChoice(tr("Number of zones"), {{u"3"_s, 3}, {u"2"_s, 2}});
-    brokers_ = form().addNumber(tr("Brokers per zone"), {1, 10}, 1);
+QString MskClusterOptions::nameProblem(const QString& name) {
+    static const QRegularExpression fits(u"^[0-9A-Za-z][0-9A-Za-z-]{0,63}$"_s);
+    if (fits.match(name).hasMatch()) return {};
+    return tr("The name must have 1 to 64 letters, digits or hyphens, and must not start with a hyphen.");
+}
 
-    storage_ = form().addNumber(tr("Storage per broker"), {1, 16'384}, 100, u" GiB"_s);
-    tiered_ = form().addCheck(tr("Tiered storage"));
+QString MskClusterOptions::problem() const {
+    if (isServerless_) return {};
+
+    const std::size_t azs = layout_.azs.size();
+    const auto hasItsShare = [&](const api::AzLayout& az) {
+        return !az.brokers.empty() && az.brokers.size() * azs == layout_.broker_count();
+    };
+    if (azs < 2 || azs > 3 || !std::ranges::all_of(layout_.azs, hasItsShare))
+        return tr("MSK needs two or three AZs, with the same number of brokers in each.");
+
+    return version_->count() == 0 || brokerType_->count() == 0 ? tr("Loading…") : QString();
+}
+
+void MskClusterOptions::createCluster(const DialogFrame::Completion& done) {
+    const auto failed = [this, done](const QString& why) {
+        account_.takeClusterExpected();
+        done(why);
+    };
+
+    account_.expectCluster();
+    account_.call(request(), this, [done](const auto&) { done({}); }, failed);
+}
+
+void MskClusterOptions::buildForm() {
+    version_ = form_->addChoice(tr("Apache Kafka version"), {});
+    brokerType_ = form_->addChoice(tr("Broker size"), {});
+    tiered_ = form_->addCheck(tr("Tiered storage"));
     tiered_->setToolTip(u"StorageMode=TIERED"_s);
 
     unauthenticated_ = new QCheckBox(tr("Unauthenticated"), this);
@@ -87,20 +91,20 @@ void MskClusterDialog::buildForm() {
     iam_ = new QCheckBox(u"IAM"_s, this);
     scram_ = new QCheckBox(u"SASL/SCRAM"_s, this);
     unauthenticated_->setAccessibleName(unauthenticated_->text());
-    form().add(tr("Access control"), unauthenticated_, {iam_, scram_});
+    form_->add(tr("Access control"), unauthenticated_, {iam_, scram_});
 
-    encryption_ = form().addChoice(tr("Client encryption"), {{tr("TLS and plaintext"), u"TLS_PLAINTEXT"_s},
+    encryption_ = form_->addChoice(tr("Client encryption"), {{tr("TLS and plaintext"), u"TLS_PLAINTEXT"_s},
                                                              {u"TLS"_s, u"TLS"_s},
                                                              {tr("Plaintext"), u"PLAINTEXT"_s}});
-    monitoring_ = form().addChoice(tr("Monitoring"), monitoringLevelItems());
-    prometheus_ = form().addCheck(tr("Open monitoring with Prometheus"));
+    monitoring_ = form_->addChoice(tr("Monitoring"), monitoringLevelItems());
+    prometheus_ = form_->addCheck(tr("Open monitoring with Prometheus"));
 
-    serverlessAccess_ = form().add(tr("Access control"), new QLabel(tr("IAM only, over TLS")));
-    form().setFieldVisible(serverlessAccess_, false);
+    serverlessAccess_ = form_->add(tr("Access control"), new QLabel(tr("IAM only, over TLS")));
+    form_->setFieldVisible(serverlessAccess_, false);
 }
 
-void MskClusterDialog::loadOptions() {
-    const auto failed = [this](const QString& why) { showError(why); };
+void MskClusterOptions::loadOptions() {
+    const auto failed = [this](const QString& why) { emit loadFailed(why); };
 
     account_.call(
         aws::kafka::ListKafkaVersions(), this,
@@ -113,6 +117,7 @@ void MskClusterDialog::loadOptions() {
             // Later versions need Express brokers, and the default type is a Standard one.
             if (const QString standard = u"4.1.x.kraft"_s; names.contains(standard))
                 version_->choose(standard);
+            emit loaded();
         },
         failed);
 
@@ -130,38 +135,38 @@ void MskClusterDialog::loadOptions() {
 
             brokerType_->setItems(types);
             brokerType_->choose(u"kafka.m7g.large"_s);
-            brokerType_->setMinimumWidth(
-                fontMetrics().horizontalAdvance(brokerType_->itemText(brokerType_->count() - 1)) + 48);
+            emit loaded();
         },
         failed);
 }
 
-void MskClusterDialog::updateForm() {
-    const bool serverless = clusterType_->number() == 1,
-               express = brokerType_->text().starts_with("express.");
-    for (QWidget* field : QWidgetList{version_, brokerType_, zones_, brokers_, unauthenticated_, encryption_,
-                                      monitoring_, prometheus_})
-        form().setFieldVisible(field, !serverless);
-    for (QWidget* field : QWidgetList{storage_, tiered_})
-        form().setFieldVisible(field, !serverless && !express);
-    form().setFieldVisible(serverlessAccess_, serverless);
+void MskClusterOptions::updateForm() {
+    for (QWidget* field :
+         QWidgetList{version_, brokerType_, unauthenticated_, encryption_, monitoring_, prometheus_})
+        form_->setFieldVisible(field, !isServerless_);
+    form_->setFieldVisible(tiered_, !isServerless_ && !isExpress());
+    form_->setFieldVisible(serverlessAccess_, isServerless_);
+    form_->setHint(brokerType_, isExpress() ? tr("Express brokers ignore the storage size.") : QString());
+    if (brokerType_->count() == 0) return;
 
     const aws::riparium::GetEstimate shape{.instance_type = brokerType_->text(),
-                                           .brokers = zones_->number() * brokers_->value(),
-                                           .volume_size = storage_->value()};
-    account_.call(shape, this, [this, serverless](const auto& cost) {
-        const auto total = (serverless ? cost.serverless : cost.provisioned)->total;
-        setOptionalText(price_, tr("On AWS, without traffic: %1 a month").arg(moneyText(total)));
-    });
+                                           .brokers = static_cast<int>(layout_.broker_count()),
+                                           .volume_size = storageGib_};
+    const auto showPrice = [this](const auto& cost) {
+        const auto total = (isServerless_ ? cost.serverless : cost.provisioned)->total;
+        price_->setText(tr("On AWS, without traffic: %1 a month").arg(moneyText(total)));
+    };
+    account_.call(shape, this, showPrice, [this](const QString&) { price_->clear(); });
 }
 
-aws::AnyRequest MskClusterDialog::request() const {
+aws::AnyRequest MskClusterOptions::request() const {
+    const int zones = isServerless_ ? 3 : static_cast<int>(layout_.azs.size());
     std::vector<std::string> subnets;
-    for (int zone = 1; zone <= zones_->number(); ++zone)
+    for (int zone = 1; zone <= zones; ++zone)
         subnets.push_back(u"subnet-%1"_s.arg(zone, 17, 10, QChar(u'0')).toStdString());
 
-    aws::kafka::CreateClusterV2 in{.cluster_name = name_->text().trimmed().toStdString()};
-    if (clusterType_->number() == 1) {
+    aws::kafka::CreateClusterV2 in{.cluster_name = layout_.name};
+    if (isServerless_) {
         auto& serverless = in.serverless.edit();
         serverless.vpc_configs.edit().push_back({.subnet_ids = subnets});
         serverless.client_authentication.edit().sasl.edit().iam.edit().enabled = true;
@@ -170,15 +175,14 @@ aws::AnyRequest MskClusterDialog::request() const {
 
     auto& provisioned = in.provisioned.edit();
     provisioned.kafka_version = version_->text();
-    provisioned.number_of_broker_nodes = zones_->number() * brokers_->value();
+    provisioned.number_of_broker_nodes = static_cast<int>(layout_.broker_count());
     provisioned.enhanced_monitoring = monitoring_->text();
     provisioned.encryption_info.edit().encryption_in_transit.edit().client_broker = encryption_->text();
-    if (tiered_->isVisibleTo(this) && tiered_->isChecked()) provisioned.storage_mode = "TIERED";
+    if (!isExpress() && tiered_->isChecked()) provisioned.storage_mode = "TIERED";
 
     auto& brokers = provisioned.broker_node_group_info.edit();
     brokers = {.client_subnets = subnets, .instance_type = brokerType_->text()};
-    if (storage_->isVisibleTo(this))
-        brokers.storage_info.edit().ebs_storage_info.edit().volume_size = storage_->value();
+    if (!isExpress()) brokers.storage_info.edit().ebs_storage_info.edit().volume_size = storageGib_;
 
     auto& prometheus = provisioned.open_monitoring.edit().prometheus.edit();
     prometheus.jmx_exporter.edit().enabled_in_broker = prometheus_->isChecked();
@@ -192,22 +196,22 @@ aws::AnyRequest MskClusterDialog::request() const {
 }
 
 void importCluster(AccountLink& account, QWidget* window) {
-    const QString title = MskClusterDialog::tr("Import a cluster");
+    const QString title = MskClusterOptions::tr("Import a cluster");
     const QStringList filters{
-        MskClusterDialog::tr(
+        MskClusterOptions::tr(
             "CloudFormation, Terraform, DescribeClusterV2 (*.yaml *.yml *.json *.template *.tf)"),
-        MskClusterDialog::tr("All files (*)")};
+        MskClusterOptions::tr("All files (*)")};
 
     promptOpenPath(window, title, filters, [&account, window, title](const QString& path) {
         const auto refused = [=, &account](const QString& why) {
             account.takeClusterExpected();
-            showMessageBox(window, title, MskClusterDialog::tr("%1 was not imported. %2").arg(path, why));
+            showMessageBox(window, title, MskClusterOptions::tr("%1 was not imported. %2").arg(path, why));
         };
 
         const auto done = [=](const auto& response) {
             if (const QStringList guesses = qtList(*response.guesses); !guesses.isEmpty()) {
                 showMessageBox(window, title,
-                               MskClusterDialog::tr("The cluster is imported as %1.")
+                               MskClusterOptions::tr("The cluster is imported as %1.")
                                    .arg(qt(*response.cluster_arn).section(u'/', 1, 1)),
                                u"• "_s + guesses.join(u"\n\n• "_s));
             }
