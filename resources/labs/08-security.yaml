@@ -80,9 +80,9 @@ steps:
         clients, and only then close the old one.
     task: Enable SCRAM and TLS with client certificates, and turn plaintext off.
     hint: >-
-      On **Security → Listeners**, switch the listeners, set **Client certificates** to **required**, turn on
-      **Inter-broker TLS** and click **Apply**.
-    page: security/listeners
+      On **Security → Access**, switch the listeners, set **Client certificates** to **required** and
+      click **Apply**.
+    page: security
     check:
       - run: status
         until: >-
@@ -180,8 +180,8 @@ steps:
         Authentication only says who a client is. MSK sets `allow.everyone.if.no.acl.found=true`, so a resource without
         ACLs is open to all. Apache Kafka's default is false.
     task: Issue a client certificate for `CN=billing`.
-    hint: On the **Certificates** tab, click **Issue certificate…**.
-    page: security/certificates
+    hint: On the **Certificates and keys** tab, click **Issue certificate…**.
+    page: certificates
     check:
       - {run: certificate list, until: '$[*].subject == "CN=billing"'}
     compare:
@@ -211,9 +211,9 @@ steps:
         `TOPIC_AUTHORIZATION_FAILED`. Topics without ACLs stay open.
     task: Allow `User:shop`, and nobody else, to write to `orders`.
     hint: >-
-      On the **ACLs** tab, click **Allow access…** and choose **Producer**. Leave **Keep access for all other
-      principals** off.
-    page: security/rules
+      On the **ACLs** tab, click **Allow access…** and choose **Producer**. Leave **Keep access for all
+      others** off.
+    page: acls
     check:
       - {run: 'acl test --principal User:shop --operation write --topic orders', until: $.allowed}
       - {run: 'acl test --principal User:stranger --operation write --topic orders', until: $.allowed == false}
@@ -245,7 +245,7 @@ steps:
       group.
     task: Allow `User:CN=billing` to read `orders` in the group `billing`.
     hint: On the **ACLs** tab, click **Allow access…** and choose **Consumer**. The principal includes `CN=`.
-    page: security/rules
+    page: acls
     check:
       - {run: 'acl test --principal User:CN=billing --operation read --topic orders', until: $.allowed}
       - run: acl test --principal User:CN=billing --operation read --group billing
@@ -277,8 +277,8 @@ steps:
 
       On MSK, first give an administrator ACLs on the cluster, or you lock yourself out. Here you are a super user.
     task: Set `allow.everyone.if.no.acl.found` to `false`.
-    hint: On the **ACLs** tab, turn on **Deny by default**. A rolling restart follows.
-    page: security/rules
+    hint: In **Access settings**, check **Deny by default** and click **Apply**. A rolling restart follows.
+    page: security
     check:
       # Broker 3 restarts last.
       - {run: config describe broker 3 allow.everyone.if.no.acl.found, until: '$[0].value == "false"'}

@@ -123,7 +123,7 @@ std::vector<Scene> externalScenes() {
         {"external-zookeeper", [](WindowFixture& f) { zooKeeperCluster(f); }},
         {"external-brokers", [](WindowFixture& f) { zooKeeperCluster(f).go(u"brokers"_s); }},
         {"external-partitions", [](WindowFixture& f) { zooKeeperCluster(f).go(u"partitions"_s); }},
-        {"external-security", [](WindowFixture& f) { productionCluster(f).go(u"security"_s, {u"rules"_s}); }},
+        {"external-security", [](WindowFixture& f) { productionCluster(f).go(u"security"_s); }},
         {"external-dashboards", [](WindowFixture& f) { productionCluster(f).go(u"dashboards"_s); }},
         {"external-alarms", [](WindowFixture& f) { productionCluster(f).go(u"alarms"_s); }},
         {"external-logs", [](WindowFixture& f) { productionCluster(f).go(u"logs"_s); }},

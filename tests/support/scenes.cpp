@@ -355,9 +355,9 @@ ui::ClusterContext& secured(Fixture& f, const QString& tab) {
     f.session().refuse(refused);
 
     cluster.bridge().drainNow();
-    cluster.go(u"security"_s, {tab});
+    cluster.go(tab);
     settle(f);
-    selectRow(f, 0);
+    if (tab != u"security") selectRow(f, 0);
     return cluster;
 }
 
@@ -572,45 +572,39 @@ void pressNamed(Fixture& f, const QString& tab, const char* button) {
 std::vector<Scene> securityScenes() {
     return {
         {"security", [](Fixture& f) { busyCluster(f).go(u"security"_s); }},
-        {"security-access", [](Fixture& f) { secured(f, u"access"_s); }},
-        {"security-listeners", [](Fixture& f) { secured(f, u"listeners"_s); }},
-        {"security-switched",
+        {"security-access", [](Fixture& f) { secured(f, u"security"_s); }},
+        {"security-entry-points", [](Fixture& f) { secured(f, u"entry_points"_s); }},
+        {"security-switched", [](Fixture& f) { pressNamed(f, u"security"_s, "listener.1"); }},
+        {"security-grant",
          [](Fixture& f) {
-             secured(f, u"listeners"_s);
-             f.find<QAbstractButton>("listener.0")->click();
+             secured(f, u"security"_s);
+             selectRow(f, 0);
+             f.find<QAbstractButton>("grant.READ")->click();
          }},
-        {"security-users", [](Fixture& f) { secured(f, u"users"_s); }},
-        {"security-users-none", [](Fixture& f) { busyCluster(f).go(u"security"_s, {u"users"_s}); }},
         {"security-certificates", [](Fixture& f) { secured(f, u"certificates"_s); }},
-        {"security-rules", [](Fixture& f) { secured(f, u"rules"_s); }},
-        {"dialog-deny-by-default",
-         [](Fixture& f) {
-             secured(f, u"rules"_s);
-             f.find<QAbstractButton>("denyByDefault")->click();
-         }},
-        {"security-refusals", [](Fixture& f) { secured(f, u"refusals"_s); }},
+        {"security-rules", [](Fixture& f) { secured(f, u"acls"_s); }},
+        {"dialog-access-test", [](Fixture& f) { run(f, secured(f, u"security"_s), u"acl.test"_s); }},
+        {"security-refusals", [](Fixture& f) { secured(f, u"denied"_s); }},
         {"security-network", [](Fixture& f) { secured(f, u"network"_s); }},
-        {"security-keys", [](Fixture& f) { secured(f, u"keys"_s); }},
         {"dialog-network-rule", [](Fixture& f) { pressNamed(f, u"network"_s, "addNetworkRule"); }},
-        {"dialog-disable-key", [](Fixture& f) { pressNamed(f, u"keys"_s, "toggleKey"); }},
         {"dialog-authority", [](Fixture& f) { pressNamed(f, u"certificates"_s, "importAuthority"); }},
         {"dialog-user-access",
          [](Fixture& f) {
-             pressNamed(f, u"users"_s, "addUser");
+             pressNamed(f, u"security"_s, "addUser");
              dialogOver(f.window())->findChild<QLineEdit*>()->setText(u"payments-service"_s);
              for (QComboBox* box : dialogOver(f.window())->findChildren<QComboBox*>())
                  box->setEditText(u"payments"_s);
          }},
-        {"dialog-user", [](Fixture& f) { pressNamed(f, u"users"_s, "addUser"); }},
+        {"dialog-user", [](Fixture& f) { pressNamed(f, u"security"_s, "addUser"); }},
         {"dialog-certificate", [](Fixture& f) { pressNamed(f, u"certificates"_s, "issueCertificate"); }},
-        {"dialog-allow", [](Fixture& f) { pressNamed(f, u"rules"_s, "allowAccess"); }},
+        {"dialog-allow", [](Fixture& f) { pressNamed(f, u"acls"_s, "allowAccess"); }},
         {"dialog-allow-one",
          [](Fixture& f) {
-             secured(f, u"refusals"_s);
+             secured(f, u"denied"_s);
              selectRow(f, 2);
              f.find<QAbstractButton>("quickFix")->click();
          }},
-        {"dialog-connect-scram", [](Fixture& f) { run(f, secured(f, u"users"_s), u"cluster.connect"_s); }},
+        {"dialog-connect-scram", [](Fixture& f) { run(f, secured(f, u"security"_s), u"cluster.connect"_s); }},
     };
 }
 

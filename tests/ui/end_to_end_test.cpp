@@ -6,16 +6,22 @@
 #include "api/commands/topic_commands.h"
 #include "app/sessions.h"
 #include "support/test_program.h"
+#include "ui/core/panes/cluster_context.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
+#include "ui/core/widgets/headline.h"
 #include "ui/features/canvas/client_strip.h"
 #include "ui/features/produce/produce_panel.h"
 #include "ui/features/records/records_tab.h"
+#include "ui/features/security/access/access_matrix.h"
+#include "ui/features/security/access/access_page.h"
+#include "ui/features/security/user_dialog.h"
 #include "ui/features/topics/create_topic_dialog.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 #include "ui/shell/standard_panes.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -80,6 +86,48 @@ private slots:
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, dir_.path());
         ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()));
     }
+    /// Seven clicks suffice if other topics may stay open. One more denies by default.
+    void requiring_scram_and_letting_one_user_read_one_topic_takes_eight_clicks() {
+        ui::PaneRegistry registry;
+        ui::addStandardPanes(registry);
+        ui::MainWindow window(app::engineSessions(), std::move(registry));
+        QVERIFY(draw(window, u"scram"_s));
+
+        int clicks = 0;
+        const auto click = [&](QWidget* widget, const QPoint& at = {}) {
+            QTRY_VERIFY_WITH_TIMEOUT(widget->isEnabled() && !widget->visibleRegion().isEmpty(), timeout_ms);
+            QTest::mouseClick(widget, Qt::LeftButton, {}, at);
+            ++clicks;
+        };
+
+        const auto* sections = window.findChild<QAbstractItemView*>(u"sections"_s);
+        const QModelIndex security =
+            sections->model()->match(sections->model()->index(0, 0), Qt::DisplayRole, u"Security"_s).at(0);
+        click(sections->viewport(), sections->visualRect(security).center());
+
+        const auto* page = window.findChild<ui::AccessPage*>();
+        for (const QString& name :
+             {u"listener.2"_s, u"listener.0"_s, u"denyByDefault"_s, u"applyListeners"_s, u"addUser"_s})
+            click(page->findChild<QWidget*>(name), {10, 10});
+
+        auto* dialog = findIn<ui::UserDialog>(window);
+        QTRY_VERIFY(dialog->focusWidget());
+        QTest::keyClicks(dialog->focusWidget(), u"carol"_s);
+        QLineEdit* topic = dialog->findChild<QComboBox*>(u"userTopic"_s)->lineEdit();
+        click(topic);
+        QTest::keyClicks(topic, u"orders"_s);
+        click(dialog->submitButton());
+        QCOMPARE(clicks, 8);
+
+        const auto* matrix = page->findChild<ui::AccessMatrix*>();
+        const auto rightsOn = [&](const char* name) {
+            return matrix->indexOf({"User:carol", {api::ResourceKind::topic, name}}).data().toString();
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(page->findChild<ui::Headline*>()->word(), u"Secured"_s, 2 * timeout_ms);
+        QTRY_COMPARE_WITH_TIMEOUT(rightsOn("orders"), u"Read"_s, timeout_ms);
+        QCOMPARE(rightsOn("*"), QString(ui::noRightsMark));
+    }
+
     void a_new_cluster_accepts_a_record_and_shows_it() {
         ui::PaneRegistry registry;
         ui::addStandardPanes(registry);

@@ -117,7 +117,7 @@ private slots:
 
     void f1_opens_the_topic_of_the_current_tab_and_keeps_the_page() {
         support::WindowFixture f;
-        f.openRunning().go(u"security"_s, {u"rules"_s});
+        f.openRunning().go(u"acls"_s);
         f.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
 
@@ -127,7 +127,7 @@ private slots:
         QVERIFY(guide->isVisible());
         QTRY_COMPARE(textAtTop(*guide->findChild<ui::GuideBrowser*>()), u"Control access with ACLs"_s);
         QCOMPARE(guide->findChild<QTreeWidget*>()->currentItem()->text(0), u"Control access with ACLs"_s);
-        QCOMPARE(f.window().navigator().current().page, u"security"_s);
+        QCOMPARE(f.window().navigator().current().page, u"acls"_s);
 
         QCOMPARE(ui::GuideWindow::showFor(&f.window(), ui::guideIndex()), guide);
     }
@@ -165,13 +165,10 @@ private slots:
             return anchors;
         };
 
-        const QStringList security = anchorsOfTabs(u"security"_s, {});
-        QCOMPARE(security.size(), 8);
-        VERIFY_NOT_CONTAINS(security, QString());
-
         QCOMPARE(anchorsOfTabs(u"topic"_s, {u"orders"_s}),
                  QStringList({u"read-records"_s, u"inspect-a-topic"_s, u"configure-a-topic"_s,
-                              u"watch-the-tiers-in-the-window"_s, u"analyze-a-topic"_s}));
+                              u"watch-the-tiers-in-the-window"_s, u"analyze-a-topic"_s,
+                              u"control-access-with-acls"_s}));
     }
 
     void back_returns_to_where_a_link_was_followed() {

@@ -3,9 +3,9 @@
 #include "context.h"
 
 #include "analysis/text/denial_text.h"
-#include "support/scenes.h"
+#include "api/commands/config_commands.h"
+#include "api/commands/traffic_commands.h"
 #include "support/test_program.h"
-#include "support/window_fixture.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/models/security_text.h"
@@ -15,19 +15,20 @@
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/home/connect_dialog.h"
-#include "ui/features/security/access_matrix.h"
-#include "ui/features/security/access_test.h"
-#include "ui/features/security/acls_tab.h"
+#include "ui/features/security/access/access_matrix_view.h"
+#include "ui/features/security/access/access_page.h"
+#include "ui/features/security/access/access_summary.h"
+#include "ui/features/security/access/access_test.h"
+#include "ui/features/security/access/listener_changes.h"
+#include "ui/features/security/acls_page.h"
 #include "ui/features/security/allow_dialog.h"
-#include "ui/features/security/certificates_tab.h"
-#include "ui/features/security/denied_requests_tab.h"
-#include "ui/features/security/keys_tab.h"
-#include "ui/features/security/listeners_tab.h"
-#include "ui/features/security/network_tab.h"
+#include "ui/features/security/certificates_page.h"
+#include "ui/features/security/denied_page.h"
+#include "ui/features/security/entry_points_page.h"
+#include "ui/features/security/keys_panel.h"
+#include "ui/features/security/network_page.h"
 #include "ui/features/security/password.h"
-#include "ui/features/security/security_page.h"
 #include "ui/features/security/user_dialog.h"
-#include "ui/features/security/users_tab.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -35,7 +36,6 @@
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QTabWidget>
-#include <QTreeWidget>
 
 using namespace Qt::StringLiterals;
 
@@ -55,6 +55,17 @@ struct SecurityPageFixture : rig::Context {
         session->next.cluster = cluster->bridge().cluster();
         return session->next.cluster->security;
     }
+    /// Answers the last request for the ACLs.
+    void listAcls(const std::vector<api::Acl>& acls) {
+        answer(sent<api::DescribeAcls>().back().first, api::AclsResponse{acls});
+    }
+
+    /// Gives the same verdict to each query of the last access check.
+    void decide(const api::AccessVerdict& verdict) {
+        const auto [request, check] = sent<api::CheckAccess>().back();
+        answer(request, api::AccessResponse{std::vector(check.queries.size(), verdict)});
+    }
+
     void setPlan(const api::ListenerPlan& plan) {
         next().plan = plan;
         drain();
@@ -72,6 +83,12 @@ bool showsText(const QWidget& in, const QString& words) {
     for (const QLabel* label : in.findChildren<QLabel*>())
         if (!label->isHidden() && label->text().contains(words)) return true;
     return false;
+}
+
+QModelIndex selectAccessCell(const ui::AccessPage& page, const ui::AccessCell& cell) {
+    const QModelIndex index = page.findChild<ui::AccessMatrix*>()->indexOf(cell);
+    page.findChild<ui::AccessMatrixView*>()->setCurrentIndex(index);
+    return index;
 }
 
 api::AccessRefused refusal(api::RefusalCause cause) {
@@ -93,10 +110,13 @@ class SecurityPageTest : public QObject {
 private slots:
     void unsupported_actions_are_disabled_with_a_reason() {
         SecurityPageFixture rig(false);
-        ui::SecurityPage page(*rig.cluster);
+        QWidget page;
+        new ui::AccessPage(*rig.cluster, &page);
+        new ui::AclsPage(*rig.cluster, &page);
+        new ui::CertificatesPage(*rig.cluster, &page);
+        new ui::NetworkPage(*rig.cluster, &page);
         page.show();
 
-        const auto* tabs = page.findChild<QTabWidget*>();
         for (const char* name : {"addUser", "issueCertificate", "allowAccess", "applyListeners",
                                  "addNetworkRule", "nextKeyStep", "importAuthority"}) {
             const auto* button = named<QPushButton>(page, QLatin1StringView(name));
@@ -104,40 +124,34 @@ private slots:
         }
 
         QVERIFY(!named<QCheckBox>(page, u"listener.2"_s)->isEnabled());
-        VERIFY_EMPTY(rig.session->submitted);
-        QCOMPARE(tabs->count(), 8);
+        VERIFY_EMPTY(rig.sent<api::DescribeAcls>());
+        VERIFY_EMPTY(rig.sent<api::DescribeUsers>());
     }
-    void the_access_tab_shows_unknown_and_then_a_bypass() {
+    void the_entry_points_show_unknown_and_then_a_bypass() {
         SecurityPageFixture rig;
-        const ui::SecurityPage page(*rig.cluster);
-        const auto* tab = named<QWidget>(page, u"access"_s);
-        QVERIFY(showsText(*tab, u"Access is unknown"_s));
+        const ui::EntryPointsPage page(*rig.cluster);
+        QVERIFY(showsText(page, u"Access is unknown"_s));
 
         api::SecurityRow& row = rig.next();
         row.plan.scram = true;
         row.access.emplace().listeners = {{api::ListenerKind::plaintext}, {api::ListenerKind::scram}};
         rig.drain();
-        QCOMPARE(tab->findChild<ui::TableCard*>()->count(), 2);
-        QVERIFY(showsText(*tab, u"bypassed through plaintext"_s));
+        QCOMPARE(page.findChild<ui::TableCard*>()->count(), 2);
+        QVERIFY(showsText(page, u"bypassed through plaintext"_s));
     }
     void enabling_scram_also_enables_what_msk_requires() {
         SecurityPageFixture rig;
-        ui::ListenersTab tab(*rig.cluster);
+        ui::AccessPage tab(*rig.cluster);
         tab.show();
 
         auto* apply = named<QPushButton>(tab, u"applyListeners"_s);
         QVERIFY(!apply->isEnabled());
 
         named<QCheckBox>(tab, u"listener.2"_s)->click();
-        QVERIFY(!apply->isEnabled());
-        QVERIFY(showsText(tab, ui::ruleText(api::ListenerRule::login_needs_in_cluster_tls)));
-
-        named<QPushButton>(tab, u"asMskHasIt"_s)->click();
         QVERIFY(apply->isEnabled());
-        QVERIFY(showsText(tab, u"MSK supports these settings"_s)); // MSK allows plaintext and SCRAM together.
 
         named<QCheckBox>(tab, u"listener.0"_s)->click();
-        QVERIFY(showsText(tab, u"will be disconnected"_s));
+        QVERIFY(showsText(tab, u"cuts off any client that uses Plaintext"_s));
 
         apply->click();
         const auto sent = rig.sent<api::SwitchListeners>();
@@ -151,7 +165,8 @@ private slots:
 
         rig.setPlan(wanted);
         rig.answer(sent[0].first, api::Done{});
-        rig::button(tab, u"Revert"_s)->click();
+        rig::button(tab, u"Revert…"_s)->click();
+        apply->click();
         QCOMPARE(rig.sent<api::SwitchListeners>()[1].second.plan, api::ListenerPlan{});
     }
     void each_listener_shows_whether_it_listens_or_is_about_to_change() {
@@ -159,13 +174,13 @@ private slots:
         rig.next().listeners = {{api::ListenerKind::plaintext, 9092, "127.10.1.1:9092"},
                                 {api::ListenerKind::tls, 9094, "127.10.1.1:9094"}};
         rig.drain();
-        ui::ListenersTab tab(*rig.cluster);
+        ui::AccessPage tab(*rig.cluster);
 
         const auto state = [&](int kind) {
             return named<QLabel>(tab, u"listenerState.%1"_s.arg(kind))->text();
         };
         QCOMPARE((QStringList{state(0), state(1), state(2)}),
-                 (QStringList{u"Listening"_s, u"Still listening"_s, u"Off"_s}));
+                 (QStringList{u"Port 9092"_s, u"Still listening"_s, u"Off"_s}));
 
         named<QCheckBox>(tab, u"listener.2"_s)->click();
         QCOMPARE(state(2), u"On after Apply"_s);
@@ -178,82 +193,6 @@ private slots:
         ui::ConnectDialog dialog(*rig.cluster, {api::ListenerKind::scram, u"alice"_s, {}});
         for (const auto* field : dialog.findChildren<ui::CopyField*>())
             VERIFY_NOT_CONTAINS(field->text(), u"9092");
-    }
-    void a_user_with_access_to_one_topic_is_added_in_five_clicks_from_the_overview() {
-        support::WindowFixture f;
-        f.openRunning();
-        f.session().secure();
-        support::settle(f);
-
-        int clicks = 0;
-        const auto click = [&](QWidget* widget, const QRect& part = {}) {
-            QVERIFY(widget);
-            QVERIFY(widget->isVisible());
-            QVERIFY(widget->isEnabled());
-
-            QTest::mouseClick(widget, Qt::LeftButton, {}, part.isNull() ? QPoint() : part.center());
-            ++clicks;
-            support::settle(f);
-        };
-
-        auto* sidebar = f.find<QTreeWidget>("clusterPages");
-        click(sidebar->viewport(),
-              sidebar->visualItemRect(sidebar->findItems(u"Security"_s, Qt::MatchRecursive).at(0)));
-        QTabBar* tabs = f.window().findChild<ui::SecurityPage*>()->findChild<QTabWidget*>()->tabBar();
-        click(tabs, tabs->tabRect(2));
-        click(f.find<QPushButton>("addUser"));
-
-        auto* dialog = f.window().findChild<ui::UserDialog*>();
-        QVERIFY(QTest::qWaitForWindowActive(dialog));
-        support::settle(f);
-
-        QTest::keyClicks(dialog->focusWidget(), u"carol"_s);
-        click(named<QComboBox>(*dialog, u"Access to topic"_s)->lineEdit());
-        QTest::keyClicks(dialog->focusWidget(), u"payments"_s);
-        QVERIFY(showsText(*dialog, u"There is no ACL for topic payments"_s));
-
-        click(dialog->submitButton());
-        QCOMPARE_LE(clicks, 5);
-        QTRY_VERIFY((support::settle(f), showsText(f.window(), u"carol can log in now"_s)));
-
-        QStringList added;
-        for (const api::Command& command : f.session().commands()) {
-            if (const auto* it = command.get_if<api::AddAcls>())
-                for (const api::Acl& acl : it->acls) added << ui::translated(api::acl_sentence(acl));
-        }
-        QCOMPARE(added.join(u'|'), u"carol may write to topic payments|carol may describe topic payments|"
-                                   u"carol may read topic payments|carol may read as group carol"_s);
-    }
-    void users_are_listed_with_their_rights_and_denials_come_first() {
-        SecurityPageFixture rig;
-        api::SecurityRow& security = rig.next();
-        security.admins = {"User:root"};
-        security.open_without_acl = false;
-        rig.drain();
-
-        ui::UsersTab tab(*rig.cluster);
-        tab.show();
-        const auto table = [&] { return QString::fromUtf8(tab.findChild<ui::DataTable*>()->csv()); };
-        rig.answer(rig.sent<api::DescribeUsers>().at(0).first,
-                   api::UsersResponse{{{"alice", {}}, {"root", {}}}});
-        VERIFY_CONTAINS(table(), u"—");
-
-        rig.answer(rig.sent<api::DescribeAcls>().at(0).first,
-                   api::AclsResponse{{{orders, "User:alice"},
-                                      {orders, "User:bob", "*", api::Operation::alter},
-                                      {orders, "User:*", "10.0.0.7", api::Operation::write, false}}});
-        VERIFY_CONTAINS(table(), u"denied on topic orders: write from 10.0.0.7 · topic orders: read\r");
-        VERIFY_CONTAINS(table(), u"super user");
-    }
-    void without_an_authorizer_every_user_has_all_rights() {
-        SecurityPageFixture rig;
-        ui::UsersTab tab(*rig.cluster);
-        tab.show();
-
-        rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::UsersResponse{{{"alice", {}}}});
-        rig.answer(rig.sent<api::DescribeAcls>().at(0).first,
-                   api::Failed{kafka::ErrorCode::security_disabled, "No Authorizer is configured."});
-        VERIFY_CONTAINS(tab.findChild<ui::DataTable*>()->csv(), "all operations");
     }
     void a_user_whose_acls_are_refused_is_reported_as_added() {
         SecurityPageFixture rig;
@@ -275,25 +214,25 @@ private slots:
     }
     void without_msk_rules_any_settings_with_a_listener_are_allowed() {
         SecurityPageFixture rig;
-        ui::ListenersTab tab(*rig.cluster);
+        ui::AccessPage tab(*rig.cluster);
         tab.show();
         auto* rules = named<QCheckBox>(tab, u"onlyAsMsk"_s);
-        rules->setChecked(false);
+        rules->click();
 
         auto* apply = named<QPushButton>(tab, u"applyListeners"_s);
         named<QCheckBox>(tab, u"listener.0"_s)->click();
         QVERIFY(!apply->isEnabled());
         QCOMPARE(apply->toolTip(), ui::ruleText(api::ListenerRule::nothing_open));
 
-        named<QCheckBox>(tab, u"listener.3"_s)->click();
+        named<QCheckBox>(tab, u"saslPlaintext"_s)->click();
         QVERIFY(apply->isEnabled());
 
-        rules->setChecked(true);
+        rules->click();
         QVERIFY(!apply->isEnabled());
     }
     void public_access_requires_authentication() {
         SecurityPageFixture rig;
-        ui::ListenersTab tab(*rig.cluster);
+        ui::AccessPage tab(*rig.cluster);
         tab.show();
 
         QTest::keyClick(named<QComboBox>(tab, u"reach"_s), Qt::Key_End);
@@ -314,7 +253,7 @@ private slots:
         SecurityPageFixture rig;
         rig.next().listeners.emplace_back().public_bootstrap = "localhost:10201";
         rig.drain();
-        ui::ListenersTab tab(*rig.cluster);
+        ui::AccessPage tab(*rig.cluster);
         tab.show();
         QVERIFY(showsText(tab, u"published ports"_s));
         QVERIFY(!showsText(tab, u"cannot connect to 127.x"_s));
@@ -326,7 +265,7 @@ private slots:
         row.ingress_rules = {"sg-2:9098"};
         rig.drain();
 
-        ui::NetworkTab tab(*rig.cluster);
+        ui::NetworkPage tab(*rig.cluster);
         tab.show();
         QVERIFY(showsText(tab, u"sg-2:9098"_s));
         QVERIFY(!showsText(tab, u"All addresses can connect"_s));
@@ -335,7 +274,7 @@ private slots:
         SecurityPageFixture rig;
         rig.next().network_rules = std::vector<api::NetworkRuleRow>{{"127.0.0.1", 3}};
         rig.drain();
-        ui::NetworkTab tab(*rig.cluster);
+        ui::NetworkPage tab(*rig.cluster);
         tab.show();
 
         tab.add(u"127.1.0.0/33"_s);
@@ -357,7 +296,7 @@ private slots:
                                      done(kept = secret, failure);
                                  }});
 
-        ui::KeysTab tab(*rig.cluster);
+        ui::KeysPanel tab(*rig.cluster);
         tab.show();
 
         const auto encrypt = [&] {
@@ -399,20 +338,20 @@ private slots:
     }
     void a_list_is_marked_stale_while_the_brokers_do_not_respond() {
         SecurityPageFixture rig;
-        ui::UsersTab tab(*rig.cluster);
+        ui::AccessPage tab(*rig.cluster);
         tab.setVisible(true);
 
         const auto isOldAfter = [&](const api::ResponseBody& answer) {
             tab.findChild<ui::Poller*>()->poll();
-            rig.answer(rig.sent<api::DescribeUsers>().back().first, answer);
+            rig.answer(rig.sent<api::DescribeAcls>().back().first, answer);
             return std::ranges::any_of(tab.findChildren<QLabel*>(), [](const QLabel* it) {
                 return it->isVisible() && it->text().contains(u"This data is from");
             });
         };
 
-        QVERIFY(!isOldAfter(api::UsersResponse{}));
+        QVERIFY(!isOldAfter(api::AclsResponse{}));
         QVERIFY(isOldAfter(api::Failed{}));
-        QVERIFY(!isOldAfter(api::UsersResponse{}));
+        QVERIFY(!isOldAfter(api::AclsResponse{}));
     }
     void no_user_is_added_while_the_existing_users_are_unknown() {
         SecurityPageFixture rig;
@@ -500,17 +439,20 @@ private slots:
     }
     void users_are_listed_with_their_authentication_methods() {
         SecurityPageFixture rig;
-        ui::UsersTab tab(*rig.cluster);
+        ui::AccessPage tab(*rig.cluster);
         tab.setVisible(true);
         rig.answer(rig.sent<api::DescribeUsers>().back().first,
                    api::UsersResponse{{{"alice", {{api::ScramMechanism::sha_512, 4096}}}}});
 
-        const auto* model = tab.findChild<ui::DataTable*>()->model();
-        QCOMPARE(model->rowCount(), 1);
-        QCOMPARE(model->index(0, 0).data().toString(), u"alice"_s);
-        QCOMPARE(model->index(0, 1).data().toString(), u"SCRAM-SHA-512"_s);
-        QVERIFY(!rig::button(tab, u"Remove…"_s)->isEnabled()); // No user is selected.
+        const auto* matrix = tab.findChild<ui::AccessMatrix*>();
+        QCOMPARE(matrix->principalAt(0), "User:alice");
+        QCOMPARE(matrix->headerData(0, Qt::Vertical, ui::AccessMatrix::noteRole).toString(),
+                 u"SCRAM-SHA-512"_s);
+
+        rig.answer(rig.sent<api::DescribeAcls>().back().first, api::Failed{});
+        QCOMPARE(matrix->index(0, 0).data().toString(), u"Unknown"_s);
     }
+
     void a_certificate_shows_its_remaining_validity() {
         constexpr qint64 day = 86'400'000, now = 1'800'000'000'000;
         api::Certificate it;
@@ -613,74 +555,141 @@ private slots:
         named<QComboBox>(second, u"Name"_s)->setEditText(u"orders"_s);
         QVERIFY(!showsText(second, u"all clients have access"_s));
     }
-    void the_matrix_shows_the_authorizer_results() {
-        ui::AccessMatrix matrix;
-        matrix.setRules({{orders, "User:alice", "*", api::Operation::write, true}}, {});
-        QCOMPARE(matrix.rowCount(), 2);    // User:* and alice.
-        QCOMPARE(matrix.columnCount(), 5); // Includes three resource types without ACLs.
-
-        std::vector<api::AccessVerdict> verdicts;
-        for (const api::AccessQuery& query : matrix.queries()) {
-            const bool allowed =
-                query.operation == api::Operation::write || query.operation == api::Operation::describe;
-            verdicts.push_back({allowed, api::AccessReason::no_match, {}});
-        }
-
-        matrix.setVerdicts(verdicts);
-        QCOMPARE(matrix.index(0, 1).data().toString(), u"write"_s); // WRITE implies DESCRIBE.
-
-        verdicts.pop_back();
-        matrix.setVerdicts(verdicts); // These results belong to other ACLs.
-        QCOMPARE(matrix.index(0, 1).data().toString(), u"write"_s);
-    }
-    void the_matrix_shows_the_default_for_resources_without_acls_and_follows_the_switch() {
-        SecurityPageFixture rig;
-        ui::AclsTab tab(*rig.cluster);
-        tab.setVisible(true);
-        rig.answer(rig.sent<api::DescribeAcls>().back().first,
-                   api::AclsResponse{{{orders, "User:alice", "*", api::Operation::write, true}}});
-
-        const auto answerMatrix = [&](bool open) {
-            const auto [request_id, submittedRequest] = rig.sent<api::CheckAccess>().back();
-            api::AccessResponse answer;
-            for (const api::AccessQuery& query : submittedRequest.queries) {
-                answer.verdicts.push_back(query.resource == orders
-                                              ? api::AccessVerdict{false, api::AccessReason::no_match}
-                                              : api::AccessVerdict{open, api::AccessReason::no_acl});
-            }
-            rig.answer(request_id, answer);
+    void a_switch_names_the_clients_that_it_cuts_off() {
+        const auto client = [](const char* id, const char* listener) {
+            return api::Client{.name = {.id = id, .listener = listener, .principal = "User:ANONYMOUS"},
+                               .connections = 1};
+        };
+        const std::vector clients{client("shop", "PLAINTEXT"), client("docker", "PLAINTEXT_PUBLIC"),
+                                  client("web", "SSL")};
+        const ui::AccessSettings before{{.tls = true, .reach = api::ListenerReach::containers}};
+        const auto warningOf = [&](const api::ListenerPlan& plan) {
+            return ui::accessChangeWarnings(before, {plan}, clients).value(0);
         };
 
-        answerMatrix(true);
-        const auto* matrix = tab.findChild<ui::AccessMatrix*>();
-        QCOMPARE(matrix->principal(1), "User:alice");
-        QCOMPARE(matrix->headerData(2, Qt::Horizontal, Qt::DisplayRole).toString(), u"topics without ACLs"_s);
-        QCOMPARE(matrix->index(1, 2).data().toString(), u"all (by default)"_s);
+        VERIFY_EMPTY(warningOf(before.plan));
+        VERIFY_CONTAINS(warningOf({.plaintext = false, .tls = true}), u": shop, docker.");
+        VERIFY_CONTAINS(warningOf({.tls = true, .certificate = api::ClientCertificate::required}),
+                        u": docker, web.");
+    }
 
-        auto* deny = named<QCheckBox>(tab, u"denyByDefault"_s);
-        deny->click();
-        QVERIFY(!deny->isChecked());
-        VERIFY_EMPTY(rig.sent<api::AlterConfig>());
+    void no_listener_opens_unless_denying_by_default_has_succeeded() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        for (const QString& name : {u"listener.2"_s, u"denyByDefault"_s, u"applyListeners"_s})
+            named<QAbstractButton>(page, name)->click();
 
-        rig::button(*tab.findChild<QDialog*>(), u"Apply and restart"_s)->click();
-        const auto [request_id, change] = rig.sent<api::AlterConfig>().at(0);
-        QCOMPARE(change.owner.kind, api::ConfigResource::all_brokers);
+        const auto [request, change] = rig.sent<api::AlterConfig>().at(0);
         QCOMPARE(change.changes.at("allow.everyone.if.no.acl.found").value(), "false");
-        QVERIFY(!deny->isEnabled());
+        rig.answer(request, api::Failed{});
+        VERIFY_EMPTY(rig.sent<api::SwitchListeners>());
+        QVERIFY(!named<QCheckBox>(page, u"listener.2"_s)->isChecked());
+    }
+
+    void a_cluster_is_called_secured_only_if_it_denies_by_default() {
+        api::ClusterRow row = rig::runningCluster();
+        row.security.plan = {.plaintext = false, .scram = true};
+        row.security.access.emplace().listeners = {{api::ListenerKind::scram}};
+        VERIFY_CONTAINS(ui::summarizeAccess(row).sentence, u"unknown");
+
+        row.security.access->authorization.emplace();
+        VERIFY_CONTAINS(ui::summarizeAccess(row).sentence, u"can still change ACLs");
+        row.security.open_without_acl = false;
+        QCOMPARE(ui::summarizeAccess(row).word, u"Secured"_s);
+    }
+
+    void a_cell_marks_its_denial_and_shows_the_acls_before_it_grants() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+        rig.session->next.events = {
+            {QDateTime::currentMSecsSinceEpoch(), refusal(api::RefusalCause::acl_missing)}};
+        rig.drain();
+        rig.listAcls({});
+
+        const QModelIndex cell = selectAccessCell(page, {"User:alice", orders});
+        auto* grant = named<QPushButton>(page, u"applyGrant"_s);
+        QVERIFY(cell.data(ui::AccessMatrix::deniedRole).toBool());
+        QVERIFY(!grant->isEnabled());
+
+        named<QCheckBox>(page, u"grant.WRITE"_s)->click();
+        QVERIFY(showsText(page, u"alice may write to topic orders"_s));
+        QVERIFY(showsText(page, u"After the first ACL"_s));
+        grant->click();
+        const auto [request, command] = rig.sent<api::AddAcls>().at(0);
+        QCOMPARE(command.acls, ui::aclsFor({ui::ClientRole::produce, "User:alice", "orders"}));
+
+        rig.answer(request, api::Done{});
+        rig.listAcls(command.acls);
+        QTRY_COMPARE(rig.sent<api::CheckAccess>().size(), 1);
+        rig.decide({true, api::AccessReason::acl});
+        QVERIFY(!cell.data(ui::AccessMatrix::deniedRole).toBool());
+
+        named<QCheckBox>(page, u"grant.WRITE"_s)->click();
+        QVERIFY(showsText(page, u"opens it to all clients"_s));
+        grant->click();
+        QCOMPARE(rig.sent<api::RemoveAcls>().at(0).second.acls, command.acls);
+    }
+
+    void a_change_keeps_shared_acls_and_says_that_they_still_apply() {
+        const api::ResourcePattern prefix{api::ResourceKind::topic, "ord", api::PatternKind::prefixed};
+        const api::Acl fromHost{orders, "User:alice", "10.0.0.7"}, shared{prefix, "User:*"};
+        const api::Acl deny{prefix, "User:alice", "*", api::Operation::write, false};
+        const std::vector acls{fromHost, shared, deny};
+        const ui::AccessCell cell{"User:alice", orders};
+
+        const ui::AclChange change = ui::planAclChange(cell, {api::Operation::write}, {}, acls);
+        QCOMPARE(change.removed, std::vector{fromHost});
+        const QStringList warnings = ui::aclChangeWarnings(change, acls, true);
+        QCOMPARE(warnings.size(), 2);
+        VERIFY_STARTS_WITH(warnings[0], u"A Deny takes precedence"_s);
+        VERIFY_STARTS_WITH(warnings[1], u"Another ACL still applies: any user"_s);
+
+        const ui::CellVerdicts verdicts{{api::Operation::read, {true, api::AccessReason::acl}}};
+        QCOMPARE(ui::accessCellText(cell, verdicts, {fromHost}).note, u"varies by host"_s);
+        QCOMPARE(ui::accessCellText(cell, verdicts, {shared}).note, u"inherited"_s);
+        QCOMPARE(ui::accessCellText(cell, verdicts, {deny}).note, u"has a Deny"_s);
+    }
+
+    void a_large_matrix_checks_only_the_cells_in_view_and_follows_the_default() {
+        std::vector<api::Acl> acls;
+        for (int topic = 0; topic < 1000; ++topic) {
+            acls.push_back(
+                {{api::ResourceKind::topic, std::to_string(topic)}, "User:" + std::to_string(topic % 200)});
+        }
+
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.resize(900, 610);
+        page.show();
+        rig.listAcls(acls);
+        const ui::AccessCell last{"User:99", acls.back().resource};
+        const QModelIndex cell = selectAccessCell(page, last);
+        QTRY_COMPARE(rig.sent<api::CheckAccess>().size(), 1);
+        QCOMPARE_LT(rig.sent<api::CheckAccess>().back().second.queries.size(), 2000u);
+        rig.decide({true, api::AccessReason::no_acl});
+        QCOMPARE(cell.data(Qt::AccessibleTextRole).toString(), u"All by default"_s);
 
         rig.next().open_without_acl = false;
-        rig.answer(request_id, api::Done{});
-        QVERIFY(deny->isChecked());
-        QVERIFY(deny->isEnabled());
+        rig.drain();
+        QCOMPARE(cell.data().toString(), u"…"_s);
 
-        answerMatrix(false);
-        QCOMPARE(matrix->index(1, 2).data().toString(), u"denied by default"_s);
+        named<QLineEdit>(page, u"Filter resources"_s)->setText(u"999"_s);
+        const auto* view = page.findChild<ui::AccessMatrixView*>();
+        QCOMPARE(view->model()->columnCount(), 1);
+        QCOMPARE(view->selectedCell().value(), last);
     }
-    void a_wildcard_acl_overrides_the_default_for_its_resource_type() {
-        ui::AccessMatrix matrix;
-        const api::ResourcePattern everyTopic{api::ResourceKind::topic, "*", api::PatternKind::literal};
-        matrix.setRules({{everyTopic, "User:alice", "*", api::Operation::read, true}}, {});
-        QCOMPARE(matrix.headerData(2, Qt::Horizontal, Qt::DisplayRole).toString(), u"groups without ACLs"_s);
+
+    void a_topic_lists_the_acls_that_match_it() {
+        SecurityPageFixture rig;
+        ui::AclsPage page(*rig.cluster, u"orders"_s, nullptr);
+        page.show();
+
+        rig.listAcls({{orders, "User:a"},
+                      {{api::ResourceKind::topic, "*"}, "User:b"},
+                      {{api::ResourceKind::group, "orders"}, "User:c"},
+                      {{api::ResourceKind::topic, "ord"}, "User:d"}});
+        QCOMPARE(page.findChild<ui::TableCard*>()->count(), 2);
     }
     void an_access_check_shows_the_deciding_acl() {
         SecurityPageFixture rig;
@@ -712,7 +721,7 @@ private slots:
     }
     void a_link_from_a_client_selects_its_denial() {
         SecurityPageFixture rig;
-        ui::SecurityPage page(*rig.cluster);
+        ui::DeniedPage page(*rig.cluster);
         page.show();
 
         for (const char* name : {"shop", "billing"}) {
@@ -724,30 +733,28 @@ private slots:
         rig.drain();
 
         for (const QString& name : {u"shop"_s, u"billing"_s}) {
-            page.open({u"refusals"_s, name});
-            VERIFY_STARTS_WITH(
-                page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::TableCard*>()->key().name(), name);
+            page.open({name});
+            VERIFY_STARTS_WITH(page.findChild<ui::TableCard*>()->key().name(), name);
         }
     }
     void repeated_denials_are_merged_into_one_row_with_a_fix() {
         SecurityPageFixture rig;
-        ui::SecurityPage page(*rig.cluster);
-        page.open({u"refusals"_s});
+        ui::DeniedPage page(*rig.cluster);
         page.show();
-        QVERIFY(page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::EmptyState*>()->isVisible());
+        QVERIFY(page.findChild<ui::EmptyState*>()->isVisible());
 
         api::AccessRefused refused = refusal(api::RefusalCause::acl_missing);
         refused.times = 3;
         rig.session->next.events = {{1000, refused}, {2000, refused}};
         rig.drain();
 
-        const auto* tab = page.findChild<ui::DeniedRequestsTab*>();
-        const auto* model = tab->findChild<ui::DataTable*>()->model();
+        const auto* model = page.findChild<ui::DataTable*>()->model();
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->index(0, 3).data().toString(), u"6"_s);
-        QVERIFY(showsText(*tab, ui::translated(api::denial_remedy(refused))));
+        page.findChild<ui::DataTable*>()->selectRow(0);
+        QTRY_VERIFY(showsText(page, ui::translated(api::denial_remedy(refused))));
 
-        named<QPushButton>(*tab, u"quickFix"_s)->click();
+        named<QPushButton>(page, u"quickFix"_s)->click();
         const auto* dialog = page.window()->findChild<ui::AllowDialog*>();
         QVERIFY(dialog);
         QVERIFY(showsText(*dialog, u"alice may write to topic orders"_s));

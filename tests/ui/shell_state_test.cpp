@@ -24,7 +24,7 @@ struct RecordedSession : support::WindowFixture {
         ui::ClusterContext& first = openRunning();
         running = first.key();
         idle = open("single", u"idle"_s).key();
-        first.go(u"security"_s, {u"users"_s});
+        first.go(u"acls"_s, {u"User:alice"_s});
     }
     void restart() {
         relaunch();
@@ -64,13 +64,13 @@ private slots:
         QVERIFY(f.cluster(f.running)->isRunning());
         QVERIFY(f.cluster(f.idle));
         QVERIFY(!f.cluster(f.idle)->isActive());
-        QCOMPARE(f.window().navigator().current(), (ui::Location{f.running, u"security"_s, {u"users"_s}}));
+        QCOMPARE(f.window().navigator().current(), (ui::Location{f.running, u"acls"_s, {u"User:alice"_s}}));
     }
     void the_session_is_stored_without_a_clean_exit() {
         RecordedSession f;
         QTRY_COMPARE(storedList("session/running"), QStringList{f.running});
         QCOMPARE(storedList("session/open"), (QStringList{f.running, f.idle}));
-        QCOMPARE(QSettings().value("session/page"_L1).toString(), u"security"_s);
+        QCOMPARE(QSettings().value("session/page"_L1).toString(), u"acls"_s);
     }
     void stopped_and_closed_clusters_keep_their_state_after_a_relaunch() {
         RecordedSession f;
@@ -177,12 +177,12 @@ private slots:
         theme.setMode(ui::style::Theme::Mode::light);
 
         ui::ClusterContext& cluster = f.openRunning();
-        cluster.go(u"security"_s, {u"listeners"_s});
+        cluster.go(u"acls"_s);
         support::settle(f);
         cluster.go(u"quotas"_s);
         support::settle(f);
 
-        auto* apply = f.find<QWidget>("applyListeners");
+        auto* apply = f.find<QWidget>("allowAccess");
         const QFont font = apply->font();
         const QSize size = apply->sizeHint();
 

@@ -58,7 +58,7 @@ void Notices::watchCluster(ClusterContext* cluster) {
         showMessage(cluster->key(), Banner::Kind::bad,
                     tr("%1 did not start: %2").arg(cluster->name(), failure), tr("Show keys"),
                     [guarded = QPointer(cluster)] {
-                        if (guarded) guarded->go(u"security"_s, {u"keys"_s});
+                        if (guarded) guarded->go(u"certificates"_s);
                     });
     });
 }

@@ -152,6 +152,8 @@ constexpr auto view_rules =
     "QListView[popup=\"true\"] { border: 1px solid $textFaint; }\n"
     "QListView[ground=\"none\"] { background: transparent; }\n"
     "QListView[ground=\"none\"]::item { padding: 4px 8px; border-radius: 6px; }\n"
+    "QTableCornerButton::section { background: $surface; border: none; border-bottom: 1px solid $lineSoft; "
+    "}\n"
     "QHeaderView { background: $surface; border: none; }\n"
     "QHeaderView::section { "
     "background: $surface; color: $textMuted; border: none; border-bottom: 1px solid $line; "

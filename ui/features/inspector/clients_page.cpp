@@ -138,9 +138,8 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
 
     column->addWidget(detail_ = new DetailPane(this));
     const auto capture = [this] { cluster_.go(u"wire"_s, {u"client"_s, qt(selected_.name.id)}); };
-    deniedButton_ = makeButton(tr("Show denied requests"), "showDenied", this, [this] {
-        cluster_.go(u"security"_s, {u"refusals"_s, qt(selected_.name.id)});
-    });
+    deniedButton_ = makeButton(tr("Show denied requests"), "showDenied", this,
+                               [this] { cluster_.go(u"denied"_s, {qt(selected_.name.id)}); });
     groupButton_ = makeButton(tr("Show group"), "showGroup", this,
                               [this] { cluster_.go(u"group"_s, {qt(selected_.health.group)}); });
     createButton_ = makeButton(tr("Create topic…"), "createMissingTopic", this,

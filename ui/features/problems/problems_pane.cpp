@@ -146,7 +146,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         return;
     }
     case Remedy::certificates:
-        return cluster.go(u"security"_s, {u"certificates"_s});
+        return cluster.go(u"certificates"_s);
     case Remedy::grow_storage:
         if (problem.node) growStorage(cluster, problem.node->id, window);
         return;
@@ -159,14 +159,13 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::transactions:
         return cluster.go(u"transactions"_s, {});
     case Remedy::access:
-        return cluster.go(u"security"_s, {u"access"_s});
+        return cluster.go(u"security"_s);
     case Remedy::keys:
-        return cluster.go(u"security"_s, {u"keys"_s});
+        return cluster.go(u"certificates"_s);
     case Remedy::client:
         return cluster.go(u"clients"_s, clientPath(problem.client->name));
     case Remedy::denied:
-        return cluster.go(u"security"_s,
-                          {u"refusals"_s, problem.client ? qt(problem.client->name.id) : QString()});
+        return cluster.go(u"denied"_s, {problem.client ? qt(problem.client->name.id) : QString()});
     case Remedy::group:
         return showGroupsOf(cluster, problem);
     case Remedy::create_topic:

@@ -7,6 +7,8 @@
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/security/access/access_cells.h"
+#include "ui/features/security/security_actions.h"
 
 #include <algorithm>
 
@@ -20,7 +22,8 @@ AclPreview::AclPreview(ClusterContext& cluster, std::optional<std::vector<api::A
     column->addWidget(list_ = makeNote({}, this));
     column->addWidget(warning_ = makeNote({}, this, style::Text::body, style::Tone::warning));
     warning_->setTextFormat(Qt::PlainText);
-    column->addWidget(keepOthersAccess_ = new QCheckBox(tr("Keep access for all other principals"), this));
+    column->addWidget(keepOthersAccess_ = new QCheckBox(tr("Keep access for all others"), this));
+    column->addWidget(keptList_ = makeNote({}, this));
     connect(keepOthersAccess_, &QCheckBox::toggled, this, &AclPreview::refresh);
 
     // Other clients may have changed the ACLs.
@@ -58,7 +61,7 @@ QString AclPreview::problem() const {
         case api::AclLintWarning::space_in_subject:
             return tr("A certificate subject must not have spaces after its commas.");
         case api::AclLintWarning::host_not_an_address:
-            return tr("The host must be one IP address. Set ranges on the Network tab.");
+            return tr("The host must be one IP address. Set ranges in the network rules.");
         case api::AclLintWarning::star_in_name:
             return tr("* is not a wildcard within a name. Use an ACL with a prefixed name.");
         case api::AclLintWarning::none:
@@ -70,7 +73,7 @@ QString AclPreview::problem() const {
 
 std::vector<api::ResourcePattern> AclPreview::newlyRestricted() const {
     std::vector<api::ResourcePattern> closed;
-    if (!existing_ || !cluster_.bridge().cluster().security.open_without_acl) return closed;
+    if (!existing_ || isOpenByDefault(cluster_) == false) return closed;
     for (const api::Acl& acl : planned_) {
         const bool ruled = std::ranges::any_of(
             *existing_, [&](const api::Acl& other) { return covers(other.resource, acl.resource); });
@@ -95,7 +98,7 @@ QStringList AclPreview::lockedOutClients(const std::vector<api::ResourcePattern>
             const auto allows = [&](const api::Acl& acl) {
                 return acl.allow && covers(acl.resource, used) &&
                        (acl.operation == operation || acl.operation == api::Operation::all) &&
-                       (acl.principal == principal || acl.principal == "User:*");
+                       appliesToPrincipal(acl, principal);
             };
             return std::ranges::any_of(resources, [&](const auto& it) { return covers(it, used); }) &&
                    std::ranges::none_of(all, allows);
@@ -119,19 +122,23 @@ QStringList AclPreview::lockedOutClients(const std::vector<api::ResourcePattern>
 }
 
 void AclPreview::refresh() {
-    QStringList lines, open;
-    for (const api::Acl& acl : planned_) lines << u"• "_s + translated(api::acl_sentence(acl));
-    setOptionalText(list_, lines.join(u'\n'));
+    const std::vector<api::Acl> all = acls();
+    setOptionalText(list_, aclBullets(planned_));
+    setOptionalText(keptList_, aclBullets({all.begin() + std::ssize(planned_), all.end()}));
 
+    QStringList open;
     bool opensMore = false;
     for (const api::ResourcePattern& resource : newlyRestricted()) {
         open << translated(api::resource_phrase(resource));
         for (const api::Acl& other : *existing_) opensMore |= covers(resource, other.resource);
     }
 
-    QString warning = tr("There is no ACL for %1, so all clients have access. After the first ACL, only "
-                         "allowed principals do.")
-                          .arg(open.join(u", "_s));
+    QString warning = cluster_.isExternal() ? tr("There is no ACL for %1. If the brokers allow access by "
+                                                 "default, the first ACL ends that for all other principals.")
+                                            : tr("There is no ACL for %1, so all clients have access. After "
+                                                 "the first ACL, only allowed principals do.");
+    warning = warning.arg(open.join(u", "_s));
+
     constexpr qsizetype max_named = 5;
     QStringList lockedOut = lockedOutClients(newlyRestricted());
     if (lockedOut.size() > max_named) lockedOut = lockedOut.first(max_named) << u"…"_s;
@@ -139,7 +146,10 @@ void AclPreview::refresh() {
         warning += u' ' + tr("These running clients would be denied: %1.").arg(lockedOut.join(u", "_s));
 
     warning_->setText(warning);
-    for (QWidget* part : QWidgetList{warning_, keepOthersAccess_}) part->setVisible(!open.isEmpty());
+    warning_->setVisible(!open.isEmpty());
+
+    // Where the default is unknown, the box could give access that nobody had.
+    keepOthersAccess_->setVisible(!open.isEmpty() && !cluster_.isExternal());
 
     if (opensMore) keepOthersAccess_->setChecked(false);
     enableUnless(keepOthersAccess_,

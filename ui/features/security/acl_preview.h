@@ -32,7 +32,7 @@ private:
     std::optional<std::vector<api::Acl>> existing_;
     std::vector<api::Acl> planned_;
     std::vector<api::TopicTraffic> traffic_;
-    QLabel *list_, *warning_;
+    QLabel *list_, *warning_, *keptList_;
     QCheckBox* keepOthersAccess_;
 };
 

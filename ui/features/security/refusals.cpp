@@ -1,5 +1,6 @@
 #include "ui/features/security/refusals.h"
 
+#include "ui/core/bridge/health.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/style/format.h"
 
@@ -53,6 +54,21 @@ void Refusals::add(const api::AccessRefused& event, qint64 timeMs) {
 const Refusal* Refusals::find(const QString& key) const {
     const auto found = std::ranges::find(entries_, key, &Refusal::key);
     return found == entries_.end() ? nullptr : &*found;
+}
+
+std::optional<Access> Refusals::neededAccess(const api::AccessRefused& refused) const {
+    std::vector<api::AccessRefused> denials;
+    for (const Refusal& it : entries_) denials.push_back(it.event);
+
+    std::string group;
+    for (const api::Client& client : Health::of(bridge_).clients()) {
+        const api::ClientName& name = client.name;
+        const bool isSame = name.id == refused.client_id && name.principal == refused.principal &&
+                            name.process == refused.process;
+        if (isSame && !client.groups.empty()) group = client.groups.front();
+    }
+
+    return accessToAllow(refused, denials, group);
 }
 
 QString Refusals::clearedKey() const {

@@ -2,6 +2,7 @@
 // Collects the denied connections and requests from a History and merges repeats. UI thread.
 
 #include "ui/core/bridge/history.h"
+#include "ui/features/security/acl_intents.h"
 
 #include <deque>
 
@@ -25,6 +26,8 @@ public:
     const std::deque<Refusal>& all() const { return entries_; }
     /// Returns null if the key is unknown.
     const Refusal* find(const QString& key) const;
+    /// Calls accessToAllow() with all that is known about the client.
+    std::optional<Access> neededAccess(const api::AccessRefused& refused) const;
     /// Clears the list. The cleared events stay hidden when the cluster is reopened.
     void clear();
 
@@ -37,7 +40,7 @@ private:
 
     QString clearedKey() const;
 
-    const SessionBridge& bridge_;
+    SessionBridge& bridge_;
     History& history_;
     std::deque<Refusal> entries_;
 };

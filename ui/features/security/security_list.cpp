@@ -18,7 +18,8 @@ SecurityList::SecurityList(ClusterContext& cluster, Options about, std::vector<L
     bar_ = lineOf({}, {});
     card_ = new TableCard(options_.key, options_.name, std::move(columns), this);
     table().setTextElideMode(Qt::ElideMiddle);
-    QVBoxLayout* column = beginTab(this, bar_);
+    QVBoxLayout* column = beginColumn(this);
+    column->addLayout(bar_);
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(card_, 1);
 
@@ -58,14 +59,14 @@ void SecurityList::setEmptyText(EmptyText nothing) {
     options_.nothing = std::move(nothing);
 }
 
-void SecurityList::setOtherView(QWidget* view) {
-    alternateView_ = view;
-    static_cast<QVBoxLayout*>(layout())->addWidget(view, 1);
-}
+Inspector* SecurityList::addInspector() {
+    auto* inspector = new Inspector(this);
+    static_cast<QVBoxLayout*>(layout())->addWidget(withInspector(card_, inspector), 1);
 
-void SecurityList::showOtherView(bool shown) {
-    showsAlternate_ = shown;
-    refresh();
+    connect(inspector, &Inspector::closed, card_, &TableCard::clearSelection);
+    connect(this, &SecurityList::changed, inspector,
+            [this, inspector] { inspector->setVisible(!currentKey().isEmpty()); });
+    return inspector;
 }
 
 QString SecurityList::disabledReason() const {
@@ -100,9 +101,6 @@ void SecurityList::submit(api::Command command, const QString& done,
 }
 
 void SecurityList::refresh() {
-    const bool showsOther = showsAlternate_ && card_->count() > 0;
-    card_->setVisible(!showsOther);
-    if (alternateView_) alternateView_->setVisible(showsOther);
     emit changed();
 
     if (card_->count() > 0) return;

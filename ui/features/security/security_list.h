@@ -1,8 +1,9 @@
 #pragma once
-// A table with a button bar, a banner and an empty state, filled by polling the cluster. The security tabs
+// A table with a button bar, a banner and an empty state, filled by polling the cluster. The security pages
 // share it. UI thread.
 
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
 
 namespace ui {
 
@@ -37,10 +38,9 @@ public:
     void enable(QPushButton* button, bool needsLine, const QString& help, const QString& disabledReason = {});
     /// The key of the selected row, or empty.
     RowKey currentKey() const { return card_->key(); }
-    /// Sets an alternative view, which showOtherView() displays instead of the table.
-    void setOtherView(QWidget* view);
-    void showOtherView(bool shown);
 
+    /// Adds an inspector, which is visible while a row is selected. Fill it on changed().
+    Inspector* addInspector();
     TableCard& card() { return *card_; }
     DataTable& table() { return card_->table(); }
     Banner& banner() { return *banner_; }
@@ -68,8 +68,6 @@ private:
     QBoxLayout* bar_ = nullptr;
     Banner* banner_ = nullptr;
     TableCard* card_ = nullptr;
-    QWidget* alternateView_ = nullptr;
-    bool showsAlternate_ = false;
     std::function<void()> primaryAction_;
     bool available_ = false; ///< Whether the cluster was available at the last check.
 };

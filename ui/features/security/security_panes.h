@@ -1,5 +1,5 @@
 #pragma once
-// Registers the Security page and its actions. UI thread.
+// Registers the Security section's pages and actions. UI thread.
 
 namespace ui {
 

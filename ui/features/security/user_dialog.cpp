@@ -82,16 +82,17 @@ void UserDialog::addPassword() {
 }
 
 void UserDialog::addTopicAccess() {
-    enum { both, produce, consume };
+    enum { consume, produce, both };
     QComboBox* topic = form().addEditableChoice(tr("Access to topic"), aclTopicSuggestions(cluster_.bridge()),
                                                 tr("optional"));
+    topic->setObjectName(u"userTopic"_s);
     if (!cluster_.isExternal() && cluster_.bridge().cluster().security.open_without_acl) {
         form().setHint(topic, tr("Topics without ACLs stay open to all users. To close them, turn on “Deny "
-                                 "by default” on the ACLs tab."));
+                                 "by default” in Access settings."));
     }
 
     Choice* role = form().addChoice(
-        tr("Role"), Choice::numbered({tr("Producer and consumer"), tr("Producer"), tr("Consumer")}));
+        tr("Role"), Choice::numbered({tr("Consumer"), tr("Producer"), tr("Producer and consumer")}));
     QLineEdit* group = form().addLine(tr("Consumer group"));
 
     body().addWidget(access_ = new AclPreview(cluster_, std::nullopt, this));

@@ -70,7 +70,7 @@ void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
     std::visit(
         [&](const auto& it) {
             if constexpr (requires { it.listener; }) {
-                cluster.go(u"security"_s, {u"refusals"_s});
+                cluster.go(u"denied"_s);
             } else if constexpr (requires { it.notify; }) {
                 cluster.go(u"alarms"_s);
             } else if constexpr (requires { it.fault.key; }) {

@@ -1,9 +1,12 @@
-#include "ui/features/security/denied_requests_tab.h"
+#include "ui/features/security/denied_page.h"
 
 #include "analysis/text/denial_text.h"
-#include "ui/core/bridge/health.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/translated.h"
+#include "ui/core/panes/page_actions.h"
+#include "ui/features/home/connect_dialog.h"
+#include "ui/features/security/allow_dialog.h"
+#include "ui/features/security/security_actions.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -63,31 +66,31 @@ QString quickFixLabel(QuickFix fix) {
     case QuickFix::none:
         break;
     case QuickFix::configuration:
-        return DeniedRequestsTab::tr("Client configuration…");
+        return DeniedPage::tr("Client configuration…");
     case QuickFix::add_user:
-        return DeniedRequestsTab::tr("Add this user…");
+        return DeniedPage::tr("Add this user…");
     case QuickFix::set_password:
-        return DeniedRequestsTab::tr("Set a new password…");
+        return DeniedPage::tr("Set a new password…");
     case QuickFix::issue_certificate:
-        return DeniedRequestsTab::tr("Issue a certificate…");
+        return DeniedPage::tr("Issue a certificate…");
     case QuickFix::show_certificates:
-        return DeniedRequestsTab::tr("Show certificates");
+        return DeniedPage::tr("Show certificates");
     case QuickFix::show_identities:
-        return DeniedRequestsTab::tr("Show IAM");
+        return DeniedPage::tr("Show IAM");
     case QuickFix::add_rule:
-        return DeniedRequestsTab::tr("Add ACL…");
+        return DeniedPage::tr("Add ACL…");
     case QuickFix::remove_rule:
-        return DeniedRequestsTab::tr("Remove ACL");
+        return DeniedPage::tr("Remove ACL");
     case QuickFix::allow_address:
-        return DeniedRequestsTab::tr("Allow this address…");
+        return DeniedPage::tr("Allow this address…");
     }
     return {};
 }
 
 } // namespace
 
-DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
-    : QWidget(parent), cluster_(cluster), refusals_(cluster.bridge()) {
+DeniedPage::DeniedPage(ClusterContext& cluster, QWidget* parent)
+    : Page(parent), cluster_(cluster), refusals_(cluster.bridge()) {
     list_ = new TableCard(u"denied-requests"_s, tr("Denied requests"),
                           {{DeniedRequestColumn::lastSeen, tr("Last seen")},
                            {DeniedRequestColumn::client, tr("Client")},
@@ -98,17 +101,26 @@ DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
                          tr("Failed TLS handshakes, failed logins and unauthorized requests appear here "
                             "with their cause and a fix."));
     buildDetail();
-    beginTab(this)->addWidget(makeSplitter(Qt::Vertical, list_, 3, detail_, 2));
 
-    connect(list_, &TableCard::selectionChanged, this, &DeniedRequestsTab::refreshDetail);
+    auto* filter = new FilterEdit(tr("Filter denied requests"), this);
+    list_->setFilter(filter);
+    list_->table().setOptionalColumns({DeniedRequestColumn::client});
+    QPushButton* clear =
+        makeButton(tr("Clear the list"), "clearRefusals", this, [this] { refusals_.clear(); });
+
+    QVBoxLayout* column = beginPage(this, {filter}, {clear});
+    column->addWidget(withInspector(list_, detail_), 1);
+    column->addWidget(banner_ = new Banner(this));
+
+    connect(list_, &TableCard::selectionChanged, this, &DeniedPage::refreshDetail);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (const Refusal* it = refusals_.find(list_->key().name())) {
             QGuiApplication::clipboard()->setText(u"%1 %2\n%3"_s.arg(
                 it->key, summaryLabel_->text(), translated(api::denial_remedy(it->event))));
         }
     });
-    connect(&refusals_, &Refusals::changed, this, &DeniedRequestsTab::refresh);
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DeniedRequestsTab::refreshDetail);
+    connect(&refusals_, &Refusals::changed, this, &DeniedPage::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DeniedPage::refreshDetail);
     refreshTimer_.setInterval(5000);
     connect(&refreshTimer_, &QTimer::timeout, this, [this] {
         if (isVisible()) refresh();
@@ -117,21 +129,19 @@ DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
     refresh();
 }
 
-void DeniedRequestsTab::buildDetail() {
-    detail_ = new DetailPane(this);
-    detail_->setHeading(tr("How to fix"));
+void DeniedPage::buildDetail() {
+    detail_ = new Inspector(this);
+    connect(detail_, &Inspector::closed, list_, &TableCard::clearSelection);
 
     quickFix_ = makePrimaryButton({}, "quickFix", this, [this] {
         const Refusal* it = refusals_.find(list_->key().name());
         if (!it) return;
 
         const api::AccessRefused event = it->event; // Copied, because the list may change.
-        emit quickFixRequested(quickFixFor(event), event);
+        applyQuickFix(event);
     });
 
-    detail_->addActions(
-        {makeLinkButton(tr("Clear the list"), "clearRefusals", this, [this] { refusals_.clear(); }),
-         quickFix_});
+    detail_->addActions({quickFix_});
 
     for (QLabel** label : {&messageLabel_, &fixLabel_, &summaryLabel_}) {
         *label = new QLabel(detail_);
@@ -146,30 +156,18 @@ void DeniedRequestsTab::buildDetail() {
     detail_->body()->addStretch(1);
 }
 
-void DeniedRequestsTab::selectClient(const std::string& id) {
+void DeniedPage::open(const QStringList& path) {
     refresh();
+    if (path.isEmpty()) return;
+
+    const std::string id = path.front().toStdString();
     const Refusal* latest = nullptr;
     for (const Refusal& it : refusals_.all())
         if (it.event.client_id == id && (!latest || it.lastMs > latest->lastMs)) latest = &it;
     if (latest) list_->select(latest->key);
 }
 
-std::optional<Access> DeniedRequestsTab::neededAccess(const api::AccessRefused& refused) const {
-    std::vector<api::AccessRefused> denials;
-    for (const Refusal& it : refusals_.all()) denials.push_back(it.event);
-
-    std::string group;
-    for (const api::Client& client : Health::of(cluster_.bridge()).clients()) {
-        const api::ClientName& name = client.name;
-        const bool isSame = name.id == refused.client_id && name.principal == refused.principal &&
-                            name.process == refused.process;
-        if (isSame && !client.groups.empty()) group = client.groups.front();
-    }
-
-    return accessToAllow(refused, denials, group);
-}
-
-void DeniedRequestsTab::refresh() {
+void DeniedPage::refresh() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;
     for (const Refusal& it : refusals_.all()) {
@@ -188,18 +186,51 @@ void DeniedRequestsTab::refresh() {
 
     std::ranges::sort(lines, {}, &Line::key);
 
-    // Keep the newest entry selected, unless the mouse is over the tab.
-    const bool follows =
-        list_->table().currentRow() <= 0 && std::ssize(lines) > list_->count() && !underMouse();
     list_->set(std::move(lines));
-    if (follows || !isVisible()) list_->table().clearSelection();
-    list_->ensureSelection();
-
     refreshDetail();
-    emit countChanged();
 }
 
-QString DeniedRequestsTab::disabledReason(QuickFix fix) const {
+void DeniedPage::proposeAcls(const api::AccessRefused& refused) {
+    auto* dialog = new AllowDialog(cluster_, {}, {}, window());
+    openDialog(cluster_, dialog);
+
+    if (const auto access = refusals_.neededAccess(refused)) return dialog->proposeRole(*access);
+    for (const api::Acl& acl : aclsToAllow(refused)) dialog->propose(acl);
+}
+
+void DeniedPage::applyQuickFix(const api::AccessRefused& refused) {
+    const std::string& principal = refused.principal;
+    const QString user = qt(principal.starts_with("User:") ? principal.substr(5) : principal);
+
+    switch (quickFixFor(refused)) {
+    case QuickFix::none:
+        return;
+    case QuickFix::configuration: {
+        // Do not propose the listener that the client tried if it is disabled.
+        const bool isOpen = cluster_.bridge().cluster().security.plan.is_open(refused.listener);
+        const ConnectAs as{isOpen ? refused.listener : api::ListenerKind::plaintext, user, {}};
+        return openDialog(cluster_, new ConnectDialog(cluster_, as, window()));
+    }
+    case QuickFix::add_user:
+        return promptNewUser(cluster_, *banner_, user);
+    case QuickFix::set_password:
+        return promptNewPassword(cluster_, *banner_, user);
+    case QuickFix::show_identities:
+        return cluster_.go(u"identities"_s);
+    case QuickFix::show_certificates:
+        return cluster_.go(u"certificates"_s);
+    case QuickFix::issue_certificate:
+        return openTarget(cluster_, window(), {u"certificates"_s, {}, u"issueCertificate"_s});
+    case QuickFix::add_rule:
+        return proposeAcls(refused);
+    case QuickFix::allow_address:
+        return openTarget(cluster_, window(), {u"network"_s, {qt(refused.host)}, u"addNetworkRule"_s});
+    case QuickFix::remove_rule:
+        return removeAcl(cluster_, *banner_, *refused.acl);
+    }
+}
+
+QString DeniedPage::disabledReason(QuickFix fix) const {
     using Abilities = api::SecurityCapabilities;
     switch (fix) {
     case QuickFix::add_user:
@@ -223,12 +254,13 @@ QString DeniedRequestsTab::disabledReason(QuickFix fix) const {
     return {};
 }
 
-void DeniedRequestsTab::refreshDetail() {
+void DeniedPage::refreshDetail() {
     const Refusal* it = refusals_.find(list_->key().name());
     detail_->setVisible(it != nullptr);
     if (!it) return;
 
     const api::AccessRefused& event = it->event;
+    detail_->setHeading(translated(api::denied_client_text(event)));
     messageLabel_->setText(it->key + u'.');
     fixLabel_->setText(translated(api::denial_remedy(event)));
 

@@ -1,8 +1,9 @@
-#include "ui/features/security/keys_tab.h"
+#include "ui/features/security/keys_panel.h"
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/security/security_actions.h"
 #include "ui/features/security/security_list.h"
 
 #include <QFileInfo>
@@ -27,15 +28,15 @@ QString minuteText(qint64 ms) {
 QString keyUsageText(const api::KeyRow& key) {
     switch (key.use) {
     case api::KeyUse::writes:
-        return KeysTab::tr("encrypts new files");
+        return KeysPanel::tr("encrypts new files");
     case api::KeyUse::reads:
-        return KeysTab::tr("decrypts existing files only");
+        return KeysPanel::tr("decrypts existing files only");
     case api::KeyUse::disabled:
-        return KeysTab::tr("disabled: nodes with files that use it cannot start");
+        return KeysPanel::tr("disabled: nodes with files that use it cannot start");
     case api::KeyUse::to_be_deleted:
         break;
     }
-    return KeysTab::tr("disabled, pending deletion after %1").arg(minuteText(key.delete_at_ms));
+    return KeysPanel::tr("disabled, pending deletion after %1").arg(minuteText(key.delete_at_ms));
 }
 
 QString newMasterKey() {
@@ -46,116 +47,114 @@ QString newMasterKey() {
 
 } // namespace
 
-KeysTab::KeysTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
+KeysPanel::KeysPanel(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     list_ = new SecurityList(cluster, {u"keys"_s, tr("Keys"), &api::SecurityCapabilities::keys, {}},
                              {{EncryptionKeyColumn::key, tr("Key")},
                               {EncryptionKeyColumn::created, tr("Created")},
                               {EncryptionKeyColumn::state, tr("State")}},
                              {}, this);
 
-    masterKeyLabel_ = makeSummary(this, style::Text::caption);
-    copy_ = new QPushButton(tr("Save a copy…"), this);
-    copy_->setToolTip(tr("Save the master key for a backup or for ripariumctl --master-key"));
-    style::setKind(copy_, "link"_L1);
-    connect(copy_, &QPushButton::clicked, this, &KeysTab::saveMasterKey);
+    list_->card().setFixedHeight(7 * fontMetrics().height());
+    beginColumn(this)->addWidget(list_);
 
-    QVBoxLayout* column = beginColumn(this);
-    column->addWidget(list_, 1);
-    column->addLayout(lineOf({masterKeyLabel_}, {copy_}));
-
-    decrypt_ = list_->addButton(tr("Decrypt…"), {}, [this] { confirmDecrypt(); });
-    reEncrypt_ = list_->addButton(tr("Re-encrypt…"), {}, [this] { confirmReEncrypt(); });
-    delete_ =
-        list_->addButton(tr("Delete…"), {}, [this] { confirmKeyAction(api::KeyAction::schedule_deletion); });
-
-    toggle_ = list_->addButton({}, {}, [this] {
-        const api::KeyRow* key = current();
-        if (!key || key->use == api::KeyUse::reads) return confirmKeyAction(api::KeyAction::disable);
-        list_->submit(api::ChangeKey{api::KeyAction::enable, key->id}, tr("Key %1 is enabled.").arg(key->id));
-    });
-    toggle_->setObjectName(u"toggleKey"_s);
-
-    primaryButton_ = list_->addButton({}, "primary"_L1, [this] { nextStep(); });
+    list_->bar().insertWidget(0, makeLabel(tr("Encryption at rest"), this, style::Text::strong));
+    list_->bar().insertWidget(1, masterKeyLabel_ = makeSummary(this), 9);
+    primaryButton_ = list_->addButton({}, {}, [this] { nextStep(); });
     primaryButton_->setObjectName(u"nextKeyStep"_s);
 
-    connect(list_, &SecurityList::changed, this, &KeysTab::refresh);
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &KeysTab::showKeys);
+    const auto fill = [this](QMenu& menu) { fillKeyMenu(menu); };
+    list_->bar().addWidget(more_ = new MenuButton(tr("More"), "keysMore", this, fill));
+    setContextMenu(&list_->table(), fill);
+
+    connect(list_, &SecurityList::changed, this, &KeysPanel::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &KeysPanel::showKeys);
     showKeys();
 }
 
-const std::optional<api::AtRestRow>& KeysTab::atRest() const {
+const std::optional<api::AtRestRow>& KeysPanel::atRest() const {
     return cluster_.bridge().cluster().security.at_rest;
 }
 
-const api::KeyRow* KeysTab::current() const {
+const api::KeyRow* KeysPanel::current() const {
     if (!atRest()) return nullptr;
     for (const api::KeyRow& key : atRest()->keys)
         if (RowKey(key.id) == list_->currentKey()) return &key;
     return nullptr;
 }
 
-void KeysTab::showKeys() {
+void KeysPanel::showKeys() {
     const api::AtRestRow row = atRest().value_or(api::AtRestRow());
     primaryButton_->setText(!atRest() ? tr("Encrypt…") : cluster_.isLocked() ? tr("Unlock") : tr("Rotate"));
 
-    if (atRest()) {
-        list_->setEmptyText({tr("Encrypted and locked"),
-                             tr("Provide the master key to list the keys and start the cluster."),
-                             primaryButton_->text()});
-    } else {
-        list_->setEmptyText({tr("Not encrypted at rest"),
-                             tr("Anyone with access to the data folder can read all records."),
-                             primaryButton_->text()});
-    }
-
-    masterKeyLabel_->setText(row.master.entry.empty() ? tr("Master key file: %1").arg(qt(row.master.file))
-                                                      : tr("The master key is in the system keyring"));
-    masterKeyLabel_->setVisible(row.master != api::MasterKeyLocation());
-    copy_->setVisible(!row.master.entry.empty() && cluster_.keyring().read);
-    for (QPushButton* button : {decrypt_, reEncrypt_, delete_, toggle_})
-        button->setVisible(!row.keys.empty());
+    masterKeyLabel_->setText(!atRest() ? tr("Anyone with access to the data folder can read all records.")
+                             : cluster_.isLocked()
+                                 ? tr("Provide the master key to list the keys and start the cluster.")
+                             : row.master.entry.empty() ? tr("Master key file: %1").arg(qt(row.master.file))
+                                                        : tr("The master key is in the system keyring"));
+    more_->setVisible(atRest().has_value());
+    list_->card().setVisible(!row.keys.empty());
 
     std::vector<Line> lines;
     for (const api::KeyRow& key : row.keys) {
         Line line(key.id);
         line[EncryptionKeyColumn::key] = {QString::number(key.id), key.id};
         line[EncryptionKeyColumn::created] = {minuteText(key.created_ms)};
-        line[EncryptionKeyColumn::state] =
-            pillCell(keyUsageText(key), key.use == api::KeyUse::writes  ? style::colors().ok
-                                        : key.use == api::KeyUse::reads ? style::colors().neutral
-                                                                        : style::colors().warning);
+        line[EncryptionKeyColumn::state] = {.text = keyUsageText(key),
+                                            .pill = key.use > api::KeyUse::reads ? &style::colors().warning
+                                                                                 : nullptr};
         lines.push_back(std::move(line));
     }
 
     list_->set(std::move(lines));
 }
 
-void KeysTab::refresh() {
-    const api::KeyRow* key = current();
-    const QString busy = busy_ ? tr("Rewriting files…") : QString();
-    const QString needed =
-        key && key->use == api::KeyUse::writes ? tr("This is the active key. Rotate it first.") : busy;
-
-    toggle_->setText(key && key->use > api::KeyUse::reads ? tr("Enable") : tr("Disable…"));
-    list_->enable(toggle_, true, {}, needed);
-    list_->enable(delete_, true, {}, needed);
-
-    // Rewriting stops the cluster, which might not restart while a key is disabled.
-    const bool shut = cluster_.isActive() && atRest() &&
-                      std::ranges::count(atRest()->keys, api::KeyUse::disabled, &api::KeyRow::use) > 0;
-    for (QPushButton* button : {decrypt_, reEncrypt_})
-        list_->enable(button, false, {}, shut ? tr("A key is disabled: enable or delete it first.") : busy);
-    list_->enable(primaryButton_, false, {}, busy);
+void KeysPanel::refresh() {
+    list_->enable(primaryButton_, false, {}, busy_ ? tr("Rewriting files…") : QString());
+    list_->enable(more_, false, {}, primaryButton_->toolTip());
 }
 
-void KeysTab::nextStep() {
+void KeysPanel::fillKeyMenu(QMenu& menu) {
+    if (!atRest() || !more_->isEnabled()) return;
+
+    const api::KeyRow* key = current();
+    const QString keyReason = !key ? tr("Select a row first.")
+                              : key->use == api::KeyUse::writes
+                                  ? tr("This is the active key. Rotate it first.")
+                                  : QString();
+    if (key && key->use > api::KeyUse::reads) {
+        menu.addAction(tr("Enable"), this, [this, id = key->id] {
+            list_->submit(api::ChangeKey{api::KeyAction::enable, id}, tr("Key %1 is enabled.").arg(id));
+        });
+    } else {
+        addSecurityAction(menu, tr("Disable…"), keyReason,
+                          [this] { confirmKeyAction(api::KeyAction::disable); });
+    }
+    addSecurityAction(menu, tr("Delete…"), keyReason,
+                      [this] { confirmKeyAction(api::KeyAction::schedule_deletion); });
+    menu.addSeparator();
+
+    // Rewriting stops the cluster, which might not restart while a key is disabled.
+    const bool mayNotRestart =
+        cluster_.isActive() &&
+        std::ranges::count(atRest()->keys, api::KeyUse::disabled, &api::KeyRow::use) > 0;
+    const QString reason = cluster_.isLocked() ? tr("Encrypted and locked")
+                           : mayNotRestart     ? tr("A key is disabled: enable or delete it first.")
+                                               : QString();
+    addSecurityAction(menu, tr("Re-encrypt…"), reason, [this] { confirmReEncrypt(); });
+    addSecurityAction(menu, tr("Decrypt…"), reason, [this] { confirmDecrypt(); });
+
+    if (!atRest()->master.entry.empty() && cluster_.keyring().read)
+        menu.addAction(tr("Save the master key…"), this, &KeysPanel::saveMasterKey);
+}
+
+void KeysPanel::nextStep() {
     if (busy_) return;
     if (!atRest()) return confirmEncrypt();
     if (cluster_.isLocked()) return unlock();
     list_->submit(api::ChangeKey{}, tr("Key rotated. New files use the new key."));
 }
 
-void KeysTab::confirmEncrypt() {
+void KeysPanel::confirmEncrypt() {
     auto* dialog = new DialogFrame(
         tr("Encrypt %1 at rest").arg(cluster_.name()),
         tr("Records and metadata are rewritten with AES-256-GCM. A running cluster is stopped "
@@ -186,7 +185,7 @@ void KeysTab::confirmEncrypt() {
 }
 
 /// Encryption starts only after the keyring has stored the key.
-void KeysTab::encryptWithKeyring() {
+void KeysPanel::encryptWithKeyring() {
     const QString entry = u"master-key-"_s + QUuid::createUuid().toString(QUuid::WithoutBraces);
     list_->banner().progress(tr("Waiting for the system keyring…"));
 
@@ -204,7 +203,7 @@ void KeysTab::encryptWithKeyring() {
         });
 }
 
-void KeysTab::confirmDecrypt() {
+void KeysPanel::confirmDecrypt() {
     confirmAction(
         cluster_, this, tr("Decrypt %1?").arg(cluster_.name()),
         tr("All records are rewritten unencrypted. A running cluster is stopped while this happens."),
@@ -212,7 +211,7 @@ void KeysTab::confirmDecrypt() {
         [this] { rewrite(api::DecryptCluster{}, tr("The cluster is no longer encrypted.")); });
 }
 
-void KeysTab::confirmReEncrypt() {
+void KeysPanel::confirmReEncrypt() {
     confirmAction(cluster_, this, tr("Re-encrypt %1?").arg(cluster_.name()),
                   tr("Files that use older keys are rewritten with the newest key. A running cluster is "
                      "stopped while this happens."),
@@ -222,7 +221,7 @@ void KeysTab::confirmReEncrypt() {
                   });
 }
 
-void KeysTab::rewrite(const api::Command& command, const QString& done) {
+void KeysPanel::rewrite(const api::Command& command, const QString& done) {
     const bool ran = cluster_.isActive();
     busy_ = true;
     refresh();
@@ -243,7 +242,7 @@ void KeysTab::rewrite(const api::Command& command, const QString& done) {
     });
 }
 
-void KeysTab::unlock() {
+void KeysPanel::unlock() {
     cluster_.unlock([self = QPointer(this)](const QString& failure) {
         if (!self || failure.isEmpty()) return;
 
@@ -257,7 +256,7 @@ void KeysTab::unlock() {
     });
 }
 
-void KeysTab::confirmKeyAction(api::KeyAction action) {
+void KeysPanel::confirmKeyAction(api::KeyAction action) {
     const api::KeyRow* key = current();
     if (!key) return;
 
@@ -275,7 +274,7 @@ void KeysTab::confirmKeyAction(api::KeyAction action) {
         [action, id = key->id] { return api::ChangeKey{action, id}; }, DialogFrame::danger);
 }
 
-void KeysTab::saveMasterKey() {
+void KeysPanel::saveMasterKey() {
     if (!atRest()) return;
 
     promptSavePath(

@@ -1,4 +1,4 @@
-#include "ui/features/security/overview/access_tab.h"
+#include "ui/features/security/entry_points_page.h"
 
 #include "analysis/access.h"
 #include "analysis/text/access_text.h"
@@ -16,7 +16,7 @@ enum class EntryPointColumn { entryPoint, reachableFrom, authentication, rights 
 
 } // namespace
 
-AccessTab::AccessTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
+EntryPointsPage::EntryPointsPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     warnings_ = new Banner(this);
     entryPoints_ = new TableCard(u"entryPoints"_s, tr("Entry points"),
                                  {{EntryPointColumn::entryPoint, tr("Entry point")},
@@ -25,15 +25,15 @@ AccessTab::AccessTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent)
                                   {EntryPointColumn::rights, tr("Rights")}},
                                  this);
 
-    QVBoxLayout* column = beginTab(this);
+    QVBoxLayout* column = beginColumn(this);
     column->addWidget(warnings_);
     column->addWidget(entryPoints_, 1);
 
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &AccessTab::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &EntryPointsPage::refresh);
     refresh();
 }
 
-void AccessTab::refresh() {
+void EntryPointsPage::refresh() {
     const api::Access access = api::access_of(cluster_.bridge().cluster());
 
     QStringList warnings;

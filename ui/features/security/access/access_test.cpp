@@ -1,16 +1,18 @@
-#include "ui/features/security/access_test.h"
+#include "ui/features/security/access/access_test.h"
 
 #include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/translated.h"
+#include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
 #include "ui/core/widgets/layouts.h"
-#include "ui/features/security/access_matrix.h"
+#include "ui/features/security/access/access_cells.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -179,6 +181,15 @@ void AccessTest::runCheck() {
                                                    verdict.allowed ? style::Tone::ok : style::Tone::bad);
                                  resultLabel_->setText(verdictText(verdict));
                              });
+}
+
+AccessTest* openAccessTest(ClusterContext& cluster, QWidget* window) {
+    auto* dialog = new DialogFrame(AccessTest::tr("Test access"), {}, window);
+    auto* test = new AccessTest(cluster, dialog);
+    dialog->body().addWidget(test);
+    dialog->resizeInCharacters(120);
+    openDialog(cluster, dialog);
+    return test;
 }
 
 } // namespace ui

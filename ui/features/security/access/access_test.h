@@ -43,4 +43,7 @@ private:
     int requestSequence_ = 0; ///< Sequence number that identifies stale responses.
 };
 
+/// Opens a dialog, and returns its form.
+AccessTest* openAccessTest(ClusterContext& cluster, QWidget* window);
+
 } // namespace ui

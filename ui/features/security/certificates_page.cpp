@@ -1,8 +1,9 @@
-#include "ui/features/security/certificates_tab.h"
+#include "ui/features/security/certificates_page.h"
 
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/security/keys_panel.h"
 #include "ui/features/security/password.h"
 #include "ui/features/security/security_list.h"
 
@@ -47,15 +48,15 @@ Line certificateLine(const api::Certificate& certificate, CertificateOwner owner
     line[CertificateColumn::owner] = {
         ownerText, QString(QString::number(static_cast<int>(owner)) + qt(certificate.subject))};
     line[CertificateColumn::subject] = {
-        qt(certificate.subject), {}, CertificatesTab::tr("Signed by %1").arg(qt(certificate.issuer))};
+        qt(certificate.subject), {}, CertificatesPage::tr("Signed by %1").arg(qt(certificate.issuer))};
     line[CertificateColumn::principal] = {certificate.principal.empty() ? QString(format::none)
                                                                         : qt(certificate.principal),
                                           {},
-                                          CertificatesTab::tr("The principal to use in ACLs")};
+                                          CertificatesPage::tr("The principal to use in ACLs")};
     line[CertificateColumn::valid] = {.text = validityText(certificate, nowMs),
                                       .order = qlonglong(certificate.until_ms),
-                                      .toolTip = CertificatesTab::tr("Valid until %1").arg(until),
-                                      .pill = isValid ? &style::colors().ok : &style::colors().bad};
+                                      .toolTip = CertificatesPage::tr("Valid until %1").arg(until),
+                                      .pill = isValid ? nullptr : &style::colors().bad};
     line[CertificateColumn::serial] = {qt(certificate.serial)};
     return line;
 }
@@ -64,21 +65,21 @@ Line certificateLine(const api::Certificate& certificate, CertificateOwner owner
 
 QString validityText(const api::Certificate& certificate, qint64 nowMs) {
     const qint64 days = std::abs(certificate.until_ms - nowMs) / day_ms;
-    if (certificate.revoked) return CertificatesTab::tr("revoked");
-    if (nowMs < certificate.from_ms) return CertificatesTab::tr("not valid yet");
+    if (certificate.revoked) return CertificatesPage::tr("revoked");
+    if (nowMs < certificate.from_ms) return CertificatesPage::tr("not valid yet");
 
     if (nowMs >= certificate.until_ms) {
         return days == 0
-                   ? CertificatesTab::tr("expired today")
-                   : CertificatesTab::tr("expired %1 day(s) ago", nullptr, format::plural(days)).arg(days);
+                   ? CertificatesPage::tr("expired today")
+                   : CertificatesPage::tr("expired %1 day(s) ago", nullptr, format::plural(days)).arg(days);
     }
-    return days == 0 ? CertificatesTab::tr("expires today")
-                     : CertificatesTab::tr("for %1 more day(s)", nullptr, format::plural(days))
+    return days == 0 ? CertificatesPage::tr("expires today")
+                     : CertificatesPage::tr("for %1 more day(s)", nullptr, format::plural(days))
                            .arg(format::number(days));
 }
 
-CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
-    : QWidget(parent), cluster_(cluster) {
+CertificatesPage::CertificatesPage(ClusterContext& cluster, QWidget* parent)
+    : Page(parent), cluster_(cluster) {
     list_ = new SecurityList(
         cluster,
         {u"certificates"_s,
@@ -86,7 +87,7 @@ CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
          &api::SecurityCapabilities::certificates,
          {tr("No certificates yet"),
           tr("Certificates are created when you enable a TLS listener or issue one for a client."),
-          tr("Issue certificate…")}},
+          {}}},
         {{CertificateColumn::owner, tr("Owner")},
          {CertificateColumn::subject, tr("Subject")},
          {CertificateColumn::principal, tr("Principal")},
@@ -98,35 +99,35 @@ CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
     QVBoxLayout* column = beginColumn(this);
     column->addWidget(list_, 1);
 
-    auto* caption = makeLabel(tr("CA certificate"), this, style::Text::caption, style::Tone::muted);
+    column->addWidget(new KeysPanel(cluster, this));
+    list_->table().setOptionalColumns({CertificateColumn::serial, CertificateColumn::principal});
+
     caPath_ = new CopyField(tr("CA certificate path"), CopyField::Lines::one, this);
-    caPath_->setMinimumWidth(fontMetrics().averageCharWidth() * 30);
-
-    import_ = new QPushButton(tr("Import CA…"), this);
-    import_->setObjectName(u"importAuthority"_s);
-    connect(import_, &QPushButton::clicked, this, &CertificatesTab::importAuthority);
-    list_->bar().insertWidget(0, import_);
-
     caRow_ = new QWidget(this);
-    auto* foot = new QHBoxLayout(caRow_);
-    foot->setContentsMargins(0, 0, 0, 0);
-    foot->addWidget(caption);
-    foot->addWidget(caPath_, 1);
-    column->addWidget(caRow_);
+    auto* row = new QHBoxLayout(caRow_);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(makeLabel(tr("CA certificate"), this, style::Text::strong));
+    row->addWidget(caPath_, 1);
+    list_->bar().insertWidget(0, caRow_, 9);
 
-    renew_ = list_->addButton(tr("Renew…"), {}, [this] { renew(); });
-    revoke_ = list_->addButton(tr("Revoke…"), {}, [this] { confirmRevoke(); });
+    renew_ = makeButton(tr("Renew…"), "renewCertificate", this, [this] { renew(); });
+    revoke_ = makeButton(tr("Revoke…"), "revokeCertificate", this, [this] { confirmRevoke(); });
+    inspector_ = list_->addInspector();
+    inspector_->addActions({renew_, revoke_});
+
+    import_ = list_->addButton(tr("Import CA…"), {}, [this] { importAuthority(); });
+    import_->setObjectName(u"importAuthority"_s);
     issue_ = list_->addButton(tr("Issue certificate…"), "primary"_L1, [this] { issue(); });
     issue_->setObjectName(u"issueCertificate"_s);
 
     connect(list_, &SecurityList::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::CertificatesResponse>()) show(*result);
     });
-    connect(list_, &SecurityList::changed, this, &CertificatesTab::refresh);
+    connect(list_, &SecurityList::changed, this, &CertificatesPage::refresh);
     refresh();
 }
 
-void CertificatesTab::show(const api::CertificatesResponse& response) {
+void CertificatesPage::show(const api::CertificatesResponse& response) {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     issued_ = response.issued;
     renewCommands_.clear();
@@ -159,7 +160,7 @@ void CertificatesTab::show(const api::CertificatesResponse& response) {
     list_->set(std::move(lines));
 }
 
-const api::Certificate* CertificatesTab::current() const {
+const api::Certificate* CertificatesPage::current() const {
     const auto key = list_->currentKey().as<CertificateKey>();
     if (!key || key->owner != CertificateOwner::client) return nullptr;
 
@@ -167,12 +168,27 @@ const api::Certificate* CertificatesTab::current() const {
     return found == issued_.end() ? nullptr : &*found;
 }
 
-void CertificatesTab::refresh() {
+void CertificatesPage::showSelected() {
+    const QModelIndex row = list_->table().currentIndex();
+    const auto text = [&](CertificateColumn column, int role = Qt::DisplayRole) {
+        return row.siblingAtColumn(int(column)).data(role).toString();
+    };
+
+    const QStringList facts{text(CertificateColumn::valid, Qt::ToolTipRole),
+                            text(CertificateColumn::subject, Qt::ToolTipRole),
+                            tr("Principal: %1").arg(text(CertificateColumn::principal)),
+                            tr("Serial: %1").arg(text(CertificateColumn::serial))};
+    inspector_->setHeading(text(CertificateColumn::subject), facts.join(u'\n').trimmed());
+}
+
+void CertificatesPage::refresh() {
     if (!issue_) return;
 
     const QString file = qt(cluster_.bridge().cluster().security.authority_file);
     caPath_->setText(file);
     caRow_->setVisible(!file.isEmpty());
+
+    showSelected();
 
     const api::Certificate* it = current();
     const bool other = !it && !list_->currentKey().isEmpty();
@@ -189,7 +205,7 @@ void CertificatesTab::refresh() {
     list_->enable(issue_, false, tr("Create a client certificate for mTLS"));
 }
 
-void CertificatesTab::showWrittenFiles(const api::FilesResponse& files, const QString& message) {
+void CertificatesPage::showWrittenFiles(const api::FilesResponse& files, const QString& message) {
     list_->poller().poll();
     QStringList names;
     for (const std::string& name : files.files) names << qt(name);
@@ -199,7 +215,7 @@ void CertificatesTab::showWrittenFiles(const api::FilesResponse& files, const QS
                                 [folder] { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); });
 }
 
-void CertificatesTab::showReplaced() {
+void CertificatesPage::showReplaced() {
     list_->poller().poll();
     list_->banner().showMessage(
         Banner::Kind::info,
@@ -207,11 +223,11 @@ void CertificatesTab::showReplaced() {
                              : tr("Certificate replaced. Nodes get their certificates at the next start."));
 }
 
-void CertificatesTab::issue() {
+void CertificatesPage::issue() {
     if (list_->disabledReason().isEmpty()) promptCertificate(std::nullopt);
 }
 
-void CertificatesTab::promptCertificate(const std::optional<api::Certificate>& renewed) {
+void CertificatesPage::promptCertificate(const std::optional<api::Certificate>& renewed) {
     auto* dialog = new DialogFrame(
         renewed ? tr("Renew the certificate of %1").arg(qt(renewed->subject)) : tr("Issue certificate"),
         renewed ? tr("The private key is unchanged. Replace the certificate file on the client.")
@@ -266,7 +282,7 @@ void CertificatesTab::promptCertificate(const std::optional<api::Certificate>& r
     });
 }
 
-void CertificatesTab::importAuthority() {
+void CertificatesPage::importAuthority() {
     auto* dialog = new DialogFrame(tr("Import a certificate authority"),
                                    tr("Brokers get new certificates immediately. All clients must trust the "
                                       "new CA, and previously issued certificates become invalid."),
@@ -276,7 +292,7 @@ void CertificatesTab::importAuthority() {
     QLineEdit* key = dialog->form().addPath(tr("Private key (PEM)"), FormLayout::Path::file);
     for (QLineEdit* path : {certificate, key}) dialog->form().require(path, tr("Choose both files."));
 
-    connect(dialog, &QDialog::accepted, this, &CertificatesTab::showReplaced);
+    connect(dialog, &QDialog::accepted, this, &CertificatesPage::showReplaced);
     dialog->openWithCommand(
         cluster_, tr("Import"),
         [certificate, key] {
@@ -286,7 +302,7 @@ void CertificatesTab::importAuthority() {
         DialogFrame::danger);
 }
 
-void CertificatesTab::confirmReset(api::ResetCertificate command) {
+void CertificatesPage::confirmReset(api::ResetCertificate command) {
     auto* dialog =
         command.broker
             ? new DialogFrame(tr("Renew the certificate of broker %1?").arg(*command.broker),
@@ -297,19 +313,19 @@ void CertificatesTab::confirmReset(api::ResetCertificate command) {
                                  "CA, and previously issued certificates become invalid."),
                               window());
 
-    connect(dialog, &QDialog::accepted, this, &CertificatesTab::showReplaced);
+    connect(dialog, &QDialog::accepted, this, &CertificatesPage::showReplaced);
     dialog->openWithCommand(
         cluster_, command.broker ? tr("Renew") : tr("Replace CA"), [command] { return command; },
         DialogFrame::danger);
 }
 
-void CertificatesTab::renew() {
+void CertificatesPage::renew() {
     if (const auto reset = renewCommands_.find(list_->currentKey()); reset != renewCommands_.end())
         return confirmReset(reset->second);
     if (const api::Certificate* it = current()) promptCertificate(*it);
 }
 
-void CertificatesTab::confirmRevoke() {
+void CertificatesPage::confirmRevoke() {
     const api::Certificate* it = current();
     if (!it) return;
 

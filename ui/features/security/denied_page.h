@@ -1,6 +1,7 @@
 #pragma once
-// The Denied tab: authentication and authorization failures with their cause and a quick fix. UI thread.
+// The Denied page: authentication and authorization failures with their cause and a quick fix. UI thread.
 
+#include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/security/acl_intents.h"
 #include "ui/features/security/refusals.h"
@@ -22,23 +23,17 @@ enum class QuickFix {
 };
 QuickFix quickFixFor(const api::AccessRefused& refused);
 
-class DeniedRequestsTab : public QWidget {
+class DeniedPage : public Page {
     Q_OBJECT
 public:
-    explicit DeniedRequestsTab(ClusterContext& cluster, QWidget* parent = nullptr);
+    explicit DeniedPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    int count() const { return static_cast<int>(refusals_.all().size()); }
-    /// Selects the latest denial of this client ID, if it has one.
-    void selectClient(const std::string& id);
-    /// Calls accessToAllow() with all that is known about the client.
-    std::optional<Access> neededAccess(const api::AccessRefused& refused) const;
-
-signals:
-    void countChanged();
-    /// SecurityPage forwards this to the tab that performs the fix.
-    void quickFixRequested(ui::QuickFix fix, const api::AccessRefused& refused);
+    /// {} or {client ID}, whose latest denial is selected.
+    void open(const QStringList& path) override;
 
 private:
+    void applyQuickFix(const api::AccessRefused& refused);
+    void proposeAcls(const api::AccessRefused& refused);
     void buildDetail();
     void refresh();
     void refreshDetail();
@@ -47,7 +42,8 @@ private:
     ClusterContext& cluster_;
     Refusals refusals_;
     TableCard* list_ = nullptr;
-    DetailPane* detail_ = nullptr;
+    Banner* banner_ = nullptr;
+    Inspector* detail_ = nullptr;
     QLabel* messageLabel_ = nullptr;
     QLabel* fixLabel_ = nullptr;
     QLabel* summaryLabel_ = nullptr;

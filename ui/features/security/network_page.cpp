@@ -1,4 +1,4 @@
-#include "ui/features/security/network_tab.h"
+#include "ui/features/security/network_page.h"
 
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
@@ -17,7 +17,7 @@ enum class NetworkRuleColumn { addressesAndPorts, acceptedConnections };
 
 } // namespace
 
-NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
+NetworkPage::NetworkPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     list_ = new SecurityList(
         cluster, {u"networkRules"_s, tr("Network rules"), &api::SecurityCapabilities::network_rules, {}},
         {{NetworkRuleColumn::addressesAndPorts, tr("Addresses and ports")},
@@ -44,15 +44,19 @@ NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(paren
     });
     remove_->setObjectName(u"removeNetworkRule"_s);
 
-    add_ = list_->addButton(tr("Add rule…"), "primary"_L1, [this] { add(u"127.0.0.0/8"_s); });
+    add_ = list_->addButton(tr("Add rule…"), "primary"_L1, [this] { add(proposed_); });
     add_->setObjectName(u"addNetworkRule"_s);
 
-    connect(list_, &SecurityList::changed, this, &NetworkTab::refresh);
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &NetworkTab::showRules);
+    connect(list_, &SecurityList::changed, this, &NetworkPage::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &NetworkPage::showRules);
     showRules();
 }
 
-api::SetNetworkRules NetworkTab::currentRules() const {
+void NetworkPage::open(const QStringList& path) {
+    proposed_ = path.value(0, u"127.0.0.0/8"_s);
+}
+
+api::SetNetworkRules NetworkPage::currentRules() const {
     api::SetNetworkRules now;
     if (const auto& rows = cluster_.bridge().cluster().security.network_rules) {
         now.rules.emplace();
@@ -61,7 +65,7 @@ api::SetNetworkRules NetworkTab::currentRules() const {
     return now;
 }
 
-void NetworkTab::showRules() {
+void NetworkPage::showRules() {
     const api::SecurityRow& row = cluster_.bridge().cluster().security;
     const auto joined = [](const std::vector<std::string>& texts) {
         QStringList list;
@@ -104,14 +108,14 @@ void NetworkTab::showRules() {
     list_->set(std::move(lines));
 }
 
-void NetworkTab::refresh() {
+void NetworkPage::refresh() {
     list_->enable(allowAllButton_, false, tr("Remove all rules"),
                   currentRules().rules ? QString() : tr("All addresses can connect."));
     list_->enable(remove_, true, {});
     list_->enable(add_, false, {});
 }
 
-void NetworkTab::change(const api::SetNetworkRules& rules, const QString& done) {
+void NetworkPage::change(const api::SetNetworkRules& rules, const QString& done) {
     list_->submit(rules, {}, [this, done, before = currentRules()](const api::ResponseBody&) {
         list_->banner().showMessage(Banner::Kind::info, done, tr("Undo"), [this, before] {
             list_->submit(before, tr("Previous rules restored."));
@@ -119,7 +123,7 @@ void NetworkTab::change(const api::SetNetworkRules& rules, const QString& done) 
     });
 }
 
-void NetworkTab::add(const QString& addresses) {
+void NetworkPage::add(const QString& addresses) {
     auto* dialog = new DialogFrame(tr("Add network rule"),
                                    tr("Connections that match no rule are rejected. Local programs connect "
                                       "from 127.0.0.1. The cluster's own nodes are always allowed."),

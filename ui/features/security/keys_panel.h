@@ -1,11 +1,12 @@
 #pragma once
-// The Encryption at rest tab: enables and disables encryption and manages the keys. UI thread.
+// Enables and disables encryption at rest, and manages its keys. UI thread.
 
 #include "api/commands/security_commands.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <QWidget>
 
+class QMenu;
 class QPushButton;
 
 namespace ui {
@@ -13,10 +14,10 @@ namespace ui {
 class ElidedLabel;
 class SecurityList;
 
-class KeysTab : public QWidget {
+class KeysPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit KeysTab(ClusterContext& cluster, QWidget* parent = nullptr);
+    explicit KeysPanel(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
     const std::optional<api::AtRestRow>& atRest() const;
@@ -24,6 +25,7 @@ private:
     const api::KeyRow* current() const;
     void showKeys();
     void refresh();
+    void fillKeyMenu(QMenu& menu);
     /// Encrypts, unlocks or rotates the key, depending on the state.
     void nextStep();
     void confirmEncrypt();
@@ -39,11 +41,7 @@ private:
     ClusterContext& cluster_;
     SecurityList* list_ = nullptr;
     ElidedLabel* masterKeyLabel_ = nullptr;
-    QPushButton* copy_ = nullptr;
-    QPushButton* decrypt_ = nullptr;
-    QPushButton* reEncrypt_ = nullptr;
-    QPushButton* delete_ = nullptr;
-    QPushButton* toggle_ = nullptr;
+    QPushButton* more_ = nullptr;
     QPushButton* primaryButton_ = nullptr;
     bool busy_ = false;
 };

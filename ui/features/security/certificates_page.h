@@ -1,9 +1,10 @@
 #pragma once
-// The Certificates tab: the CA, broker and client certificates with their validity and principals. UI thread.
+// The CA, broker and client certificates with their validity and principals, above the KeysPanel. UI thread.
 
 #include "api/commands/security_commands.h"
 #include "ui/core/models/row_key.h"
 #include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page.h"
 
 #include <QWidget>
 
@@ -12,20 +13,22 @@ class QPushButton;
 namespace ui {
 
 class CopyField;
+class Inspector;
 class SecurityList;
 
 /// Describes the expiry, for example "in 12 days", "expired 3 days ago" or "revoked".
 QString validityText(const api::Certificate& certificate, qint64 nowMs);
 
-class CertificatesTab : public QWidget {
+class CertificatesPage : public Page {
     Q_OBJECT
 public:
-    explicit CertificatesTab(ClusterContext& cluster, QWidget* parent = nullptr);
+    explicit CertificatesPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
     void issue();
 
 private:
     void show(const api::CertificatesResponse& response);
+    void showSelected();
     void refresh();
     void importAuthority();
     void renew();
@@ -42,6 +45,7 @@ private:
     SecurityList* list_;
     std::vector<api::Certificate> issued_;
     std::map<RowKey, api::ResetCertificate> renewCommands_; ///< The renewal command for each row key.
+    Inspector* inspector_ = nullptr;
     CopyField* caPath_ = nullptr;
     QWidget* caRow_ = nullptr;
     QPushButton* import_ = nullptr;
