@@ -7,6 +7,7 @@
 #include "ui/features/partitions/partitions_tab.h"
 #include "ui/features/records/analysis/analysis_tab.h"
 #include "ui/features/records/records_tab.h"
+#include "ui/features/security/acls_page.h"
 #include "ui/features/storage/storage_tab.h"
 #include "ui/features/workspace/record_tools.h"
 #include "ui/features/workspace/topic_views.h"
@@ -86,6 +87,9 @@ void TopicPane::createCurrentView() {
         break;
     case TopicViews::storage:
         addView<StorageTab>(view, topic());
+        break;
+    case TopicViews::acls:
+        addView<AclsPage>(view, topic());
         break;
     case TopicViews::analysis:
         auto* analysis = addView<AnalysisTab>(view, topic(), records().viewSettings());

@@ -29,8 +29,8 @@ int unhealthyPartitionsOf(const SessionBridge& bridge, const std::string& topic)
 } // namespace
 
 const QStringList& TopicViews::names() {
-    static const QStringList all{u"records"_s,   u"partitions"_s, u"configuration"_s,
-                                 u"consumers"_s, u"storage"_s,    u"analysis"_s};
+    static const QStringList all{u"records"_s, u"partitions"_s, u"configuration"_s, u"consumers"_s,
+                                 u"storage"_s, u"analysis"_s,   u"acls"_s};
     return all;
 }
 
@@ -42,7 +42,7 @@ TopicViews::TopicViews(ClusterContext& cluster, QString topic, QWidget* parent)
     tabBar()->setObjectName(u"topicViewBar"_s);
 
     for (const QString& title : {tr("Records"), tr("Partitions"), tr("Configuration"), tr("Consumers"),
-                                 tr("Storage"), tr("Analysis")}) {
+                                 tr("Storage"), tr("Analysis"), tr("ACLs")}) {
         auto* page = new QWidget(this);
         page->setObjectName(u"view."_s + names()[count()]);
         beginColumn(page);
