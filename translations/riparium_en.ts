@@ -532,7 +532,7 @@
     </message>
 </context>
 <context>
-    <name>ui::AclsTab</name>
+    <name>ui::AclsPage</name>
     <message numerus="yes">
         <source>Imported %1 ACL(s).</source>
         <translation>
@@ -682,7 +682,7 @@
     </message>
 </context>
 <context>
-    <name>ui::CertificatesTab</name>
+    <name>ui::CertificatesPage</name>
     <message numerus="yes">
         <source>expired %1 day(s) ago</source>
         <translation>
@@ -807,6 +807,34 @@
         <translation>
             <numerusform>%n AZ</numerusform>
             <numerusform>%n AZs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 of %2 broker online</numerusform>
+            <numerusform>%1 of %2 brokers online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 of %2 controller</numerusform>
+            <numerusform>%1 of %2 controllers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+            <numerusform>%n controllers</numerusform>
         </translation>
     </message>
 </context>
@@ -1147,6 +1175,26 @@
     </message>
 </context>
 <context>
+    <name>ui::ListenerChanges</name>
+    <message numerus="yes">
+        <source>This cuts off %n connected client(s): %1.</source>
+        <translation>
+            <numerusform>This cuts off %n connected client: %1.</numerusform>
+            <numerusform>This cuts off %n connected clients: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ListenerSwitches</name>
+    <message numerus="yes">
+        <source>%n client(s)</source>
+        <translation>
+            <numerusform>%n client</numerusform>
+            <numerusform>%n clients</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::LogSegmentsPage</name>
     <message numerus="yes">
         <source>Compaction at %1 left %2 of %3 record(s), %4 of %5.</source>
@@ -1167,7 +1215,7 @@
     </message>
 </context>
 <context>
-    <name>ui::MskClusterDialog</name>
+    <name>ui::MskClusterOptions</name>
     <message numerus="yes">
         <source>%1 · %2 vCPU, %3 GiB, %4 partition(s)</source>
         <translation>
@@ -1421,6 +1469,16 @@
         <translation>
             <numerusform>%1 controller left, %2 needed</numerusform>
             <numerusform>%1 controllers left, %2 needed</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
         </translation>
     </message>
 </context>
@@ -1815,44 +1873,6 @@
         <translation>
             <numerusform>The minimum record size is %1 byte.</numerusform>
             <numerusform>The minimum record size is %1 bytes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-            <numerusform>%n brokers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-            <numerusform>%n controllers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 of %2 broker online</numerusform>
-            <numerusform>%1 of %2 brokers online</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 of %2 controller</numerusform>
-            <numerusform>%1 of %2 controllers</numerusform>
         </translation>
     </message>
 </context>

@@ -3429,10 +3429,6 @@ MSK có ba kiểu xác thực, đều chạy trên TLS: chứng chỉ client (**
         <translation>Bật SCRAM và TLS kèm chứng chỉ client, đồng thời tắt plaintext.</translation>
     </message>
     <message>
-        <source>On **Security → Listeners**, switch the listeners, set **Client certificates** to **required**, turn on **Inter-broker TLS** and click **Apply**.</source>
-        <translation>Ở **Bảo mật → Listener**, bật tắt các listener, đặt **Chứng chỉ client** là **bắt buộc**, bật **TLS giữa các broker** rồi bấm **Áp dụng**.</translation>
-    </message>
-    <message>
         <source>Open listeners</source>
         <translation>Các listener đang mở</translation>
     </message>
@@ -3541,10 +3537,6 @@ Từ đây, sau mỗi nhiệm vụ, bài thực hành sẽ kết nối bằng ch
         <translation>Cấp một chứng chỉ client cho `CN=billing`.</translation>
     </message>
     <message>
-        <source>On the **Certificates** tab, click **Issue certificate…**.</source>
-        <translation>Ở thẻ **Chứng chỉ**, bấm **Cấp chứng chỉ…**.</translation>
-    </message>
-    <message>
         <source>Subjects of the certificates</source>
         <translation>Subject của các chứng chỉ</translation>
     </message>
@@ -3591,10 +3583,6 @@ Từ đây, sau mỗi nhiệm vụ, bài thực hành sẽ kết nối bằng ch
     <message>
         <source>Allow `User:shop`, and nobody else, to write to `orders`.</source>
         <translation>Cho phép duy nhất `User:shop` ghi vào `orders`.</translation>
-    </message>
-    <message>
-        <source>On the **ACLs** tab, click **Allow access…** and choose **Producer**. Leave **Keep access for all other principals** off.</source>
-        <translation>Ở thẻ **ACL**, bấm **Cho phép truy cập…** rồi chọn **Producer**. Đừng bật **Giữ quyền cho mọi principal khác**.</translation>
     </message>
     <message>
         <source>Shop may write to orders</source>
@@ -3659,10 +3647,6 @@ Trên MSK, hãy cấp ACL trên cluster cho quản trị viên trước, nếu k
     <message>
         <source>Set `allow.everyone.if.no.acl.found` to `false`.</source>
         <translation>Đặt `allow.everyone.if.no.acl.found` thành `false`.</translation>
-    </message>
-    <message>
-        <source>On the **ACLs** tab, turn on **Deny by default**. A rolling restart follows.</source>
-        <translation>Ở thẻ **ACL**, bật **Mặc định từ chối**. Sau đó các broker sẽ khởi động lại luân phiên.</translation>
     </message>
     <message>
         <source>allow.everyone.if.no.acl.found</source>
@@ -3951,10 +3935,6 @@ ARN của topic kết thúc bằng `topic/CLUSTER/UUID/NAME`. Dùng `*` cho UUID
     <message>
         <source>Create a Serverless cluster. It is local and free, and is deleted with the lab.</source>
         <translation>Tạo một cluster Serverless. Nó chạy cục bộ, miễn phí và bị xóa cùng với bài.</translation>
-    </message>
-    <message>
-        <source>Press Ctrl+K and choose **New MSK-style cluster…**. Set **Cluster type** to **Serverless**.</source>
-        <translation>Nhấn Ctrl+K và chọn **Cluster kiểu MSK mới…**. Đặt **Loại cluster** là **Serverless**.</translation>
     </message>
     <message>
         <source>Types of the clusters</source>
@@ -6133,10 +6113,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
     <message>
         <source>Press Ctrl+K and choose **New MSK-style cluster…**. Create the MSK cluster `shop` in three AZs.</source>
         <translation>Nhấn Ctrl+K và chọn **Cluster kiểu MSK mới…**. Tạo cluster MSK `shop` ở ba AZ.</translation>
-    </message>
-    <message>
-        <source>Enter the name, and set **Number of zones** to 3. In the lab&apos;s terminal, `create_cluster.py` does the same with boto3.</source>
-        <translation>Nhập tên và đặt **Số vùng** là 3. Trong terminal của bài, `create_cluster.py` làm việc tương tự bằng boto3.</translation>
     </message>
     <message>
         <source>Two of the three controllers remain, which is a majority. They fence broker 1 when its heartbeats stop, and elect leaders from the ISR. That takes 6 seconds in this lab, and 9 with Kafka&apos;s defaults. The producers find the new leader only when their requests time out, after about a minute.</source>
@@ -8446,6 +8422,30 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
             <numerusform>Broker %1 còn %n replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Enter the name, and set **Zones** to 3. In the lab&apos;s terminal, `create_cluster.py` does the same with boto3.</source>
+        <translation>Nhập tên và đặt **Vùng** là 3. Trong terminal của bài thực hành, `create_cluster.py` làm điều tương tự bằng boto3.</translation>
+    </message>
+    <message>
+        <source>On **Security → Access**, switch the listeners, set **Client certificates** to **required** and click **Apply**.</source>
+        <translation>Trong **Bảo mật → Truy cập**, bật tắt các listener, đặt **Chứng chỉ client** là **bắt buộc** rồi nhấp **Áp dụng**.</translation>
+    </message>
+    <message>
+        <source>On the **Certificates and keys** tab, click **Issue certificate…**.</source>
+        <translation>Trong tab **Chứng chỉ và khóa**, nhấp **Cấp chứng chỉ…**.</translation>
+    </message>
+    <message>
+        <source>On the **ACLs** tab, click **Allow access…** and choose **Producer**. Leave **Keep access for all others** off.</source>
+        <translation>Trong tab **ACL**, nhấp **Cho phép truy cập…** và chọn **Producer**. Không chọn **Giữ quyền cho mọi bên khác**.</translation>
+    </message>
+    <message>
+        <source>In **Access settings**, check **Deny by default** and click **Apply**. A rolling restart follows.</source>
+        <translation>Trong **Thiết lập truy cập**, chọn **Mặc định từ chối** rồi nhấp **Áp dụng**. Cluster sẽ khởi động lại cuốn chiếu.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **New MSK-style cluster…**. Set **Cluster type** to **MSK Serverless**.</source>
+        <translation>Nhấn Ctrl+K và chọn **Cluster kiểu MSK mới…**. Đặt **Loại cluster** là **MSK Serverless**.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -8471,34 +8471,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
-    <name>ui::AccessMatrix</name>
+    <name>ui::AccessCells</name>
     <message>
-        <source>denied</source>
-        <translation>bị cấm</translation>
-    </message>
-    <message>
-        <source>not %1</source>
-        <translation>không %1</translation>
-    </message>
-    <message>
-        <source>%1? %2</source>
-        <translation>%1? %2</translation>
-    </message>
-    <message>
-        <source>topics without ACLs</source>
-        <translation>topic không có ACL</translation>
-    </message>
-    <message>
-        <source>groups without ACLs</source>
-        <translation>group không có ACL</translation>
-    </message>
-    <message>
-        <source>transactional IDs without ACLs</source>
-        <translation>transactional ID không có ACL</translation>
-    </message>
-    <message>
-        <source>denied by default</source>
-        <translation>mặc định bị từ chối</translation>
+        <source>Unknown: the resource has no ACL, and the brokers hide allow.everyone.if.no.acl.found.</source>
+        <translation>Không rõ: tài nguyên không có ACL và các broker ẩn allow.everyone.if.no.acl.found.</translation>
     </message>
     <message>
         <source>Allowed: the principal is in super.users.</source>
@@ -8533,67 +8509,263 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Bị từ chối.</translation>
     </message>
     <message>
-        <source>all (by default)</source>
-        <translation>tất cả (mặc định)</translation>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
     </message>
     <message>
-        <source>all</source>
-        <translation>all</translation>
-    </message>
-    <message>
-        <source>all except %1</source>
-        <translation>tất cả trừ %1</translation>
-    </message>
-    <message>
-        <source>Principal (127.0.0.1)</source>
-        <translation>Principal (127.0.0.1)</translation>
-    </message>
-    <message>
-        <source>Unknown: the resource has no ACL, and the brokers hide allow.everyone.if.no.acl.found.</source>
-        <translation>Không rõ: tài nguyên không có ACL và các broker ẩn allow.everyone.if.no.acl.found.</translation>
+        <source>All but %1</source>
+        <translation>Tất cả trừ %1</translation>
     </message>
     <message>
         <source>A super user is allowed anyway, and the brokers hide super.users.</source>
         <translation>Super user vẫn được phép, và các broker ẩn super.users.</translation>
     </message>
+    <message>
+        <source>super user</source>
+        <translation>super user</translation>
+    </message>
+    <message>
+        <source>by default</source>
+        <translation>theo mặc định</translation>
+    </message>
+    <message>
+        <source>varies by host</source>
+        <translation>tùy theo máy</translation>
+    </message>
+    <message>
+        <source>has a Deny</source>
+        <translation>có ACL từ chối</translation>
+    </message>
+    <message>
+        <source>inherited</source>
+        <translation>kế thừa</translation>
+    </message>
+    <message>
+        <source>A Deny takes precedence: %1.</source>
+        <translation>ACL từ chối được ưu tiên: %1.</translation>
+    </message>
+    <message>
+        <source>Another ACL still applies: %1.</source>
+        <translation>Một ACL khác vẫn áp dụng: %1.</translation>
+    </message>
+    <message>
+        <source>No ACL remains for %1, which opens it to all clients.</source>
+        <translation>Không còn ACL nào cho %1, nên mọi client đều truy cập được.</translation>
+    </message>
+    <message>
+        <source>No ACL remains for %1, so allow.everyone.if.no.acl.found decides who can use it.</source>
+        <translation>Không còn ACL nào cho %1, nên allow.everyone.if.no.acl.found quyết định ai được dùng.</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tất cả</translation>
+    </message>
 </context>
 <context>
-    <name>ui::AccessTab</name>
+    <name>ui::AccessMatrix</name>
     <message>
-        <source>Entry points</source>
-        <translation>Các điểm truy cập</translation>
+        <source>%1? %2</source>
+        <translation>%1? %2</translation>
     </message>
     <message>
-        <source>Entry point</source>
-        <translation>Điểm truy cập</translation>
+        <source>Other topics</source>
+        <translation>Topic khác</translation>
     </message>
     <message>
-        <source>Reachable from</source>
-        <translation>Truy cập được từ</translation>
+        <source>The table shows the rights from a host that no ACL names.</source>
+        <translation>Bảng hiển thị quyền từ một máy không được nêu trong ACL nào.</translation>
     </message>
     <message>
-        <source>Authentication</source>
-        <translation>Xác thực</translation>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
     </message>
     <message>
-        <source>Rights</source>
-        <translation>Quyền</translation>
+        <source>No access</source>
+        <translation>Không có quyền</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessMatrixView</name>
+    <message>
+        <source>Denied</source>
+        <translation>Bị từ chối</translation>
     </message>
     <message>
-        <source>No client can connect</source>
-        <translation>Không client nào kết nối được</translation>
+        <source>Who can do what</source>
+        <translation>Ai được làm gì</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessPage</name>
+    <message>
+        <source>Filter principals</source>
+        <translation>Lọc principal</translation>
+    </message>
+    <message>
+        <source>Filter resources</source>
+        <translation>Lọc tài nguyên</translation>
+    </message>
+    <message>
+        <source>Add user…</source>
+        <translation>Thêm người dùng…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Who can do what</source>
+        <translation>Ai được làm gì</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>Principal</translation>
+    </message>
+    <message>
+        <source>Test access…</source>
+        <translation>Kiểm tra quyền…</translation>
+    </message>
+    <message>
+        <source>Show entry points</source>
+        <translation>Xem các điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Allow by default…</source>
+        <translation>Mặc định cho phép…</translation>
+    </message>
+    <message>
+        <source>Deny by default…</source>
+        <translation>Mặc định từ chối…</translation>
+    </message>
+    <message>
+        <source>Show ACLs</source>
+        <translation>Hiện ACL</translation>
+    </message>
+    <message>
+        <source>Client configuration…</source>
+        <translation>Cấu hình client…</translation>
+    </message>
+    <message>
+        <source>Switch on SASL/SCRAM first.</source>
+        <translation>Hãy bật SASL/SCRAM trước.</translation>
+    </message>
+    <message>
+        <source>New password…</source>
+        <translation>Mật khẩu mới…</translation>
+    </message>
+    <message>
+        <source>Remove user…</source>
+        <translation>Xóa người dùng…</translation>
+    </message>
+    <message>
+        <source>Create a SCRAM user</source>
+        <translation>Tạo người dùng SCRAM</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>Không khả dụng</translation>
+    </message>
+    <message>
+        <source>Nothing matches the filters</source>
+        <translation>Không có gì khớp với bộ lọc</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessSources</name>
+    <message>
+        <source>The ACLs cannot be read: %1</source>
+        <translation>Không đọc được ACL: %1</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>The users cannot be read: %1</source>
+        <translation>Không đọc được danh sách người dùng: %1</translation>
+    </message>
+    <message>
+        <source>Certificate · %1</source>
+        <translation>Chứng chỉ · %1</translation>
+    </message>
+    <message>
+        <source>No login</source>
+        <translation>Không đăng nhập</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessSummary</name>
+    <message>
+        <source>No login</source>
+        <translation>Không đăng nhập</translation>
+    </message>
+    <message>
+        <source>Any program on this machine can connect without logging in.</source>
+        <translation>Mọi chương trình trên máy này đều kết nối được mà không cần đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Containers or other hosts can connect without logging in.</source>
+        <translation>Container hoặc máy khác kết nối được mà không cần đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Access is unknown.</source>
+        <translation>Chưa rõ quyền truy cập.</translation>
+    </message>
+    <message>
+        <source>Login required</source>
+        <translation>Cần đăng nhập</translation>
+    </message>
+    <message>
+        <source>Any user can still change ACLs and passwords. Restrict the Cluster column, or deny by default.</source>
+        <translation>Mọi người dùng vẫn đổi được ACL và mật khẩu. Hãy giới hạn cột Cluster, hoặc mặc định từ chối.</translation>
+    </message>
+    <message>
+        <source>Topics and groups without ACLs are open to every user.</source>
+        <translation>Topic và group không có ACL mở cho mọi người dùng.</translation>
+    </message>
+    <message>
+        <source>ACLs do not apply to IAM clients. Their policies do, if IAM is enforced.</source>
+        <translation>ACL không áp dụng cho client IAM. Chính sách của chúng có hiệu lực nếu IAM được thực thi.</translation>
+    </message>
+    <message>
+        <source>One listener does not encrypt its traffic.</source>
+        <translation>Có listener không mã hóa lưu lượng.</translation>
+    </message>
+    <message>
+        <source>Secured</source>
+        <translation>Đã bảo mật</translation>
+    </message>
+    <message>
+        <source>Every Kafka client must log in over TLS, and can do only what it was granted.</source>
+        <translation>Mọi client Kafka phải đăng nhập qua TLS và chỉ làm được những gì đã được cấp quyền.</translation>
+    </message>
+    <message>
+        <source>Riparium connects with %1. Kafka does not show who else can connect, and may hide its super users.</source>
+        <translation>Riparium kết nối bằng %1. Kafka không cho biết còn ai kết nối được, và có thể ẩn các super user.</translation>
     </message>
     <message>
         <source>The cluster is not running.</source>
         <translation>Cluster không chạy.</translation>
     </message>
     <message>
-        <source>Access is unknown</source>
-        <translation>Không rõ quyền truy cập</translation>
+        <source>Changing</source>
+        <translation>Đang thay đổi</translation>
     </message>
     <message>
-        <source>Kafka&apos;s APIs do not show who can reach this cluster. Check its listeners and its firewall.</source>
-        <translation>API của Kafka không cho biết ai truy cập được cluster này. Hãy kiểm tra listener và tường lửa của cluster.</translation>
+        <source>Some nodes keep their previous settings until they restart.</source>
+        <translation>Một số node giữ thiết lập cũ cho đến khi khởi động lại.</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>Có rủi ro</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Bị chặn</translation>
+    </message>
+    <message>
+        <source>No Kafka client can connect. Check the network rules.</source>
+        <translation>Không client Kafka nào kết nối được. Hãy kiểm tra quy tắc mạng.</translation>
     </message>
 </context>
 <context>
@@ -8636,6 +8808,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Enter a principal and a resource to test access.</source>
         <translation>Nhập principal và tài nguyên để kiểm tra quyền.</translation>
     </message>
+    <message>
+        <source>Test access</source>
+        <translation>Kiểm tra quyền</translation>
+    </message>
 </context>
 <context>
     <name>ui::AccountLink</name>
@@ -8674,20 +8850,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
 <context>
     <name>ui::AclPreview</name>
     <message>
-        <source>Keep access for all other principals</source>
-        <translation>Giữ quyền cho mọi principal khác</translation>
-    </message>
-    <message>
         <source>The principal must start with “User:” (case-sensitive).</source>
         <translation>Principal phải bắt đầu bằng “User:” (phân biệt hoa thường).</translation>
     </message>
     <message>
         <source>A certificate subject must not have spaces after its commas.</source>
         <translation>Subject của chứng chỉ không được có dấu cách sau dấu phẩy.</translation>
-    </message>
-    <message>
-        <source>The host must be one IP address. Set ranges on the Network tab.</source>
-        <translation>Host phải là một địa chỉ IP. Đặt dải địa chỉ ở thẻ Mạng.</translation>
     </message>
     <message>
         <source>* is not a wildcard within a name. Use an ACL with a prefixed name.</source>
@@ -8705,61 +8873,21 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>These running clients would be denied: %1.</source>
         <translation>Các client đang chạy sau sẽ bị từ chối: %1.</translation>
     </message>
+    <message>
+        <source>Keep access for all others</source>
+        <translation>Giữ quyền cho mọi bên khác</translation>
+    </message>
+    <message>
+        <source>The host must be one IP address. Set ranges in the network rules.</source>
+        <translation>Máy phải là một địa chỉ IP. Hãy đặt dải địa chỉ trong quy tắc mạng.</translation>
+    </message>
+    <message>
+        <source>There is no ACL for %1. If the brokers allow access by default, the first ACL ends that for all other principals.</source>
+        <translation>Chưa có ACL cho %1. Nếu broker mặc định cho phép, ACL đầu tiên sẽ chặn mọi principal khác.</translation>
+    </message>
 </context>
 <context>
-    <name>ui::AclsTab</name>
-    <message>
-        <source>Allow access…</source>
-        <translation>Cho phép truy cập…</translation>
-    </message>
-    <message>
-        <source>Matrix</source>
-        <translation>Ma trận</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Nhập…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Xuất…</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Bỏ</translation>
-    </message>
-    <message>
-        <source>There is nothing to export.</source>
-        <translation>Không có gì để xuất.</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>Hoàn tác</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>Văn bản (*.txt)</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Mọi tệp (*)</translation>
-    </message>
-    <message>
-        <source>%1 could not be read: %2</source>
-        <translation>Không đọc được %1: %2</translation>
-    </message>
-    <message>
-        <source>No ACLs</source>
-        <translation>Không có ACL</translation>
-    </message>
-    <message>
-        <source>A topic or group without an ACL is open to every authenticated client. Its first ACL restricts it to the clients that an ACL allows.</source>
-        <translation>Topic hoặc group không có ACL được mở cho mọi client đã xác thực. ACL đầu tiên sẽ giới hạn nó cho những client được ACL cho phép.</translation>
-    </message>
-    <message>
-        <source>Access is denied by default. Clients can use nothing until an ACL allows it.</source>
-        <translation>Truy cập bị từ chối theo mặc định. Client không dùng được gì cho đến khi có ACL cho phép.</translation>
-    </message>
+    <name>ui::AclsPage</name>
     <message>
         <source>ACLs</source>
         <translation>ACL</translation>
@@ -8781,20 +8909,40 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Máy</translation>
     </message>
     <message>
-        <source>Any client can change ACLs and passwords until the cluster resource has an ACL. Allow one principal to administer the cluster.</source>
-        <translation>Mọi client đều có thể đổi ACL và mật khẩu cho đến khi tài nguyên cluster có ACL. Hãy cho phép một principal quản trị cluster.</translation>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
     </message>
     <message>
         <source>Filter ACLs</source>
         <translation>Lọc ACL</translation>
     </message>
     <message>
-        <source>List</source>
-        <translation>Danh sách</translation>
+        <source>Import…</source>
+        <translation>Nhập…</translation>
     </message>
     <message>
-        <source>Permission matrix</source>
-        <translation>Ma trận quyền</translation>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Allow access…</source>
+        <translation>Cho phép truy cập…</translation>
+    </message>
+    <message>
+        <source>No ACLs</source>
+        <translation>Không có ACL</translation>
+    </message>
+    <message>
+        <source>The brokers&apos; setting allow.everyone.if.no.acl.found decides who can use a resource that has no ACL.</source>
+        <translation>Thiết lập allow.everyone.if.no.acl.found của broker quyết định ai được dùng tài nguyên không có ACL.</translation>
+    </message>
+    <message>
+        <source>A topic or group without an ACL is open to every client that can connect.</source>
+        <translation>Topic hoặc group không có ACL mở cho mọi client kết nối được.</translation>
+    </message>
+    <message>
+        <source>Access is denied by default. Clients can use nothing until an ACL allows it.</source>
+        <translation>Truy cập bị từ chối theo mặc định. Client không dùng được gì cho đến khi có ACL cho phép.</translation>
     </message>
     <message>
         <source>deny %1</source>
@@ -8809,10 +8957,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Xóa ACL đã chọn (có thể hoàn tác)</translation>
     </message>
     <message>
-        <source>Select an ACL in the List view.</source>
-        <translation>Chọn một ACL trong chế độ Danh sách.</translation>
-    </message>
-    <message>
         <source>Create the ACLs for a producer, consumer or other role</source>
         <translation>Tạo ACL cho producer, consumer hoặc vai trò khác</translation>
     </message>
@@ -8821,32 +8965,36 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Nhập kết quả của kafka-acls.sh --list</translation>
     </message>
     <message>
+        <source>There is nothing to export.</source>
+        <translation>Không có gì để xuất.</translation>
+    </message>
+    <message>
         <source>Export in the format of kafka-acls.sh --list</source>
         <translation>Xuất theo định dạng của kafka-acls.sh --list</translation>
     </message>
     <message>
-        <source>Removed the ACL “%1”.</source>
-        <translation>Đã xóa ACL “%1”.</translation>
-    </message>
-    <message>
-        <source>It was the last ACL for %1, which is now open to all clients.</source>
-        <translation>Đó là ACL cuối cùng của %1, nên nay mọi client đều truy cập được.</translation>
+        <source>If you remove it:</source>
+        <translation>Nếu bạn xóa:</translation>
     </message>
     <message>
         <source>Import ACLs</source>
         <translation>Nhập ACL</translation>
     </message>
     <message>
+        <source>Text (*.txt)</source>
+        <translation>Văn bản (*.txt)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>%1 could not be read: %2</source>
+        <translation>Không đọc được %1: %2</translation>
+    </message>
+    <message>
         <source>No ACLs found in %1.</source>
         <translation>Không tìm thấy ACL trong %1.</translation>
-    </message>
-    <message>
-        <source>The brokers&apos; setting allow.everyone.if.no.acl.found decides who can use a resource that has no ACL.</source>
-        <translation>Thiết lập allow.everyone.if.no.acl.found của broker quyết định ai được dùng tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>The matrix omits some principals or resources. Use the filter or the List view.</source>
-        <translation>Ma trận bỏ qua một số principal hoặc tài nguyên. Hãy dùng bộ lọc hoặc dạng Danh sách.</translation>
     </message>
     <message numerus="yes">
         <source>Imported %1 ACL(s).</source>
@@ -9671,10 +9819,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::AwsAccountPage</name>
     <message>
-        <source>AWS account</source>
-        <translation>Tài khoản AWS</translation>
-    </message>
-    <message>
         <source>Accept any credentials</source>
         <translation>Chấp nhận mọi thông tin xác thực</translation>
     </message>
@@ -9964,21 +10108,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The rest is not shown.</source>
         <translation>Phần còn lại không được hiển thị.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::BottomPanel</name>
-    <message>
-        <source>Bottom panel</source>
-        <translation>Bảng dưới</translation>
-    </message>
-    <message>
-        <source>Collapse the panel</source>
-        <translation>Thu gọn bảng</translation>
-    </message>
-    <message>
-        <source>Expand the panel</source>
-        <translation>Mở rộng bảng</translation>
     </message>
 </context>
 <context>
@@ -10348,10 +10477,14 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::CertificatesTab</name>
+    <name>ui::CertificatesPage</name>
     <message>
         <source>Signed by %1</source>
         <translation>Do %1 ký</translation>
+    </message>
+    <message>
+        <source>The principal to use in ACLs</source>
+        <translation>Principal dùng trong ACL</translation>
     </message>
     <message>
         <source>Valid until %1</source>
@@ -10369,9 +10502,21 @@ Bảng cho biết những việc còn lại.</translation>
         <source>expired today</source>
         <translation>hết hạn hôm nay</translation>
     </message>
+    <message numerus="yes">
+        <source>expired %1 day(s) ago</source>
+        <translation>
+            <numerusform>hết hạn %1 ngày trước</numerusform>
+        </translation>
+    </message>
     <message>
         <source>expires today</source>
         <translation>sẽ hết hạn hôm nay</translation>
+    </message>
+    <message numerus="yes">
+        <source>for %1 more day(s)</source>
+        <translation>
+            <numerusform>còn %1 ngày</numerusform>
+        </translation>
     </message>
     <message>
         <source>Certificates</source>
@@ -10382,12 +10527,16 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Chưa có chứng chỉ</translation>
     </message>
     <message>
-        <source>Issue certificate…</source>
-        <translation>Cấp chứng chỉ…</translation>
+        <source>Certificates are created when you enable a TLS listener or issue one for a client.</source>
+        <translation>Chứng chỉ được tạo khi bạn bật listener TLS hoặc cấp chứng chỉ cho client.</translation>
+    </message>
+    <message>
+        <source>Owner</source>
+        <translation>Chủ sở hữu</translation>
     </message>
     <message>
         <source>Subject</source>
-        <translation>Chủ thể</translation>
+        <translation>Subject</translation>
     </message>
     <message>
         <source>Principal</source>
@@ -10402,6 +10551,14 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Số sê-ri</translation>
     </message>
     <message>
+        <source>CA certificate path</source>
+        <translation>Đường dẫn chứng chỉ CA</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>Chứng chỉ CA</translation>
+    </message>
+    <message>
         <source>Renew…</source>
         <translation>Gia hạn…</translation>
     </message>
@@ -10410,76 +10567,40 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Thu hồi…</translation>
     </message>
     <message>
-        <source>client</source>
-        <translation>client</translation>
-    </message>
-    <message>
-        <source>Revoke the certificate of %1?</source>
-        <translation>Thu hồi chứng chỉ của %1?</translation>
-    </message>
-    <message>
-        <source>Revoke</source>
-        <translation>Thu hồi</translation>
-    </message>
-    <message>
-        <source>Import a certificate authority</source>
-        <translation>Nhập cơ quan cấp chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Certificate (PEM)</source>
-        <translation>Chứng chỉ (PEM)</translation>
-    </message>
-    <message>
-        <source>Import</source>
-        <translation>Nhập</translation>
-    </message>
-    <message>
-        <source>cluster</source>
-        <translation>cluster</translation>
-    </message>
-    <message>
-        <source>broker %1</source>
-        <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>Renew the certificate of broker %1?</source>
-        <translation>Gia hạn chứng chỉ của broker %1?</translation>
-    </message>
-    <message>
-        <source>Renew</source>
-        <translation>Gia hạn</translation>
-    </message>
-    <message>
-        <source>The principal to use in ACLs</source>
-        <translation>Principal dùng trong ACL</translation>
-    </message>
-    <message>
-        <source>Certificates are created when you enable a TLS listener or issue one for a client.</source>
-        <translation>Chứng chỉ được tạo khi bạn bật listener TLS hoặc cấp chứng chỉ cho client.</translation>
-    </message>
-    <message>
-        <source>Owner</source>
-        <translation>Chủ sở hữu</translation>
-    </message>
-    <message>
-        <source>CA certificate</source>
-        <translation>Chứng chỉ CA</translation>
-    </message>
-    <message>
-        <source>CA certificate path</source>
-        <translation>Đường dẫn chứng chỉ CA</translation>
-    </message>
-    <message>
         <source>Import CA…</source>
         <translation>Nhập CA…</translation>
+    </message>
+    <message>
+        <source>Issue certificate…</source>
+        <translation>Cấp chứng chỉ…</translation>
     </message>
     <message>
         <source>CA</source>
         <translation>CA</translation>
     </message>
     <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>cluster</translation>
+    </message>
+    <message>
         <source>wrong address: renew</source>
         <translation>sai địa chỉ: cần gia hạn</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>client</translation>
+    </message>
+    <message>
+        <source>Principal: %1</source>
+        <translation>Principal: %1</translation>
+    </message>
+    <message>
+        <source>Serial: %1</source>
+        <translation>Số sê-ri: %1</translation>
     </message>
     <message>
         <source>The cluster manages this certificate automatically.</source>
@@ -10520,50 +10641,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Certificate replaced. Nodes get their certificates at the next start.</source>
         <translation>Đã thay chứng chỉ. Các node nhận chứng chỉ ở lần khởi động sau.</translation>
-    </message>
-    <message>
-        <source>Wrote %1 to %2.</source>
-        <translation>Đã ghi %1 vào %2.</translation>
-    </message>
-    <message>
-        <source>Brokers get new certificates immediately. All clients must trust the new CA, and previously issued certificates become invalid.</source>
-        <translation>Broker nhận chứng chỉ mới ngay. Mọi client phải tin cậy CA mới, và các chứng chỉ đã cấp sẽ mất hiệu lực.</translation>
-    </message>
-    <message>
-        <source>Private key (PEM)</source>
-        <translation>Khóa riêng (PEM)</translation>
-    </message>
-    <message>
-        <source>The imported certificate is replaced by one signed by the cluster&apos;s CA.</source>
-        <translation>Chứng chỉ đã nhập được thay bằng chứng chỉ do CA của cluster ký.</translation>
-    </message>
-    <message>
-        <source>Create a new certificate authority?</source>
-        <translation>Tạo CA mới?</translation>
-    </message>
-    <message>
-        <source>Replace CA</source>
-        <translation>Thay CA</translation>
-    </message>
-    <message>
-        <source>Wrote the renewed %1 to %2.</source>
-        <translation>Đã ghi %1 đã gia hạn vào %2.</translation>
-    </message>
-    <message>
-        <source>Brokers will reject this certificate. This cannot be undone, but you can issue a new one.</source>
-        <translation>Broker sẽ từ chối chứng chỉ này. Không thể hoàn tác, nhưng bạn có thể cấp chứng chỉ mới.</translation>
-    </message>
-    <message>
-        <source>Existing connections stay open until the brokers restart or an ACL denies them.</source>
-        <translation>Kết nối hiện có vẫn mở cho đến khi broker khởi động lại hoặc bị ACL từ chối.</translation>
-    </message>
-    <message>
-        <source>Another certificate with this subject, possibly with the same key, stays valid.</source>
-        <translation>Một chứng chỉ khác có cùng subject, có thể cùng khóa, vẫn còn hiệu lực.</translation>
-    </message>
-    <message>
-        <source>Revoked the certificate of %1.</source>
-        <translation>Đã thu hồi chứng chỉ của %1.</translation>
     </message>
     <message>
         <source>Renew the certificate of %1</source>
@@ -10630,20 +10707,80 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Principal trong ACL: User:%1</translation>
     </message>
     <message>
+        <source>Renew</source>
+        <translation>Gia hạn</translation>
+    </message>
+    <message>
+        <source>Wrote the renewed %1 to %2.</source>
+        <translation>Đã ghi %1 đã gia hạn vào %2.</translation>
+    </message>
+    <message>
+        <source>Wrote %1 to %2.</source>
+        <translation>Đã ghi %1 vào %2.</translation>
+    </message>
+    <message>
+        <source>Import a certificate authority</source>
+        <translation>Nhập cơ quan cấp chứng chỉ</translation>
+    </message>
+    <message>
+        <source>Brokers get new certificates immediately. All clients must trust the new CA, and previously issued certificates become invalid.</source>
+        <translation>Broker nhận chứng chỉ mới ngay. Mọi client phải tin cậy CA mới, và các chứng chỉ đã cấp sẽ mất hiệu lực.</translation>
+    </message>
+    <message>
+        <source>Certificate (PEM)</source>
+        <translation>Chứng chỉ (PEM)</translation>
+    </message>
+    <message>
+        <source>Private key (PEM)</source>
+        <translation>Khóa riêng (PEM)</translation>
+    </message>
+    <message>
         <source>Choose both files.</source>
         <translation>Hãy chọn cả hai tệp.</translation>
     </message>
-    <message numerus="yes">
-        <source>expired %1 day(s) ago</source>
-        <translation>
-            <numerusform>hết hạn %1 ngày trước</numerusform>
-        </translation>
+    <message>
+        <source>Import</source>
+        <translation>Nhập</translation>
     </message>
-    <message numerus="yes">
-        <source>for %1 more day(s)</source>
-        <translation>
-            <numerusform>còn %1 ngày</numerusform>
-        </translation>
+    <message>
+        <source>Renew the certificate of broker %1?</source>
+        <translation>Gia hạn chứng chỉ của broker %1?</translation>
+    </message>
+    <message>
+        <source>The imported certificate is replaced by one signed by the cluster&apos;s CA.</source>
+        <translation>Chứng chỉ đã nhập được thay bằng chứng chỉ do CA của cluster ký.</translation>
+    </message>
+    <message>
+        <source>Create a new certificate authority?</source>
+        <translation>Tạo CA mới?</translation>
+    </message>
+    <message>
+        <source>Replace CA</source>
+        <translation>Thay CA</translation>
+    </message>
+    <message>
+        <source>Brokers will reject this certificate. This cannot be undone, but you can issue a new one.</source>
+        <translation>Broker sẽ từ chối chứng chỉ này. Không thể hoàn tác, nhưng bạn có thể cấp chứng chỉ mới.</translation>
+    </message>
+    <message>
+        <source>Existing connections stay open until the brokers restart or an ACL denies them.</source>
+        <translation>Kết nối hiện có vẫn mở cho đến khi broker khởi động lại hoặc bị ACL từ chối.</translation>
+    </message>
+    <message>
+        <source>Another certificate with this subject, possibly with the same key, stays valid.</source>
+        <translation>Một chứng chỉ khác có cùng subject, có thể cùng khóa, vẫn còn hiệu lực.</translation>
+    </message>
+    <message>
+        <source>Revoke the certificate of %1?</source>
+        <translation>Thu hồi chứng chỉ của %1?</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>Thu hồi</translation>
+    </message>
+    <message>
+        <source>Revoked the certificate of %1.</source>
+        <translation>Đã thu hồi chứng chỉ của %1.</translation>
     </message>
 </context>
 <context>
@@ -10921,29 +11058,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>%1, %2 unhealthy</source>
         <translation>%1, %2 gặp lỗi</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ClientsCard</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
-    <message>
-        <source>plaintext, on this machine only</source>
-        <translation>không mã hóa, chỉ trên máy này</translation>
-    </message>
-    <message>
-        <source>TLS with a certificate or a password, on this machine only</source>
-        <translation>TLS với chứng chỉ hoặc mật khẩu, chỉ trên máy này</translation>
-    </message>
-    <message>
-        <source>the 4.x protocol, with MSK&apos;s defaults</source>
-        <translation>giao thức 4.x, với mặc định của MSK</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Client</translation>
     </message>
 </context>
 <context>
@@ -11400,6 +11514,50 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect to %1</source>
         <translation>Kết nối tới %1</translation>
     </message>
+    <message>
+        <source>External cluster</source>
+        <translation>Cluster bên ngoài</translation>
+    </message>
+    <message>
+        <source>Local cluster</source>
+        <translation>Cluster cục bộ</translation>
+    </message>
+    <message>
+        <source>Attached</source>
+        <translation>Gắn vào</translation>
+    </message>
+    <message>
+        <source>Running in another process</source>
+        <translation>Đang chạy trong tiến trình khác</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 controller</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory: this process %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterTotals</name>
@@ -11616,10 +11774,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Search pages, actions, topics, groups and configuration keys</source>
         <translation>Tìm trang, thao tác, topic, group và khóa cấu hình</translation>
-    </message>
-    <message>
-        <source>Panel</source>
-        <translation>Bảng</translation>
     </message>
     <message>
         <source>Topic configuration</source>
@@ -12158,10 +12312,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPage</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>All brokers</source>
         <translation>Mọi broker</translation>
     </message>
@@ -12189,12 +12339,12 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPanes</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>Configuration of broker %1</source>
         <translation>Cấu hình của broker %1</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
     </message>
 </context>
 <context>
@@ -14626,10 +14776,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::DashboardsPage</name>
     <message>
-        <source>Dashboards</source>
-        <translation>Bảng theo dõi</translation>
-    </message>
-    <message>
         <source>Last %1</source>
         <translation>%1 qua</translation>
     </message>
@@ -15437,65 +15583,6 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::DefaultAccessBar</name>
-    <message>
-        <source>Deny by default</source>
-        <translation>Mặc định từ chối</translation>
-    </message>
-    <message>
-        <source>Every client can use any topic, group or transactional ID that has no ACL.</source>
-        <translation>Mọi client đều dùng được bất kỳ topic, group hoặc transactional ID nào không có ACL.</translation>
-    </message>
-    <message>
-        <source>Only super users can use a resource that has no ACL.</source>
-        <translation>Chỉ super user mới dùng được tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>A rolling restart is in progress.</source>
-        <translation>Đang khởi động lại cuốn chiếu.</translation>
-    </message>
-    <message>
-        <source>Sets allow.everyone.if.no.acl.found to false. IAM clients are not affected.</source>
-        <translation>Đặt allow.everyone.if.no.acl.found thành false. Client IAM không bị ảnh hưởng.</translation>
-    </message>
-    <message>
-        <source>Clients lose access to every topic, group and transactional ID that no ACL allows them to use. Consumers also need an ACL for their group.</source>
-        <translation>Client mất quyền truy cập mọi topic, group và transactional ID mà không ACL nào cho phép chúng dùng. Consumer còn cần ACL cho group của mình.</translation>
-    </message>
-    <message>
-        <source>Every client gains full access to all resources that have no ACL.</source>
-        <translation>Mọi client có toàn quyền trên tất cả tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>Deny access by default?</source>
-        <translation>Từ chối truy cập theo mặc định?</translation>
-    </message>
-    <message>
-        <source>Allow access by default?</source>
-        <translation>Cho phép truy cập theo mặc định?</translation>
-    </message>
-    <message>
-        <source>The change is applied by a rolling restart.</source>
-        <translation>Thay đổi được áp dụng bằng cách khởi động lại cuốn chiếu.</translation>
-    </message>
-    <message>
-        <source>Apply and restart</source>
-        <translation>Áp dụng và khởi động lại</translation>
-    </message>
-    <message>
-        <source>Restarting the nodes one at a time…</source>
-        <translation>Đang khởi động lại lần lượt từng node…</translation>
-    </message>
-    <message>
-        <source>Access is now denied by default.</source>
-        <translation>Truy cập hiện bị từ chối theo mặc định.</translation>
-    </message>
-    <message>
-        <source>Access is now allowed by default.</source>
-        <translation>Truy cập hiện được cho phép theo mặc định.</translation>
-    </message>
-</context>
-<context>
     <name>ui::DefaultPort</name>
     <message>
         <source>This cluster cannot answer on localhost:9092. %1</source>
@@ -15700,7 +15787,11 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::DeniedRequestsTab</name>
+    <name>ui::DeniedPage</name>
+    <message>
+        <source>Client configuration…</source>
+        <translation>Cấu hình client…</translation>
+    </message>
     <message>
         <source>Add this user…</source>
         <translation>Thêm người dùng này…</translation>
@@ -15714,32 +15805,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cấp một chứng chỉ…</translation>
     </message>
     <message>
-        <source>Clear the list</source>
-        <translation>Xóa danh sách</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>Từ %1</translation>
-    </message>
-    <message>
-        <source>broker %1</source>
-        <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>from %1</source>
-        <translation>từ %1</translation>
-    </message>
-    <message>
-        <source>client.id %1</source>
-        <translation>client.id %1</translation>
-    </message>
-    <message>
         <source>Show certificates</source>
         <translation>Hiện chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
     </message>
     <message>
         <source>Show IAM</source>
@@ -15758,6 +15825,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cho phép địa chỉ này…</translation>
     </message>
     <message>
+        <source>Denied requests</source>
+        <translation>Yêu cầu bị từ chối</translation>
+    </message>
+    <message>
         <source>Last seen</source>
         <translation>Lần cuối</translation>
     </message>
@@ -15774,10 +15845,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Số lần</translation>
     </message>
     <message>
-        <source>Denied requests</source>
-        <translation>Yêu cầu bị từ chối</translation>
-    </message>
-    <message>
         <source>No denied requests</source>
         <translation>Không có yêu cầu bị từ chối</translation>
     </message>
@@ -15786,12 +15853,32 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bắt tay TLS lỗi, đăng nhập lỗi và yêu cầu không có quyền sẽ hiện ở đây cùng nguyên nhân và cách sửa.</translation>
     </message>
     <message>
-        <source>How to fix</source>
-        <translation>Cách sửa</translation>
+        <source>Filter denied requests</source>
+        <translation>Lọc yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Clear the list</source>
+        <translation>Xóa danh sách</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Từ %1</translation>
     </message>
     <message>
         <source>Start the cluster first. It has addresses only while running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+    </message>
+    <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>từ %1</translation>
+    </message>
+    <message>
+        <source>client.id %1</source>
+        <translation>client.id %1</translation>
     </message>
 </context>
 <context>
@@ -16178,6 +16265,45 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Edit layout…</source>
         <translation>Sửa bố cục…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::EntryPointsPage</name>
+    <message>
+        <source>Entry points</source>
+        <translation>Các điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Entry point</source>
+        <translation>Điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Reachable from</source>
+        <translation>Truy cập được từ</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>Xác thực</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Quyền</translation>
+    </message>
+    <message>
+        <source>No client can connect</source>
+        <translation>Không client nào kết nối được</translation>
+    </message>
+    <message>
+        <source>The cluster is not running.</source>
+        <translation>Cluster không chạy.</translation>
+    </message>
+    <message>
+        <source>Access is unknown</source>
+        <translation>Không rõ quyền truy cập</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s APIs do not show who can reach this cluster. Check its listeners and its firewall.</source>
+        <translation>API của Kafka không cho biết ai truy cập được cluster này. Hãy kiểm tra listener và tường lửa của cluster.</translation>
     </message>
 </context>
 <context>
@@ -17086,6 +17212,77 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::GrantInspector</name>
+    <message>
+        <source>ACLs to create:</source>
+        <translation>ACL sẽ tạo:</translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation>Cấp quyền</translation>
+    </message>
+    <message>
+        <source>What should its own ACLs allow?</source>
+        <translation>ACL riêng của nó cho phép gì?</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
+    <message>
+        <source>%1 was denied %2 ago by a Deny ACL.</source>
+        <translation>%1 bị một ACL từ chối %2 trước.</translation>
+    </message>
+    <message>
+        <source>%1 was denied %2 ago, because no ACL allowed it.</source>
+        <translation>%1 bị từ chối %2 trước vì không ACL nào cho phép.</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 trên %2</translation>
+    </message>
+    <message>
+        <source>ACLs that apply now:</source>
+        <translation>ACL đang áp dụng:</translation>
+    </message>
+    <message>
+        <source>A change here also applies to the matching names that have their own column.</source>
+        <translation>Thay đổi ở đây cũng áp dụng cho các tên khớp có cột riêng.</translation>
+    </message>
+    <message>
+        <source>No ACL applies to this principal here.</source>
+        <translation>Không ACL nào áp dụng cho principal này ở đây.</translation>
+    </message>
+    <message>
+        <source>ACLs to delete:</source>
+        <translation>ACL sẽ xóa:</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>Thu hồi</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>Đang áp dụng…</translation>
+    </message>
+    <message>
+        <source>No changes.</source>
+        <translation>Không có thay đổi.</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>tùy chọn</translation>
+    </message>
+    <message>
+        <source>A consumer also needs access to its group.</source>
+        <translation>Consumer cũng cần quyền với group của nó.</translation>
+    </message>
+</context>
+<context>
     <name>ui::GroupPage</name>
     <message>
         <source>Reset offsets…</source>
@@ -17678,20 +17875,24 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::HomePanes</name>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Tổng quan</translation>
-    </message>
-    <message>
         <source>Show a topic on the canvas</source>
         <translation>Xem một topic trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17791,10 +17992,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy and close</source>
         <translation>Sao chép và đóng</translation>
-    </message>
-    <message>
-        <source>IAM</source>
-        <translation>IAM</translation>
     </message>
     <message>
         <source>IAM users and roles</source>
@@ -17939,6 +18136,17 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::Inspector</name>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Đóng (Esc)</translation>
+    </message>
+</context>
+<context>
     <name>ui::InstallDialog</name>
     <message>
         <source>Install %1?</source>
@@ -18071,114 +18279,10 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::KeysTab</name>
+    <name>ui::KeysPanel</name>
     <message>
         <source>encrypts new files</source>
         <translation>mã hóa các tệp mới</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Trạng thái</translation>
-    </message>
-    <message>
-        <source>Save a copy…</source>
-        <translation>Lưu bản sao…</translation>
-    </message>
-    <message>
-        <source>Decrypt…</source>
-        <translation>Giải mã…</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Xóa…</translation>
-    </message>
-    <message>
-        <source>Key %1 is enabled.</source>
-        <translation>Đã bật khóa %1.</translation>
-    </message>
-    <message>
-        <source>Encrypt…</source>
-        <translation>Mã hóa…</translation>
-    </message>
-    <message>
-        <source>Unlock</source>
-        <translation>Mở khóa</translation>
-    </message>
-    <message>
-        <source>Rotate</source>
-        <translation>Xoay khóa</translation>
-    </message>
-    <message>
-        <source>Enable</source>
-        <translation>Bật</translation>
-    </message>
-    <message>
-        <source>Disable…</source>
-        <translation>Tắt…</translation>
-    </message>
-    <message>
-        <source>Encrypt</source>
-        <translation>Mã hóa</translation>
-    </message>
-    <message>
-        <source>Master key</source>
-        <translation>Khóa chính</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Mọi tệp (*)</translation>
-    </message>
-    <message>
-        <source>Decrypt %1?</source>
-        <translation>Giải mã %1?</translation>
-    </message>
-    <message>
-        <source>Decrypt</source>
-        <translation>Giải mã</translation>
-    </message>
-    <message>
-        <source>The cluster is no longer encrypted.</source>
-        <translation>Cluster không còn được mã hóa.</translation>
-    </message>
-    <message>
-        <source>Delete key %1?</source>
-        <translation>Xóa khóa %1?</translation>
-    </message>
-    <message>
-        <source>Disable key %1?</source>
-        <translation>Tắt khóa %1?</translation>
-    </message>
-    <message>
-        <source>Delete in 30 days</source>
-        <translation>Xóa sau 30 ngày</translation>
-    </message>
-    <message>
-        <source>Disable</source>
-        <translation>Tắt</translation>
-    </message>
-    <message>
-        <source>Re-encrypt…</source>
-        <translation>Mã hóa lại…</translation>
-    </message>
-    <message>
-        <source>Re-encrypt %1?</source>
-        <translation>Mã hóa lại %1?</translation>
-    </message>
-    <message>
-        <source>Re-encrypt</source>
-        <translation>Mã hóa lại</translation>
-    </message>
-    <message>
-        <source>A key is disabled: enable or delete it first.</source>
-        <translation>Có một khóa đang bị tắt: hãy bật hoặc xóa nó trước.</translation>
     </message>
     <message>
         <source>decrypts existing files only</source>
@@ -18193,28 +18297,48 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>đã tắt, chờ xóa sau %1</translation>
     </message>
     <message>
+        <source>Keys</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
         <source>Created</source>
         <translation>Ngày tạo</translation>
     </message>
     <message>
-        <source>Save the master key for a backup or for ripariumctl --master-key</source>
-        <translation>Lưu khóa chính để sao lưu hoặc dùng với ripariumctl --master-key</translation>
+        <source>State</source>
+        <translation>Trạng thái</translation>
     </message>
     <message>
-        <source>Encrypted and locked</source>
-        <translation>Đã mã hóa và đang khóa</translation>
+        <source>Encryption at rest</source>
+        <translation>Mã hóa khi lưu trữ</translation>
     </message>
     <message>
-        <source>Provide the master key to list the keys and start the cluster.</source>
-        <translation>Hãy cung cấp khóa chính để xem các khóa và khởi động cluster.</translation>
+        <source>More</source>
+        <translation>Thêm</translation>
     </message>
     <message>
-        <source>Not encrypted at rest</source>
-        <translation>Không mã hóa khi lưu trữ</translation>
+        <source>Encrypt…</source>
+        <translation>Mã hóa…</translation>
+    </message>
+    <message>
+        <source>Unlock</source>
+        <translation>Mở khóa</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>Xoay khóa</translation>
     </message>
     <message>
         <source>Anyone with access to the data folder can read all records.</source>
         <translation>Ai truy cập được thư mục dữ liệu đều đọc được mọi bản ghi.</translation>
+    </message>
+    <message>
+        <source>Provide the master key to list the keys and start the cluster.</source>
+        <translation>Hãy cung cấp khóa chính để xem các khóa và khởi động cluster.</translation>
     </message>
     <message>
         <source>Master key file: %1</source>
@@ -18229,8 +18353,48 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đang ghi lại các tệp…</translation>
     </message>
     <message>
+        <source>Select a row first.</source>
+        <translation>Hãy chọn một hàng trước.</translation>
+    </message>
+    <message>
         <source>This is the active key. Rotate it first.</source>
         <translation>Đây là khóa đang dùng. Hãy xoay khóa trước.</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Bật</translation>
+    </message>
+    <message>
+        <source>Key %1 is enabled.</source>
+        <translation>Đã bật khóa %1.</translation>
+    </message>
+    <message>
+        <source>Disable…</source>
+        <translation>Tắt…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Encrypted and locked</source>
+        <translation>Đã mã hóa và đang khóa</translation>
+    </message>
+    <message>
+        <source>A key is disabled: enable or delete it first.</source>
+        <translation>Có một khóa đang bị tắt: hãy bật hoặc xóa nó trước.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt…</source>
+        <translation>Mã hóa lại…</translation>
+    </message>
+    <message>
+        <source>Decrypt…</source>
+        <translation>Giải mã…</translation>
+    </message>
+    <message>
+        <source>Save the master key…</source>
+        <translation>Lưu khóa chính…</translation>
     </message>
     <message>
         <source>Key rotated. New files use the new key.</source>
@@ -18257,6 +18421,18 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Hệ thống không có kho khóa.</translation>
     </message>
     <message>
+        <source>Encrypt</source>
+        <translation>Mã hóa</translation>
+    </message>
+    <message>
+        <source>Master key</source>
+        <translation>Khóa chính</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
         <source>The cluster is encrypted with the existing master key in %1.</source>
         <translation>Cluster được mã hóa bằng khóa chính có sẵn trong %1.</translation>
     </message>
@@ -18273,12 +18449,32 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Chưa mã hóa gì: kho khóa không lưu được khóa (%1). Hãy lưu vào tệp.</translation>
     </message>
     <message>
+        <source>Decrypt %1?</source>
+        <translation>Giải mã %1?</translation>
+    </message>
+    <message>
         <source>All records are rewritten unencrypted. A running cluster is stopped while this happens.</source>
         <translation>Mọi bản ghi được ghi lại không mã hóa. Cluster đang chạy sẽ dừng trong lúc này.</translation>
     </message>
     <message>
+        <source>Decrypt</source>
+        <translation>Giải mã</translation>
+    </message>
+    <message>
+        <source>The cluster is no longer encrypted.</source>
+        <translation>Cluster không còn được mã hóa.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt %1?</source>
+        <translation>Mã hóa lại %1?</translation>
+    </message>
+    <message>
         <source>Files that use older keys are rewritten with the newest key. A running cluster is stopped while this happens.</source>
         <translation>Tệp dùng khóa cũ được ghi lại bằng khóa mới nhất. Cluster đang chạy sẽ dừng trong lúc này.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt</source>
+        <translation>Mã hóa lại</translation>
     </message>
     <message>
         <source>All files use the newest key. You can delete the others.</source>
@@ -18289,12 +18485,32 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Tìm khóa chính</translation>
     </message>
     <message>
+        <source>Choose the key file.</source>
+        <translation>Hãy chọn tệp khóa.</translation>
+    </message>
+    <message>
         <source>Open files remain readable and writable. A node with any file that uses this key cannot start until the key is enabled again.</source>
         <translation>Tệp đang mở vẫn đọc ghi được. Node có tệp dùng khóa này không thể khởi động cho đến khi bật lại khóa.</translation>
     </message>
     <message>
         <source>Only a key that no file uses can be deleted. Click Enable to cancel a pending deletion.</source>
         <translation>Chỉ xóa được khóa không còn tệp nào dùng. Bấm Bật để hủy việc xóa đang chờ.</translation>
+    </message>
+    <message>
+        <source>Delete key %1?</source>
+        <translation>Xóa khóa %1?</translation>
+    </message>
+    <message>
+        <source>Disable key %1?</source>
+        <translation>Tắt khóa %1?</translation>
+    </message>
+    <message>
+        <source>Delete in 30 days</source>
+        <translation>Xóa sau 30 ngày</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Tắt</translation>
     </message>
     <message>
         <source>%1 was not overwritten: it may be the only key of another cluster. Choose a new name.</source>
@@ -18307,10 +18523,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Anyone who has %1 can decrypt the cluster.</source>
         <translation>Ai có %1 đều giải mã được cluster.</translation>
-    </message>
-    <message>
-        <source>Choose the key file.</source>
-        <translation>Hãy chọn tệp khóa.</translation>
     </message>
 </context>
 <context>
@@ -18840,22 +19052,75 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::ListenerForm</name>
+    <name>ui::ListenerChanges</name>
     <message>
-        <source>Listener</source>
-        <translation>Listener</translation>
+        <source>Enable at least one listener, or clients cannot connect.</source>
+        <translation>Hãy bật ít nhất một listener, nếu không client không thể kết nối.</translation>
     </message>
     <message>
-        <source>Port</source>
-        <translation>Cổng</translation>
+        <source>Network access requires SCRAM over TLS, IAM or required client certificates.</source>
+        <translation>Truy cập qua mạng yêu cầu SCRAM qua TLS, IAM hoặc chứng chỉ client bắt buộc.</translation>
     </message>
     <message>
-        <source>Clients need</source>
-        <translation>Client cần</translation>
+        <source>SCRAM, IAM and client certificates require inter-broker TLS.</source>
+        <translation>SCRAM, IAM và chứng chỉ client yêu cầu TLS giữa các broker.</translation>
     </message>
     <message>
-        <source>State</source>
-        <translation>Trạng thái</translation>
+        <source>Public access requires authentication on every listener.</source>
+        <translation>Truy cập công khai yêu cầu xác thực trên mọi listener.</translation>
+    </message>
+    <message>
+        <source>Public access with SCRAM or client certificates requires “Deny by default”.</source>
+        <translation>Truy cập công khai bằng SCRAM hoặc chứng chỉ client cần “Mặc định từ chối”.</translation>
+    </message>
+    <message>
+        <source>SCRAM requires TLS.</source>
+        <translation>SCRAM yêu cầu TLS.</translation>
+    </message>
+    <message>
+        <source>Client certificates require the TLS listener. Enable it.</source>
+        <translation>Chứng chỉ client yêu cầu listener TLS. Hãy bật nó.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cuts off %n connected client(s): %1.</source>
+        <translation>
+            <numerusform>Việc này ngắt %n client đang kết nối: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This cuts off any client that uses %1.</source>
+        <translation>Việc này ngắt mọi client dùng %1.</translation>
+    </message>
+    <message>
+        <source>Clients lose access to everything that no ACL allows them to use.</source>
+        <translation>Client mất quyền với mọi thứ mà không ACL nào cho phép.</translation>
+    </message>
+    <message>
+        <source>Every client gains full access to all resources that have no ACL.</source>
+        <translation>Mọi client có toàn quyền trên tất cả tài nguyên không có ACL.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ListenerInspector</name>
+    <message>
+        <source>Fix for MSK</source>
+        <translation>Sửa cho hợp MSK</translation>
+    </message>
+    <message>
+        <source>Make the smallest change that MSK accepts</source>
+        <translation>Thay đổi ít nhất để MSK chấp nhận</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Deny by default</source>
+        <translation>Mặc định từ chối</translation>
+    </message>
+    <message>
+        <source>Inter-broker TLS</source>
+        <translation>TLS giữa các broker</translation>
     </message>
     <message>
         <source>Client certificates</source>
@@ -18890,44 +19155,52 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>cả mạng cục bộ</translation>
     </message>
     <message>
-        <source>Inter-broker TLS</source>
-        <translation>TLS giữa các broker</translation>
+        <source>Enforce MSK&apos;s rules</source>
+        <translation>Áp dụng quy tắc của MSK</translation>
     </message>
     <message>
-        <source>Mutual TLS on the TLS listener.</source>
-        <translation>TLS hai chiều trên listener TLS.</translation>
+        <source>Allow only settings that Amazon MSK supports. Clear this to try any combination.</source>
+        <translation>Chỉ cho phép thiết lập mà Amazon MSK hỗ trợ. Bỏ chọn để thử mọi tổ hợp.</translation>
     </message>
     <message>
-        <source>Between brokers</source>
-        <translation>Giữa các broker</translation>
+        <source>A rolling restart is in progress.</source>
+        <translation>Đang khởi động lại cuốn chiếu.</translation>
     </message>
     <message>
-        <source>public: %1 · local: %2</source>
-        <translation>công khai: %1 · cục bộ: %2</translation>
+        <source>The last change is incomplete. Still on the old settings: %1.</source>
+        <translation>Thay đổi gần nhất chưa hoàn tất. Vẫn dùng thiết lập cũ: %1.</translation>
     </message>
     <message>
-        <source>On after Apply</source>
-        <translation>Bật sau khi áp dụng</translation>
+        <source>The change takes effect at the next start.</source>
+        <translation>Thay đổi có hiệu lực ở lần khởi động sau.</translation>
     </message>
     <message>
-        <source>Off after Apply</source>
-        <translation>Tắt sau khi áp dụng</translation>
+        <source>The broker restarts, and clients wait until it is back.</source>
+        <translation>Broker khởi động lại, client phải chờ đến khi xong.</translation>
     </message>
     <message>
-        <source>Not listening</source>
-        <translation>Không lắng nghe</translation>
+        <source>A change causes a rolling restart.</source>
+        <translation>Thay đổi sẽ gây khởi động lại cuốn chiếu.</translation>
     </message>
     <message>
-        <source>Off</source>
-        <translation>Tắt</translation>
+        <source>Access settings</source>
+        <translation>Thiết lập truy cập</translation>
     </message>
     <message>
-        <source>Listening</source>
-        <translation>Đang lắng nghe</translation>
+        <source>No changes.</source>
+        <translation>Không có thay đổi.</translation>
     </message>
     <message>
-        <source>Still listening</source>
-        <translation>Vẫn lắng nghe</translation>
+        <source>Restarting node %1 (%2 of %3)</source>
+        <translation>Đang khởi động lại node %1 (%2 trên %3)</translation>
+    </message>
+    <message>
+        <source>Sets allow.everyone.if.no.acl.found to false. IAM clients are not affected.</source>
+        <translation>Đặt allow.everyone.if.no.acl.found thành false. Client IAM không bị ảnh hưởng.</translation>
+    </message>
+    <message>
+        <source>Other containers, and whoever reaches this container&apos;s published ports.</source>
+        <translation>Các container khác, và bất kỳ ai tới được các cổng mà container này công bố.</translation>
     </message>
     <message>
         <source>This machine had no address on that network at startup. Restart the cluster when it has one.</source>
@@ -18946,139 +19219,89 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Ứng dụng trong container không kết nối được tới 127.x.</translation>
     </message>
     <message>
-        <source>Other containers, and whoever reaches this container&apos;s published ports.</source>
-        <translation>Các container khác, và bất kỳ ai tới được các cổng mà container này công bố.</translation>
-    </message>
-    <message>
-        <source>Nodes authenticate each other with certificates.</source>
-        <translation>Các node xác thực lẫn nhau bằng chứng chỉ.</translation>
-    </message>
-    <message>
-        <source>Replication and election traffic is unencrypted.</source>
-        <translation>Lưu lượng sao chép và bầu chọn không được mã hóa.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ListenersTab</name>
-    <message>
-        <source>Discard</source>
-        <translation>Bỏ thay đổi</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Áp dụng</translation>
-    </message>
-    <message>
         <source>MSK does not allow this:</source>
         <translation>MSK không cho phép điều này:</translation>
-    </message>
-    <message>
-        <source>MSK does not allow this: see above.</source>
-        <translation>MSK không cho phép điều này: xem ở trên.</translation>
-    </message>
-    <message>
-        <source>Public access requires authentication on every listener.</source>
-        <translation>Truy cập công khai yêu cầu xác thực trên mọi listener.</translation>
-    </message>
-    <message>
-        <source>Enable at least one listener, or clients cannot connect.</source>
-        <translation>Hãy bật ít nhất một listener, nếu không client không thể kết nối.</translation>
-    </message>
-    <message>
-        <source>Network access requires SCRAM over TLS, IAM or required client certificates.</source>
-        <translation>Truy cập qua mạng yêu cầu SCRAM qua TLS, IAM hoặc chứng chỉ client bắt buộc.</translation>
-    </message>
-    <message>
-        <source>SCRAM, IAM and client certificates require inter-broker TLS.</source>
-        <translation>SCRAM, IAM và chứng chỉ client yêu cầu TLS giữa các broker.</translation>
-    </message>
-    <message>
-        <source>Public access with SCRAM or client certificates requires “Deny by default”. Turn it on in the ACLs tab.</source>
-        <translation>Truy cập công khai bằng SCRAM hoặc chứng chỉ client yêu cầu “Mặc định từ chối”. Hãy bật ở thẻ ACL.</translation>
-    </message>
-    <message>
-        <source>SCRAM requires TLS.</source>
-        <translation>SCRAM yêu cầu TLS.</translation>
-    </message>
-    <message>
-        <source>Client certificates require the TLS listener. Enable it.</source>
-        <translation>Chứng chỉ client yêu cầu listener TLS. Hãy bật nó.</translation>
-    </message>
-    <message>
-        <source>Enforce MSK&apos;s rules</source>
-        <translation>Áp dụng quy tắc của MSK</translation>
-    </message>
-    <message>
-        <source>Allow only settings that Amazon MSK supports. Clear this to try any combination.</source>
-        <translation>Chỉ cho phép thiết lập mà Amazon MSK hỗ trợ. Bỏ chọn để thử mọi tổ hợp.</translation>
-    </message>
-    <message>
-        <source>Fix for MSK</source>
-        <translation>Sửa cho hợp MSK</translation>
-    </message>
-    <message>
-        <source>Make the smallest change that MSK accepts</source>
-        <translation>Thay đổi ít nhất để MSK chấp nhận</translation>
-    </message>
-    <message>
-        <source>The last change is incomplete. Still on the old settings: %1.</source>
-        <translation>Thay đổi gần nhất chưa hoàn tất. Vẫn dùng thiết lập cũ: %1.</translation>
-    </message>
-    <message>
-        <source>Enable or disable listeners to control how clients connect.</source>
-        <translation>Bật hoặc tắt listener để quyết định cách client kết nối.</translation>
-    </message>
-    <message>
-        <source>The change takes effect at the next start.</source>
-        <translation>Thay đổi có hiệu lực ở lần khởi động sau.</translation>
-    </message>
-    <message>
-        <source>The broker restarts, and clients wait until it is back.</source>
-        <translation>Broker khởi động lại, client phải chờ đến khi xong.</translation>
-    </message>
-    <message>
-        <source>A rolling restart follows. Clients keep using the other brokers.</source>
-        <translation>Sau đó sẽ khởi động lại luân phiên. Client tiếp tục dùng các broker khác.</translation>
-    </message>
-    <message>
-        <source>Clients that use %1 will be disconnected. Update them first (see Client configuration).</source>
-        <translation>Client dùng %1 sẽ bị ngắt. Hãy cập nhật chúng trước (xem Cấu hình client).</translation>
-    </message>
-    <message>
-        <source>A rolling restart is in progress.</source>
-        <translation>Đang khởi động lại cuốn chiếu.</translation>
-    </message>
-    <message>
-        <source>MSK supports these settings.</source>
-        <translation>MSK hỗ trợ các thiết lập này.</translation>
     </message>
     <message>
         <source>Applying…</source>
         <translation>Đang áp dụng…</translation>
     </message>
     <message>
-        <source>No changes.</source>
-        <translation>Không có thay đổi.</translation>
+        <source>Access settings updated.</source>
+        <translation>Đã cập nhật thiết lập truy cập.</translation>
     </message>
     <message>
-        <source>Restarting broker %1 with the new listeners (%2 of %3)</source>
-        <translation>Đang khởi động lại broker %1 với listener mới (%2 trên %3)</translation>
+        <source>Revert…</source>
+        <translation>Hoàn nguyên…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ListenerSwitches</name>
+    <message>
+        <source>Mutual TLS</source>
+        <translation>TLS hai chiều</translation>
     </message>
     <message>
-        <source>Updating listeners…</source>
-        <translation>Đang cập nhật listener…</translation>
+        <source>Access settings</source>
+        <translation>Thiết lập truy cập</translation>
     </message>
     <message>
-        <source>Listeners updated.</source>
-        <translation>Đã cập nhật listener.</translation>
+        <source>Network rules</source>
+        <translation>Quy tắc mạng</translation>
     </message>
     <message>
-        <source>Revert</source>
-        <translation>Hoàn nguyên</translation>
+        <source>Listeners</source>
+        <translation>Listener</translation>
     </message>
     <message>
-        <source>Restarting controller %1</source>
-        <translation>Đang khởi động lại controller %1</translation>
+        <source>On after Apply</source>
+        <translation>Bật sau khi áp dụng</translation>
+    </message>
+    <message>
+        <source>Off after Apply</source>
+        <translation>Tắt sau khi áp dụng</translation>
+    </message>
+    <message>
+        <source>Not listening</source>
+        <translation>Không lắng nghe</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Tắt</translation>
+    </message>
+    <message>
+        <source>Still listening</source>
+        <translation>Vẫn lắng nghe</translation>
+    </message>
+    <message>
+        <source>Port %1</source>
+        <translation>Cổng %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s)</source>
+        <translation>
+            <numerusform>%n client</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reachable through published ports</source>
+        <translation>Truy cập được qua các cổng đã công bố</translation>
+    </message>
+    <message>
+        <source>Reachable from the local network</source>
+        <translation>Truy cập được từ mạng cục bộ</translation>
+    </message>
+    <message>
+        <source>Reachable from containers too</source>
+        <translation>Truy cập được cả từ container</translation>
+    </message>
+    <message>
+        <source>Reachable from this machine only</source>
+        <translation>Chỉ truy cập được từ máy này</translation>
+    </message>
+    <message>
+        <source>Clients need %1</source>
+        <translation>Client cần: %1</translation>
     </message>
 </context>
 <context>
@@ -19484,10 +19707,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đến offset</translation>
     </message>
     <message>
-        <source>Log segments</source>
-        <translation>Segment log</translation>
-    </message>
-    <message>
         <source>Base offset</source>
         <translation>Offset gốc</translation>
     </message>
@@ -19717,6 +19936,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Close anyway</source>
         <translation>Vẫn đóng</translation>
     </message>
+    <message>
+        <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
+        <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
+    </message>
 </context>
 <context>
     <name>ui::MappingDialog</name>
@@ -19880,10 +20103,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mở &amp;gần đây</translation>
     </message>
     <message>
-        <source>Reset &amp;layout</source>
-        <translation>Đặt lại &amp;bố cục</translation>
-    </message>
-    <message>
         <source>Open a cluster first.</source>
         <translation>Hãy mở một cluster trước.</translation>
     </message>
@@ -19908,12 +20127,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dữ &amp;liệu</translation>
     </message>
     <message>
-        <source>&amp;Page</source>
-        <translation>&amp;Trang</translation>
-    </message>
-    <message>
         <source>This cluster</source>
         <translation>Cluster này</translation>
+    </message>
+    <message>
+        <source>C&amp;hange</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -20089,22 +20308,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::MskClusterDialog</name>
+    <name>ui::MskClusterOptions</name>
     <message>
-        <source>Create and start</source>
-        <translation>Tạo và khởi động</translation>
+        <source>The name must have 1 to 64 letters, digits or hyphens, and must not start with a hyphen.</source>
+        <translation>Tên phải có 1 đến 64 chữ cái, chữ số hoặc gạch nối, và không bắt đầu bằng gạch nối.</translation>
     </message>
     <message>
-        <source>Cluster name</source>
-        <translation>Tên cluster</translation>
+        <source>MSK needs two or three AZs, with the same number of brokers in each.</source>
+        <translation>MSK cần hai hoặc ba AZ, mỗi AZ có cùng số broker.</translation>
     </message>
     <message>
-        <source>Cluster type</source>
-        <translation>Loại cluster</translation>
-    </message>
-    <message>
-        <source>Provisioned</source>
-        <translation>Cấp trước</translation>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>Apache Kafka version</source>
@@ -20115,16 +20330,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cỡ broker</translation>
     </message>
     <message>
-        <source>Number of zones</source>
-        <translation>Số vùng</translation>
-    </message>
-    <message>
-        <source>Brokers per zone</source>
-        <translation>Số broker mỗi vùng</translation>
-    </message>
-    <message>
-        <source>Storage per broker</source>
-        <translation>Lưu trữ mỗi broker</translation>
+        <source>Tiered storage</source>
+        <translation>Lưu trữ phân tầng</translation>
     </message>
     <message>
         <source>Unauthenticated</source>
@@ -20133,6 +20340,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Access control</source>
         <translation>Kiểm soát truy cập</translation>
+    </message>
+    <message>
+        <source>Client encryption</source>
+        <translation>Mã hóa client</translation>
     </message>
     <message>
         <source>TLS and plaintext</source>
@@ -20151,6 +20362,24 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Giám sát mở với Prometheus</translation>
     </message>
     <message>
+        <source>IAM only, over TLS</source>
+        <translation>Chỉ IAM, qua TLS</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %2 vCPU, %3 GiB, %4 partition(s)</source>
+        <translation>
+            <numerusform>%1 · %2 vCPU, %3 GiB, %4 partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Express brokers ignore the storage size.</source>
+        <translation>Broker Express bỏ qua dung lượng lưu trữ.</translation>
+    </message>
+    <message>
+        <source>On AWS, without traffic: %1 a month</source>
+        <translation>Trên AWS, chưa tính lưu lượng: %1 mỗi tháng</translation>
+    </message>
+    <message>
         <source>Import a cluster</source>
         <translation>Nhập một cluster</translation>
     </message>
@@ -20167,42 +20396,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không nhập được %1. %2</translation>
     </message>
     <message>
-        <source>IAM only, over TLS</source>
-        <translation>Chỉ IAM, qua TLS</translation>
-    </message>
-    <message>
         <source>The cluster is imported as %1.</source>
         <translation>Cluster đã được nhập với tên %1.</translation>
-    </message>
-    <message>
-        <source>New MSK-style cluster</source>
-        <translation>Cluster kiểu MSK mới</translation>
-    </message>
-    <message>
-        <source>Uses MSK&apos;s options, rules and defaults. The brokers run on this machine.</source>
-        <translation>Dùng tùy chọn, quy tắc và mặc định của MSK. Broker chạy trên máy này.</translation>
-    </message>
-    <message>
-        <source>The name must have 1 to 64 letters, digits or hyphens, and must not start with a hyphen.</source>
-        <translation>Tên phải có 1 đến 64 chữ cái, chữ số hoặc gạch nối, và không bắt đầu bằng gạch nối.</translation>
-    </message>
-    <message>
-        <source>Client encryption</source>
-        <translation>Mã hóa client</translation>
-    </message>
-    <message>
-        <source>On AWS, without traffic: %1 a month</source>
-        <translation>Trên AWS, chưa tính lưu lượng: %1 mỗi tháng</translation>
-    </message>
-    <message>
-        <source>Tiered storage</source>
-        <translation>Lưu trữ phân tầng</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · %2 vCPU, %3 GiB, %4 partition(s)</source>
-        <translation>
-            <numerusform>%1 · %2 vCPU, %3 GiB, %4 partition</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -20582,7 +20777,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::NetworkTab</name>
+    <name>ui::NetworkPage</name>
     <message>
         <source>Network rules</source>
         <translation>Quy tắc mạng</translation>
@@ -20590,38 +20785,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Addresses and ports</source>
         <translation>Địa chỉ và cổng</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Bỏ</translation>
-    </message>
-    <message>
-        <source>Add rule…</source>
-        <translation>Thêm quy tắc…</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>Hoàn tác</translation>
-    </message>
-    <message>
-        <source>Add network rule</source>
-        <translation>Thêm quy tắc mạng</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>Địa chỉ</translation>
-    </message>
-    <message>
-        <source>Ports</source>
-        <translation>Cổng</translation>
-    </message>
-    <message>
-        <source>all; or 9096, or 9092-9096</source>
-        <translation>tất cả; hoặc 9096, hoặc 9092-9096</translation>
-    </message>
-    <message>
-        <source>Add rule</source>
-        <translation>Thêm quy tắc</translation>
     </message>
     <message>
         <source>Accepted connections</source>
@@ -20636,8 +20799,24 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mọi địa chỉ đều kết nối được.</translation>
     </message>
     <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
         <source>Removed %1. Existing connections stay open.</source>
         <translation>Đã xóa %1. Kết nối hiện có vẫn mở.</translation>
+    </message>
+    <message>
+        <source>Add rule…</source>
+        <translation>Thêm quy tắc…</translation>
+    </message>
+    <message>
+        <source>No client can connect: the security groups %1 have no inbound rule.</source>
+        <translation>Không client nào kết nối được: các security group %1 không có quy tắc inbound nào.</translation>
+    </message>
+    <message>
+        <source>The security groups %1 allow only these sources and ports: %2.</source>
+        <translation>Các security group %1 chỉ cho phép những nguồn và cổng sau: %2.</translation>
     </message>
     <message>
         <source>No client can connect</source>
@@ -20646,6 +20825,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Add a rule to allow inbound connections.</source>
         <translation>Thêm quy tắc để cho phép kết nối vào.</translation>
+    </message>
+    <message>
+        <source>Security groups decide who connects</source>
+        <translation>Security group quyết định ai được kết nối</translation>
     </message>
     <message>
         <source>All addresses can connect</source>
@@ -20664,28 +20847,40 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Xóa mọi quy tắc</translation>
     </message>
     <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+    <message>
         <source>Previous rules restored.</source>
         <translation>Đã khôi phục các quy tắc trước.</translation>
+    </message>
+    <message>
+        <source>Add network rule</source>
+        <translation>Thêm quy tắc mạng</translation>
     </message>
     <message>
         <source>Connections that match no rule are rejected. Local programs connect from 127.0.0.1. The cluster&apos;s own nodes are always allowed.</source>
         <translation>Kết nối không khớp quy tắc nào sẽ bị từ chối. Chương trình cục bộ kết nối từ 127.0.0.1. Các node của cluster luôn được phép.</translation>
     </message>
     <message>
+        <source>Addresses</source>
+        <translation>Địa chỉ</translation>
+    </message>
+    <message>
         <source>Enter an address or a range.</source>
         <translation>Hãy nhập một địa chỉ hoặc một dải.</translation>
     </message>
     <message>
-        <source>No client can connect: the security groups %1 have no inbound rule.</source>
-        <translation>Không client nào kết nối được: các security group %1 không có quy tắc inbound nào.</translation>
+        <source>Ports</source>
+        <translation>Cổng</translation>
     </message>
     <message>
-        <source>The security groups %1 allow only these sources and ports: %2.</source>
-        <translation>Các security group %1 chỉ cho phép những nguồn và cổng sau: %2.</translation>
+        <source>all; or 9096, or 9092-9096</source>
+        <translation>tất cả; hoặc 9096, hoặc 9092-9096</translation>
     </message>
     <message>
-        <source>Security groups decide who connects</source>
-        <translation>Security group quyết định ai được kết nối</translation>
+        <source>Add rule</source>
+        <translation>Thêm quy tắc</translation>
     </message>
 </context>
 <context>
@@ -20747,14 +20942,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         </translation>
     </message>
     <message>
-        <source>MSK-style…</source>
-        <translation>Kiểu MSK…</translation>
-    </message>
-    <message>
-        <source>Choose the instance type, version, storage and access control, and see the price</source>
-        <translation>Chọn loại máy, phiên bản, dung lượng và kiểm soát truy cập, rồi xem giá</translation>
-    </message>
-    <message>
         <source>You can change listeners, users and ACLs later on the Security page.</source>
         <translation>Bạn có thể đổi listener, người dùng và ACL sau ở trang Bảo mật.</translation>
     </message>
@@ -20805,6 +20992,26 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Enforces the storage size, as MSK does.</source>
         <translation>Áp đặt giới hạn dung lượng, như MSK.</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>Tùy chỉnh</translation>
+    </message>
+    <message>
+        <source>MSK Provisioned</source>
+        <translation>MSK Provisioned</translation>
+    </message>
+    <message>
+        <source>MSK Serverless</source>
+        <translation>MSK Serverless</translation>
+    </message>
+    <message>
+        <source>Cluster type</source>
+        <translation>Loại cluster</translation>
+    </message>
+    <message>
+        <source>Uses MSK&apos;s options, rules and defaults. The brokers run on this machine.</source>
+        <translation>Dùng tùy chọn, quy tắc và mặc định của MSK. Broker chạy trên máy này.</translation>
     </message>
 </context>
 <context>
@@ -21529,25 +21736,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PageList</name>
-    <message>
-        <source>Data</source>
-        <translation>Dữ liệu</translation>
-    </message>
-    <message>
-        <source>Pipelines</source>
-        <translation>Pipeline</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Giám sát</translation>
-    </message>
-    <message>
-        <source>Favourites</source>
-        <translation>Yêu thích</translation>
-    </message>
-</context>
-<context>
     <name>ui::PageParts</name>
     <message>
         <source>Export</source>
@@ -21573,8 +21761,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PageTabs</name>
     <message>
-        <source>Related pages</source>
-        <translation>Các trang liên quan</translation>
+        <source>Pages of the section</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -23017,10 +23205,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 </context>
 <context>
     <name>ui::PlanStatusButton</name>
-    <message>
-        <source>Show it on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
-    </message>
     <message numerus="yes">
         <source>%n planned change(s)</source>
         <translation>
@@ -23986,6 +24170,39 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
+    </message>
+    <message>
+        <source>Monitoring degraded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Không có vấn đề</translation>
+    </message>
+    <message>
+        <source>Show problems and injected faults</source>
+        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message>
         <source>Undo all</source>
@@ -24092,6 +24309,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some data cannot be read from the cluster, so problems may be missing.</source>
         <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
+    </message>
+    <message>
+        <source>Show alarms</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28386,6 +28607,88 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SectionList</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Bảo mật</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Test and learn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>ui::SecurityActions</name>
+    <message>
+        <source>Added %1.</source>
+        <translation>Đã thêm %1.</translation>
+    </message>
+    <message>
+        <source>Added %1, but no SCRAM listener is enabled yet.</source>
+        <translation>Đã thêm %1, nhưng chưa bật listener SCRAM nào.</translation>
+    </message>
+    <message>
+        <source>%1 can log in now.</source>
+        <translation>%1 đăng nhập được rồi.</translation>
+    </message>
+    <message>
+        <source>Client configuration…</source>
+        <translation>Cấu hình client…</translation>
+    </message>
+    <message>
+        <source>Changed the password of %1. Existing connections stay open until they reauthenticate.</source>
+        <translation>Đã đổi mật khẩu của %1. Kết nối hiện có vẫn mở cho đến khi xác thực lại.</translation>
+    </message>
+    <message>
+        <source>Remove user %1?</source>
+        <translation>Bỏ người dùng %1?</translation>
+    </message>
+    <message>
+        <source>The user can no longer log in. Existing connections stay open until they reauthenticate. The user&apos;s ACLs remain and apply to any future user with this name.</source>
+        <translation>Người dùng không thể đăng nhập nữa. Kết nối hiện có vẫn mở cho đến khi xác thực lại. ACL của người dùng vẫn còn và áp dụng cho người dùng cùng tên sau này.</translation>
+    </message>
+    <message>
+        <source>Remove user</source>
+        <translation>Bỏ người dùng</translation>
+    </message>
+    <message>
+        <source>Removed user %1.</source>
+        <translation>Đã xóa người dùng %1.</translation>
+    </message>
+    <message>
+        <source>Removed the ACL “%1”.</source>
+        <translation>Đã xóa ACL “%1”.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+</context>
+<context>
     <name>ui::SecurityList</name>
     <message>
         <source>Select a row first.</source>
@@ -28401,89 +28704,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::SecurityPage</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
-    <message>
-        <source>Listeners</source>
-        <translation>Listener</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>Certificates</source>
-        <translation>Chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>Mạng</translation>
-    </message>
-    <message>
-        <source>ACLs</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>Encryption at rest</source>
-        <translation>Mã hóa khi lưu trữ</translation>
-    </message>
-    <message>
-        <source>Denied</source>
-        <translation>Bị từ chối</translation>
-    </message>
-    <message>
-        <source>Access</source>
-        <translation>Truy cập</translation>
-    </message>
-    <message>
-        <source>Listeners: %1</source>
-        <translation>Listener: %1</translation>
-    </message>
-    <message>
-        <source>Denied %1</source>
-        <translation>Từ chối %1</translation>
-    </message>
-    <message>
-        <source>Riparium connects with %1</source>
-        <translation>Riparium kết nối bằng %1</translation>
-    </message>
-</context>
-<context>
     <name>ui::SecurityPanes</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
-    <message>
-        <source>Show users</source>
-        <translation>Hiện người dùng</translation>
-    </message>
-    <message>
-        <source>Show certificates</source>
-        <translation>Hiện chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Show network rules</source>
-        <translation>Xem quy tắc mạng</translation>
-    </message>
     <message>
         <source>Configure listeners: TLS, SCRAM, plaintext</source>
         <translation>Cấu hình listener: TLS, SCRAM, plaintext</translation>
     </message>
     <message>
-        <source>Show ACLs</source>
-        <translation>Hiện ACL</translation>
-    </message>
-    <message>
         <source>Show encryption at rest</source>
         <translation>Hiện mã hóa khi lưu trữ</translation>
-    </message>
-    <message>
-        <source>Show denied requests</source>
-        <translation>Hiện yêu cầu bị từ chối</translation>
     </message>
     <message>
         <source>Add a SCRAM user…</source>
@@ -28504,6 +28732,34 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add a network rule…</source>
         <translation>Thêm quy tắc mạng…</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Truy cập</translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>Certificates and keys</source>
+        <translation>Chứng chỉ và khóa</translation>
+    </message>
+    <message>
+        <source>Denied</source>
+        <translation>Bị từ chối</translation>
+    </message>
+    <message>
+        <source>Network rules</source>
+        <translation>Quy tắc mạng</translation>
+    </message>
+    <message>
+        <source>Entry points</source>
+        <translation>Các điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Test access…</source>
+        <translation>Kiểm tra quyền…</translation>
     </message>
 </context>
 <context>
@@ -29018,13 +29274,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show all settings</source>
         <translation>Hiện mọi thiết lập</translation>
-    </message>
-</context>
-<context>
-    <name>ui::Sidebar</name>
-    <message>
-        <source>Pages of the cluster</source>
-        <translation>Các trang của cluster</translation>
     </message>
 </context>
 <context>
@@ -30054,103 +30303,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The template determines this.</source>
         <translation>Mục này do mẫu quyết định.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message>
-        <source>Attached</source>
-        <translation>Gắn vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 local time</source>
-        <translation>%1 giờ địa phương</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>this process %1, %2 core</source>
-        <translation>tiến trình này %1, %2 lõi</translation>
-    </message>
-    <message>
-        <source>%1 in ALARM</source>
-        <translation>%1 đang ALARM</translation>
-    </message>
-    <message>
-        <source>Local cluster</source>
-        <translation>Cluster cục bộ</translation>
-    </message>
-    <message>
-        <source>Running in another process</source>
-        <translation>Đang chạy trong tiến trình khác</translation>
-    </message>
-    <message>
-        <source>Show problems and injected faults</source>
-        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
-    </message>
-    <message>
-        <source>monitoring is degraded</source>
-        <translation>giám sát bị suy giảm</translation>
-    </message>
-    <message>
-        <source>A fault is active</source>
-        <translation>Đang có sự cố</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>Không có vấn đề</translation>
-    </message>
-    <message>
-        <source>External cluster</source>
-        <translation>Cluster bên ngoài</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>metadata read %1</source>
-        <translation>metadata được đọc %1</translation>
-    </message>
-    <message>
-        <source>Show internal</source>
-        <translation>Hiện mục nội bộ</translation>
-    </message>
-    <message>
-        <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
-        <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 trên %2 controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Applications: %1</source>
-        <translation>Ứng dụng: %1</translation>
     </message>
 </context>
 <context>
@@ -31188,10 +31340,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TimelinePanes</name>
     <message>
-        <source>Timeline</source>
-        <translation>Dòng thời gian</translation>
-    </message>
-    <message>
         <source>Set log levels…</source>
         <translation>Đặt mức log…</translation>
     </message>
@@ -31199,28 +31347,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Configure log delivery…</source>
         <translation>Cấu hình chuyển log…</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopBar</name>
     <message>
         <source>Go to…  Ctrl+K</source>
         <translation>Đi tới…  Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Back (Alt+Left)</source>
-        <translation>Lùi (Alt+Trái)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Lùi</translation>
-    </message>
-    <message>
-        <source>Forward (Alt+Right)</source>
-        <translation>Tới (Alt+Phải)</translation>
-    </message>
-    <message>
-        <source>Forward</source>
-        <translation>Tới</translation>
     </message>
     <message>
         <source>Go to a page, a topic or an action</source>
@@ -31235,44 +31371,32 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đang dừng…</translation>
     </message>
     <message>
-        <source>Stop every broker cleanly</source>
-        <translation>Dừng gọn mọi broker</translation>
-    </message>
-    <message>
         <source>Start every broker (Ctrl+R)</source>
         <translation>Khởi động mọi broker (Ctrl+R)</translation>
-    </message>
-    <message>
-        <source>What if…</source>
-        <translation>Giả sử…</translation>
-    </message>
-    <message>
-        <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cluster trước.</translation>
-    </message>
-    <message>
-        <source>Stop cluster…</source>
-        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Start cluster</source>
         <translation>Khởi động cluster</translation>
     </message>
     <message>
-        <source>Client config…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Client configuration: bootstrap servers and example settings</source>
         <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
     </message>
     <message>
-        <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Predict the effect of an AZ or node failure (Ctrl+Shift+W)</source>
-        <translation>Dự đoán tác động khi một AZ hoặc node hỏng (Ctrl+Shift+W)</translation>
+        <source>Copied %1</source>
+        <translation>Đã sao chép %1</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -31566,6 +31690,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>
             <numerusform>%1 mục được topic này đặt riêng</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
     </message>
 </context>
 <context>
@@ -32443,10 +32571,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>tùy chọn</translation>
     </message>
     <message>
-        <source>Topics without ACLs stay open to all users. To close them, turn on “Deny by default” on the ACLs tab.</source>
-        <translation>Topic không có ACL vẫn mở cho mọi người dùng. Để đóng chúng, hãy bật “Mặc định từ chối” trên thẻ ACL.</translation>
-    </message>
-    <message>
         <source>Role</source>
         <translation>Vai trò</translation>
     </message>
@@ -32470,148 +32594,9 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>The user was added, but not its ACLs: %1</source>
         <translation>Đã thêm người dùng, nhưng chưa thêm ACL: %1</translation>
     </message>
-</context>
-<context>
-    <name>ui::UsersTab</name>
     <message>
-        <source>Users</source>
-        <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>No users yet</source>
-        <translation>Chưa có người dùng</translation>
-    </message>
-    <message>
-        <source>Add user…</source>
-        <translation>Thêm người dùng…</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>New password…</source>
-        <translation>Mật khẩu mới…</translation>
-    </message>
-    <message>
-        <source>Remove…</source>
-        <translation>Bỏ…</translation>
-    </message>
-    <message>
-        <source>%1 can log in now.</source>
-        <translation>%1 đăng nhập được rồi.</translation>
-    </message>
-    <message>
-        <source>Remove user %1?</source>
-        <translation>Bỏ người dùng %1?</translation>
-    </message>
-    <message>
-        <source>Remove user</source>
-        <translation>Bỏ người dùng</translation>
-    </message>
-    <message>
-        <source>Show listeners</source>
-        <translation>Xem các listener</translation>
-    </message>
-    <message>
-        <source>Users authenticate with a name and a password (SASL/SCRAM). ACLs control what they can do.</source>
-        <translation>Người dùng xác thực bằng tên và mật khẩu (SASL/SCRAM). ACL quyết định họ được làm gì.</translation>
-    </message>
-    <message>
-        <source>Mechanisms</source>
-        <translation>Cơ chế</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
-        <source>Show the client configuration for this user</source>
-        <translation>Hiện cấu hình client cho người dùng này</translation>
-    </message>
-    <message>
-        <source>No SCRAM listener is enabled. Enable one on the Listeners tab.</source>
-        <translation>Chưa bật listener SCRAM nào. Hãy bật ở thẻ Listener.</translation>
-    </message>
-    <message>
-        <source>Replace the user&apos;s password (Enter)</source>
-        <translation>Thay mật khẩu của người dùng (Enter)</translation>
-    </message>
-    <message>
-        <source>Delete the user&apos;s SCRAM credentials</source>
-        <translation>Xóa thông tin xác thực SCRAM của người dùng</translation>
-    </message>
-    <message>
-        <source>Create a SCRAM user</source>
-        <translation>Tạo người dùng SCRAM</translation>
-    </message>
-    <message>
-        <source>Added %1, but no SCRAM listener is enabled yet.</source>
-        <translation>Đã thêm %1, nhưng chưa bật listener SCRAM nào.</translation>
-    </message>
-    <message>
-        <source>Changed the password of %1. Existing connections stay open until they reauthenticate.</source>
-        <translation>Đã đổi mật khẩu của %1. Kết nối hiện có vẫn mở cho đến khi xác thực lại.</translation>
-    </message>
-    <message>
-        <source>The user can no longer log in. Existing connections stay open until they reauthenticate. The user&apos;s ACLs remain and apply to any future user with this name.</source>
-        <translation>Người dùng không thể đăng nhập nữa. Kết nối hiện có vẫn mở cho đến khi xác thực lại. ACL của người dùng vẫn còn và áp dụng cho người dùng cùng tên sau này.</translation>
-    </message>
-    <message>
-        <source>Removed user %1.</source>
-        <translation>Đã xóa người dùng %1.</translation>
-    </message>
-    <message>
-        <source>Added %1.</source>
-        <translation>Đã thêm %1.</translation>
-    </message>
-    <message>
-        <source>denied on %1: %2</source>
-        <translation>bị từ chối trên %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>%1 từ %2</translation>
-    </message>
-    <message>
-        <source>Rights</source>
-        <translation>Quyền</translation>
-    </message>
-    <message>
-        <source>super user: all operations</source>
-        <translation>super user: mọi thao tác</translation>
-    </message>
-    <message>
-        <source>The ACLs cannot be read: %1</source>
-        <translation>Không đọc được ACL: %1</translation>
-    </message>
-    <message>
-        <source>no ACLs</source>
-        <translation>không có ACL</translation>
-    </message>
-    <message>
-        <source>the brokers&apos; settings may allow more</source>
-        <translation>thiết lập của broker có thể cho phép thêm</translation>
-    </message>
-    <message>
-        <source>resources without ACLs: all operations</source>
-        <translation>tài nguyên không có ACL: mọi thao tác</translation>
-    </message>
-    <message>
-        <source>none: no ACL allows anything</source>
-        <translation>không có: không ACL nào cho phép</translation>
-    </message>
-    <message>
-        <source>Hash iterations: %1</source>
-        <translation>Số vòng băm: %1</translation>
-    </message>
-    <message>
-        <source>more on the ACLs tab</source>
-        <translation>xem thêm ở thẻ ACL</translation>
-    </message>
-    <message>
-        <source>all operations: the cluster has no authorizer</source>
-        <translation>mọi thao tác: cluster không có authorizer</translation>
+        <source>Topics without ACLs stay open to all users. To close them, turn on “Deny by default” in Access settings.</source>
+        <translation>Topic không có ACL vẫn mở cho mọi người dùng. Để đóng, hãy bật “Mặc định từ chối” trong Thiết lập truy cập.</translation>
     </message>
 </context>
 <context>
@@ -32627,10 +32612,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Clients</source>
         <translation>Client</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -32651,6 +32632,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add chart…</source>
         <translation>Thêm biểu đồ…</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
     </message>
 </context>
 <context>
@@ -32962,10 +32947,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chuyển tới vùng kế tiếp</translation>
     </message>
     <message>
-        <source>Toggle the bottom panel</source>
-        <translation>Mở hoặc thu gọn bảng dưới</translation>
-    </message>
-    <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
@@ -32976,10 +32957,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
         <translation>Bản sao của tệp cluster, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
-    </message>
-    <message>
-        <source>Next related page</source>
-        <translation>Trang liên quan tiếp theo</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -33018,8 +32995,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Cửa sổ mới</translation>
     </message>
     <message>
-        <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
-        <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
+        <source>Go to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -33027,10 +33012,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Fault rule…</source>
         <translation>Quy tắc lỗi…</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Client</source>
