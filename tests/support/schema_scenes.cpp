@@ -55,7 +55,7 @@ std::vector<Scene> schemaScenes() {
         {"dialog-schema-editor", [](F& f) { schemaScene(f, 0, "newSchemaVersion"); }},
         {"dialog-schema-invalid", invalidSchemaScene},
         {"dialog-schema-settings", [](F& f) { schemaScene(f, 0, "subjectSettings"); }},
-        {"dialog-schema-infer", [](F& f) { schemaScene(f, 0, "inferSchema"); }},
+        {"dialog-schema-infer", [](F& f) { schemaScene(f, 0).run(u"schema.infer"_s); }},
         {"dialog-schema-clients", [](F& f) { schemaScene(f, 0).run(u"cluster.connect"_s); }},
     };
 }

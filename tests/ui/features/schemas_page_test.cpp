@@ -9,6 +9,7 @@
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/choice.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/problems/problems_pane.h"
 #include "ui/features/schemas/schema_panes.h"
@@ -58,6 +59,18 @@ struct SchemasFixture : support::WindowFixture {
     QString column(const char* table, int index = 0) {
         return rig::columnText(find<ui::TableCard>(table)->table(), index);
     }
+    /// Returns false if the More menu has no such item.
+    bool chooseMore(const QString& item) {
+        click("schemasMore");
+        auto* menu = find<QPushButton>("schemasMore")->findChild<QMenu*>();
+        menu->close();
+
+        const QList<QAction*> actions = menu->actions();
+        const auto found = std::ranges::find(actions, item, &QAction::text);
+        if (found != actions.end()) (*found)->trigger();
+        settle();
+        return found != actions.end();
+    }
     void chooseDeletion(int index) {
         click("deleteSchema");
         auto* menu = find<QPushButton>("deleteSchema")->findChild<QMenu*>();
@@ -74,12 +87,22 @@ struct SchemasFixture : support::WindowFixture {
 class SchemasPageTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_closed_inspector_stays_closed_when_the_subjects_are_read_again() {
+        SchemasFixture f;
+        auto* inspector = qobject_cast<ui::Inspector*>(f.find<QWidget>("deleteSchema")->parent());
+        inspector->dismiss();
+        QVERIFY(f.chooseMore(u"Show deleted"_s));
+
+        QVERIFY(inspector->isHidden());
+        VERIFY_EMPTY(f.cluster.navigator().current().path);
+    }
+
     void subjects_are_filtered_and_deleted_ones_are_shown_on_request() {
         SchemasFixture f;
         QCOMPARE(f.column("subjects"), u"clicks-value|orders-value|payments-value|shop.Money"_s);
         VERIFY_CONTAINS(f.text("schemaText"), u"\"name\": \"total\""_s);
         for (int i = 0; i < 10'000; ++i) f.script.schemas.add("bulk-" + std::to_string(i), {});
-        f.click("showDeletedSchemas");
+        QVERIFY(f.chooseMore(u"Show deleted"_s));
         QCOMPARE(f.find<ui::TableCard>("subjects")->key().name(), u"orders-value"_s);
         f.find<QLineEdit>("subjectFilter")->setText(u"LEGACY"_s);
         QCOMPARE(f.column("subjects", 2), u"deleted"_s);
@@ -154,8 +177,9 @@ private slots:
 
         for (const char* name : {"registerSchema", "deleteSchema", "subjectSettings"})
             QVERIFY2(!f.find<QWidget>(name)->isEnabled(), name);
-        for (const char* name : {"enableSchemaRegistry", "showDeletedSchemas", "globalSchemaSettings"})
-            QVERIFY2(!f.find<QWidget>(name)->isVisible(), name);
+        QVERIFY(!f.find<QWidget>("globalSchemaSettings")->isVisible());
+        QVERIFY(!f.chooseMore(u"Show deleted"_s));
+        QVERIFY(!f.chooseMore(u"Disable Schema Registry"_s));
 
         f.contexts.session().external.read_only = false;
         f.contexts.session().publish();
@@ -166,7 +190,7 @@ private slots:
     }
     void a_schema_is_inferred_from_the_records_of_a_topic() {
         SchemasFixture f;
-        f.click("inferSchema");
+        QVERIFY(f.chooseMore(u"Infer from records…"_s));
         f.click(rig::button(f.window(), u"Infer schema"_s));
         QTRY_VERIFY(f.find<QLineEdit>("schemaSubject"));
         QCOMPARE(f.find<QLineEdit>("schemaSubject")->text(), u"orders-value"_s);
@@ -187,12 +211,11 @@ private slots:
     }
     void the_registry_is_switched_and_its_problem_is_shown() {
         SchemasFixture f;
-        f.click("enableSchemaRegistry");
+        QVERIFY(f.chooseMore(u"Disable Schema Registry"_s));
         QVERIFY(!f.find<QWidget>("subjects")->isVisible());
 
         f.click(rig::button(f.window(), u"Enable Schema Registry"_s));
-        QCOMPARE(f.find<QWidget>("enableSchemaRegistry")->parentWidget()->findChild<ui::CopyField*>()->text(),
-                 u"http://127.10.1.1:8081"_s);
+        QVERIFY(f.chooseMore(u"Copy http://127.10.1.1:8081"_s));
 
         const int before = ui::currentProblemCount(f.cluster);
         f.script.set_schema_registry(

@@ -1,6 +1,7 @@
 #include "ui/features/schemas/schema_panes.h"
 
 #include "api/commands/schema_commands.h"
+#include "api/rows/layout.h"
 #include "api/rows/schema_registry_row.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/cluster_context.h"
@@ -72,8 +73,13 @@ void addSchemaPanes(PaneRegistry& registry) {
     };
     registry.add(std::move(infer));
 
-    ActionInfo toggle = pageAction(u"schema.enable"_s, SchemasPage::tr("Enable or disable Schema Registry"),
-                                   {}, {u"schemas"_s, {}, u"enableSchemaRegistry"_s});
+    ActionInfo toggle{.id = u"schema.enable"_s,
+                      .title = SchemasPage::tr("Enable or disable Schema Registry")};
+    toggle.run = [](ClusterContext* cluster, QWidget* window) {
+        const bool isOn = cluster->layout().features.is_enabled(api::schema_registry_setting);
+        cluster->go(u"schemas"_s);
+        submitOrReport(*cluster, api::EnableSchemaRegistry{!isOn}, window);
+    };
     toggle.offeredFor = OfferedFor::local;
     registry.add(std::move(toggle));
 }

@@ -9,8 +9,10 @@
 #include "ui/features/schemas/schema_text.h"
 #include "ui/features/schemas/subject_view.h"
 
-#include <QCheckBox>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QKeySequence>
+#include <QMenu>
 #include <QScopedValueRollback>
 #include <QStackedWidget>
 #include <algorithm>
@@ -49,8 +51,8 @@ SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
     reloadTimer_.setInterval(500);
     connect(&reloadTimer_, &QTimer::timeout, poller_, &Poller::poll);
 
-    connect(showDeleted_, &QCheckBox::toggled, poller_, &Poller::poll);
-    connect(showDeleted_, &QCheckBox::toggled, view_, &SubjectView::setShowDeleted);
+    connect(showDeleted_, &QAction::toggled, poller_, &Poller::poll);
+    connect(showDeleted_, &QAction::toggled, view_, &SubjectView::setShowDeleted);
     connect(settings_, &SchemaSettingsButton::saved, poller_, &Poller::poll);
     connect(view_, &SubjectView::registryChanged, poller_, &Poller::poll);
     connect(view_, &SubjectView::versionChosen, this,
@@ -61,30 +63,45 @@ SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
 }
 
 QVBoxLayout* SchemasPage::buildHeader() {
-    switch_ = new FeatureSwitch(tr("Enable Schema Registry"), "enableSchemaRegistry",
-                                u"schema.registry.url"_s, this);
-    switch_->toggle()->setToolTip(tr("The schemas are kept while the registry is off"));
-    switch_->toggle()->setVisible(!cluster_.isExternal());
-    connect(switch_, &FeatureSwitch::requested, this,
-            [this](bool on) { submitOrShowError(cluster_, api::EnableSchemaRegistry{on}, banner_); });
-
-    register_ = makePrimaryButton(tr("Register schema…"), "registerSchema", this,
-                                  [this] { SchemaEditor::start(cluster_, window(), {}); });
-
     filter_ = new FilterEdit(tr("Filter subjects"), this);
     filter_->setObjectName(u"subjectFilter"_s);
-    showDeleted_ = new QCheckBox(tr("Show deleted"), this);
+    showDeleted_ = new QAction(tr("Show deleted"), this);
+    showDeleted_->setCheckable(true);
     showDeleted_->setObjectName(u"showDeletedSchemas"_s);
 
     settings_ = new SchemaSettingsButton(cluster_, this);
     settings_->setObjectName(u"globalSchemaSettings"_s);
-    infer_ = makeButton(tr("Infer from records…"), "inferSchema", this,
-                        [this] { openInferDialog(cluster_, window()); });
+    more_ = new MenuButton(tr("More"), "schemasMore", this, [this](QMenu& menu) { fillMoreMenu(menu); });
+    register_ = makePrimaryButton(tr("Register schema…"), "registerSchema", this,
+                                  [this] { SchemaEditor::start(cluster_, window(), {}); });
 
-    QVBoxLayout* column = beginPage(this, {switch_}, {register_});
-    column->addLayout(filterBar(filter_, {showDeleted_}, {settings_, infer_}));
+    QVBoxLayout* column = beginPage(this, {}, {});
+    column->addLayout(filterBar(filter_, {}, {settings_, more_, register_}));
     column->addWidget(banner_ = new Banner(this));
     return column;
+}
+
+void SchemasPage::fillMoreMenu(QMenu& menu) {
+    const bool isReadable = schemaReadDisabledReason(cluster_).isEmpty();
+    menu.addAction(tr("Infer from records…"), this, [this] { openInferDialog(cluster_, window()); })
+        ->setEnabled(isReadable);
+    if (isReadable && !usesGlue(cluster_)) menu.addAction(showDeleted_);
+    menu.addSeparator();
+
+    if (const QString url = qt(registry_.url); !url.isEmpty()) {
+        menu.addAction(tr("Copy %1").arg(elidedButtonText(menu, url, 60)), this,
+                       [url] { QGuiApplication::clipboard()->setText(url); });
+    }
+    if (cluster_.isExternal()) return;
+
+    QAction* disable = menu.addAction(tr("Disable Schema Registry"), this, [this] {
+        submitOrShowError(cluster_, api::EnableSchemaRegistry{false}, banner_);
+    });
+    disable->setToolTip(tr("The schemas are kept while the registry is off"));
+}
+
+bool SchemasPage::isOff() const {
+    return !cluster_.isExternal() && !cluster_.layout().features.is_enabled(api::schema_registry_setting);
 }
 
 void SchemasPage::buildBody(QVBoxLayout* column) {
@@ -104,7 +121,12 @@ void SchemasPage::buildBody(QVBoxLayout* column) {
     view_ = new SubjectView(cluster_, this);
 
     stack_->addWidget(card);
-    stack_->addWidget(makeSplitter(Qt::Horizontal, table_, 2, view_, 3));
+    stack_->addWidget(withInspector(table_, view_, InspectorWidth::wide));
+
+    connect(view_, &Inspector::closed, this, [this] {
+        table_->clearSelection();
+        choose({});
+    });
 
     connect(table_, &TableCard::selectionChanged, this, [this] {
         if (!table_->key().isEmpty() && table_->key().name() != view_->subject())
@@ -147,8 +169,8 @@ void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
         return std::ranges::find(list, shown, &api::SubjectSummary::name) != list.end();
     };
 
-    if (view_->subject().isEmpty() || (listsShown(subjects_) && !listsShown(subjects)))
-        choose(subjects.empty() ? QString() : qt(subjects.front().name));
+    if (listsShown(subjects_) && !listsShown(subjects))
+        view_->dismiss();
     else
         view_->reload();
 
@@ -180,11 +202,10 @@ void SchemasPage::refresh() {
     const QString unreadable = schemaReadDisabledReason(cluster_);
     const bool hasSubjects = unreadable.isEmpty() && poller_->hasResponse() && !subjects_.empty();
 
-    switch_->setState(cluster_.layout().features.is_enabled(api::schema_registry_setting), qt(registry_.url));
-    infer_->setVisible(unreadable.isEmpty());
+    more_->setVisible(!isOff());
+    register_->setVisible(!isOff());
     filter_->setVisible(hasSubjects);
     settings_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
-    showDeleted_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
 
     enableUnless(register_, schemaWriteDisabledReason(cluster_));
     problemBanner_->setProblem(registry_.problem.empty() && hasSubjects ? poller_->failure()
@@ -197,11 +218,11 @@ void SchemasPage::refreshEmptyState() {
     const QString icon = u"document"_s;
     const QString unreadable = schemaReadDisabledReason(cluster_);
 
-    if (!cluster_.isExternal() && !cluster_.layout().features.is_enabled(api::schema_registry_setting)) {
-        switch_->showOff(
-            *empty_, icon, tr("Schema Registry is off"),
-            tr("It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent's "
-               "serializers."));
+    if (isOff()) {
+        empty_->offer(icon, tr("Schema Registry is off"),
+                      tr("It stores the Avro, Protobuf and JSON schemas of your records."),
+                      tr("Enable Schema Registry"),
+                      [this] { submitOrShowError(cluster_, api::EnableSchemaRegistry{true}, banner_); });
     } else if (!cluster_.isRunning()) {
         showUnavailable(*empty_, cluster_, icon, tr("No schemas to show"), unreadable);
     } else if (cluster_.isExternal() && !unreadable.isEmpty()) {

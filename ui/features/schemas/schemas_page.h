@@ -1,6 +1,6 @@
 #pragma once
-// The Schemas page: the registry's switch, address and subjects. Its path is {subject, version}, and both are
-// optional. UI thread.
+// The Schemas page: the registry's subjects, and one of them in the inspector. Its path is {subject,
+// version}, and both are optional. UI thread.
 
 #include "api/commands/schema_commands.h"
 #include "api/rows/schema_registry_row.h"
@@ -11,7 +11,6 @@
 #include <QStringList>
 #include <functional>
 
-class QCheckBox;
 class QStackedWidget;
 
 namespace ui {
@@ -29,6 +28,8 @@ public:
 private:
     QVBoxLayout* buildHeader();
     void buildBody(QVBoxLayout* column);
+    void fillMoreMenu(QMenu& menu);
+    bool isOff() const;
     void onClusterChanged();
     void onSubjects(const std::vector<api::SubjectSummary>& subjects);
     /// Shows a version and puts it in the window's location, without a history entry.
@@ -43,10 +44,9 @@ private:
     QTimer reloadTimer_; ///< Limits the reloads while clients register many schemas.
     bool choosing_ = false;
     QLineEdit* filter_ = nullptr;
-    QCheckBox* showDeleted_ = nullptr;
-    QPushButton* infer_ = nullptr;
+    QAction* showDeleted_ = nullptr;
+    QPushButton* more_ = nullptr;
     QPushButton* register_ = nullptr;
-    FeatureSwitch* switch_ = nullptr;
     SchemaSettingsButton* settings_ = nullptr;
     Banner* banner_ = nullptr;
     Banner* problemBanner_ = nullptr;

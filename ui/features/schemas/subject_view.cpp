@@ -29,10 +29,9 @@ enum class SubjectReferenceColumn { relation, subject, version, name };
 enum SubjectTab { schema_tab, compare_tab, references_tab };
 } // namespace
 
-SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent)
-    : QStackedWidget(parent), cluster_(cluster) {
-    addWidget(placeholder_ = new EmptyState(this));
-    addWidget(pane_ = new DetailPane(this));
+SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent) : Inspector(parent), cluster_(cluster) {
+    body()->addWidget(placeholder_ = new EmptyState(this), 1);
+    body()->addWidget(details_ = new QWidget(this), 1);
     buildHeader();
     buildTabs();
 
@@ -69,13 +68,13 @@ void SubjectView::buildHeader() {
     settings_ = new SchemaSettingsButton(cluster_, this);
     settings_->setObjectName(u"subjectSettings"_s);
 
-    pane_->addActions({edit, deleteButton});
-    pane_->body()->addLayout(lineOf({version_}, {settings_}));
-    pane_->body()->addWidget(banner_ = new Banner(this));
+    addActions({edit, deleteButton});
+    beginColumn(details_)->addLayout(lineOf({version_}, {settings_}));
+    details_->layout()->addWidget(banner_ = new Banner(this));
 }
 
 void SubjectView::buildTabs() {
-    pane_->body()->addWidget(tabs_ = makeTabs("subjectTabs", this), 1);
+    details_->layout()->addWidget(tabs_ = makeTabs("subjectTabs", this));
     const auto addTab = [this](const QString& title, QHBoxLayout* tools, QWidget* body) {
         auto* tab = new QWidget(tabs_);
         beginTab(tab, tools)->addWidget(body, 1);
@@ -116,12 +115,13 @@ void SubjectView::open(const QString& subject, int version) {
         versions_.clear();
         versionsRequest_.discard();
         banner_->hide();
-        placeholder_->set(u"document"_s, subject.isEmpty() ? tr("Select a subject") : tr("Loading…"), {}, {});
+        placeholder_->set(u"document"_s, tr("Loading…"), {}, {});
     }
 
     subject_ = subject;
     wantedVersion_ = version;
-    pane_->setHeading(subject);
+    setHeading(subject);
+    setVisible(!subject.isEmpty());
 
     showVersions();
     if (versions_.empty()) reload();
@@ -178,7 +178,8 @@ void SubjectView::showVersions() {
         baseVersion_->setCurrentIndex(std::min(version_->currentIndex() + 1, version_->count() - 1));
 
     tabs_->setTabVisible(references_tab, !usesGlue(cluster_));
-    setCurrentIndex(items.isEmpty() ? 0 : 1);
+    placeholder_->setVisible(items.isEmpty());
+    details_->setVisible(!items.isEmpty());
     showTab();
 }
 

@@ -5,9 +5,9 @@
 #include "api/commands/schema_commands.h"
 #include "ui/core/panes/latest_request.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/features/schemas/registry_access.h"
 
-#include <QStackedWidget>
 #include <QString>
 
 namespace ui {
@@ -16,12 +16,12 @@ class CodeEdit;
 class SchemaSettingsButton;
 class SchemaTopicsTab;
 
-class SubjectView : public QStackedWidget {
+class SubjectView : public Inspector {
     Q_OBJECT
 public:
     SubjectView(ClusterContext& cluster, QWidget* parent);
 
-    /// Version 0 means the latest. An empty subject shows a placeholder.
+    /// Version 0 means the latest. An empty subject hides the view.
     void open(const QString& subject, int version);
     void reload();
     void setShowDeleted(bool shown);
@@ -51,7 +51,7 @@ private:
     std::vector<api::SchemaVersion> versions_;
     LatestRequest versionsRequest_, referrersRequest_;
     EmptyState* placeholder_ = nullptr;
-    DetailPane* pane_ = nullptr;
+    QWidget* details_ = nullptr;
     QLabel* identity_ = nullptr;
     Banner* banner_ = nullptr;
     Choice* version_ = nullptr;
