@@ -17,6 +17,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPlainTextEdit>
 #include <QTreeView>
 
 using namespace Qt::StringLiterals;
@@ -33,6 +34,7 @@ struct RecordsReadingFixture {
         tab.resize(1100, 700);
         rig::bringToFront(tab, filter());
         context.answer(scans().back().first, rig::page(std::move(records), true));
+        tab.findChild<ui::DataTable*>()->selectRow(0);
     }
     std::vector<std::pair<api::RequestId, api::ScanRecords>> scans() {
         return context.sent<api::ScanRecords>();
@@ -250,7 +252,8 @@ private slots:
             }
 
             QCoreApplication::processEvents();
-            QCOMPARE(tab.model().record(table->currentRow()).offset, newest);
+            QCOMPARE(tab.model().record(0).offset, newest);
+            QVERIFY(!tab.detail().isVisible());
             QCOMPARE(table->rowAt(0), 0);
         };
 
@@ -264,6 +267,28 @@ private slots:
         tab.show();
         answerUpTo(300);
     }
+    void the_raw_view_has_the_value_as_it_was_written() {
+        RecordsReadingFixture reader({rig::record(0, 1, "k", R"({"a":1,  "b":"x"})")});
+        ui::PayloadView& view = reader.tab.detail().valueView();
+        QTest::keyClick(view.findChild<QComboBox*>(), 'R');
+        QCOMPARE(view.findChild<QPlainTextEdit*>()->toPlainText(), uR"({"a":1,  "b":"x"})"_s);
+    }
+
+    void escape_closes_the_detail() {
+        RecordsReadingFixture reader;
+        QVERIFY(reader.tab.detail().isVisible());
+        QTest::keyClick(reader.filter(), Qt::Key_Escape);
+        QVERIFY(!reader.tab.detail().isVisible());
+    }
+
+    void a_finished_scan_does_not_give_its_estimate_as_a_total() {
+        RecordsReadingFixture reader;
+        reader.tab.read();
+        reader.context.answer(reader.scans().back().first,
+                              api::RecordsResponse{.scanned = 15, .total = 15, .finished = true});
+        VERIFY_CONTAINS(labelTextsOf(reader.tab), u"scanned 15 ·"_s);
+    }
+
     void the_value_column_gets_the_free_width() {
         RecordsReadingFixture reader({rig::record(0, 1, std::string(200, 'k'), std::string(200, 'v'))});
         reader.tab.resize(860, 520); // Its size in a window of 1100 x 700.
@@ -289,7 +314,7 @@ private slots:
                                             api::TransactionOutcomes::known, &reader.tab))
                         ->show();
                 });
-        QTest::mouseClick(buttonWithPrefix(reader.tab, u"Resend 2"_s), Qt::LeftButton);
+        buttonWithPrefix(reader.tab, u"Resend 2"_s)->click();
         auto* dialog = reader.tab.findChild<ui::SendManyDialog*>();
         QVERIFY(dialog);
 

@@ -35,6 +35,7 @@ class RecordsSchemasTest : public QObject {
         page.schemas = {std::make_shared<serde::ResolvedSchema>(
             serde::SchemaLookup{7, status, {}, "orders-value", 2, source})};
         context.answer(id, page);
+        tab.findChild<ui::RecordsTable*>()->selectRow(0);
     }
 
     const api::SchemaResponse found{{.id = 7}, source};
@@ -144,6 +145,7 @@ private slots:
                                               {9, Status::unavailable}})
             page.schemas.push_back(std::make_shared<serde::ResolvedSchema>(lookup));
         context.answer(context.sent<api::ScanRecords>().back().first, page);
+        tab.findChild<ui::RecordsTable*>()->selectRow(0);
 
         const QModelIndex cell = tab.model().index(0, ui::RecordsModel::value);
         QCOMPARE(cell.data(ui::RecordsModel::badgeRole).toString(),

@@ -389,7 +389,7 @@ private slots:
         QCOMPARE(sent.compression, api::Compression::gzip);
         QCOMPARE(sent.timestamp_ms, 1'700'000'000'123);
 
-        f.choose("history", u"New draft"_s);
+        f.panel.findChild<QPushButton*>(u"newDraft"_s)->click();
         QCOMPARE(f.panel.draft(), ui::Draft{.partitioner = sent.partitioner});
     }
 

@@ -68,8 +68,6 @@ void fillHistoryMenu(QMenu& menu, ClusterContext& cluster, ProducePanel& panel) 
     if (menu.isEmpty()) menu.addAction(HistoryMenu::tr("No history for this topic"))->setEnabled(false);
 
     menu.addSeparator();
-    menu.addAction(HistoryMenu::tr("New draft"), &panel,
-                   [&panel] { panel.loadDraft({.partitioner = panel.draft().partitioner}); });
     if (entries.empty()) return;
 
     menu.addAction(HistoryMenu::tr("All history…"), &panel, [&] { showWholeHistory(cluster, panel); });

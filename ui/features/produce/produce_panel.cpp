@@ -76,6 +76,11 @@ void ProducePanel::buildTitle() {
     });
     undo_->setToolTip(tr("Restore the previous draft"));
 
+    QPushButton* fresh = makeLinkButton(tr("New"), "newDraft", this,
+                                        [this] { loadDraft({.partitioner = draft_.partitioner}); });
+    fresh->setAccessibleName(tr("New draft"));
+    fresh->setToolTip(tr("Start an empty draft. History keeps this one"));
+
     auto* templates =
         new MenuButton(tr("Templates"), "templates", this, [this](QMenu& menu) { templates_->fill(menu); });
     auto* history = new MenuButton(tr("History"), "history", this,
@@ -95,7 +100,7 @@ void ProducePanel::buildTitle() {
 
     auto* row = new QHBoxLayout;
     row->addWidget(title, 1);
-    for (QWidget* button : QWidgetList{undo_, templates, history, dismiss}) row->addWidget(button);
+    for (QWidget* button : QWidgetList{undo_, fresh, templates, history, dismiss}) row->addWidget(button);
     body()->addLayout(row);
 }
 

@@ -57,7 +57,7 @@ QLayout* PayloadView::buildTools() {
     note_ = makeSummary(this, style::Text::caption);
     loadAll_ = makeLinkButton(tr("Load all"), "loadAll", this, [this] { loadAll(); });
 
-    mode_ = new Choice(tr("Show as"), Choice::numbered({tr("Tree"), tr("Text"), tr("Hex")}), this);
+    mode_ = new Choice(tr("Show as"), Choice::numbered({tr("Tree"), tr("Text"), tr("Raw"), tr("Hex")}), this);
     connect(mode_, &Choice::activated, this, [this] {
         preferredMode_ = mode();
         showMode();
@@ -131,12 +131,14 @@ RecordDecoder PayloadView::decoder() const {
 void PayloadView::setRecord(const api::Record& record) {
     record_ = record;
     ++generation_;
+    shownBytes_ = previewBytes;
     loadAll_->setEnabled(true);
     showContent(decode(record_, part_, decoder(), previewBytes));
 }
 
 void PayloadView::loadAll() {
     loadAll_->setEnabled(false);
+    shownBytes_ = serde::Decoder::max_text_bytes;
     const auto work = [record = record_, part = part_, formats = decoder()] {
         return std::make_shared<Content>(decode(record, part, formats, serde::Decoder::max_text_bytes));
     };
@@ -229,14 +231,23 @@ PayloadView::Mode PayloadView::mode() const {
     return static_cast<Mode>(mode_->currentIndex());
 }
 
+QString PayloadView::rawText() const {
+    if (!payload()) return {};
+
+    const base::Bytes bytes = payload()->bytes();
+    const QString text = qt(base::as_text(bytes.first(std::min(bytes.size(), shownBytes_))));
+    return bytes.size() > shownBytes_ ? text + u'…' : text;
+}
+
 void PayloadView::showMode() {
-    text_->setCode(mode() == textMode ? formattedText_ : QString());
-    if (mode() == textMode) findEdit_->hide(); // The editor has its own.
+    const QString text = mode() == rawMode ? rawText() : formattedText_;
+    text_->setCode(showsText() ? text : QString());
+    if (showsText()) findEdit_->hide(); // The editor has its own.
 
     if (!payload() || (mode() == treeMode && json_.isEmpty())) return views_->setCurrentWidget(noTree_);
     if (mode() == hexMode) return views_->setCurrentWidget(hex_);
 
-    const QList<MatchHighlight::Range> matches = highlight_.find(formattedText_.left(previewBytes));
+    const QList<MatchHighlight::Range> matches = highlight_.find(text.left(previewBytes));
     if (mode() == treeMode) {
         const MatchHighlight::Range first = matches.value(0);
         views_->setCurrentWidget(tree_);
@@ -282,7 +293,7 @@ bool PayloadView::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void PayloadView::find() {
-    if (mode() == textMode) return text_->showFind();
+    if (showsText()) return text_->showFind();
 
     findEdit_->show();
     findEdit_->setFocus(Qt::ShortcutFocusReason);

@@ -1,6 +1,6 @@
 #pragma once
-// Shows a record's key or value as a JSON tree, as text or in hex. Numbers are never converted, so they
-// appear exactly as written. UI thread; "Load all" decodes on a pool thread.
+// Shows a record's key or value as a JSON tree, as indented text, as raw text or in hex. Numbers are never
+// converted, so they appear exactly as written. UI thread; "Load all" decodes on a pool thread.
 
 #include "ui/features/records/json_model.h"
 #include "ui/features/records/match_highlight.h"
@@ -26,7 +26,7 @@ class HexView;
 class PayloadView : public QWidget {
     Q_OBJECT
 public:
-    enum Mode { treeMode, textMode, hexMode };
+    enum Mode { treeMode, textMode, rawMode, hexMode };
     /// A longer text is truncated until the user clicks "Load all".
     static constexpr std::size_t previewBytes = 256 * 1024;
 
@@ -71,6 +71,8 @@ private:
     void showContent(Content content);
     void showTree(Content& content);
     void showFormat(const serde::Decoded& decoded);
+    bool showsText() const { return mode() == textMode || mode() == rawMode; }
+    QString rawText() const;
     void showMode();
     void chooseFormat();
     void findNext();
@@ -79,6 +81,7 @@ private:
     QPointer<TopicViewSettings> settings_;
     api::Record record_;
     std::uint64_t generation_ = 0; ///< Identifies the record that loadAll() is decoding.
+    std::size_t shownBytes_ = previewBytes;
     JsonModel json_;
     QString formattedText_;           ///< The editor gets it only in text mode.
     serde::ResolvedSchemaPtr schema_; ///< The target of the link.

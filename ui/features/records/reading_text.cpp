@@ -20,10 +20,10 @@ struct ReadingText {
 };
 
 QString scannedCountText(const api::RecordsResponse& response) {
-    // `total` counts offsets, and compaction and transactions leave offsets without a record.
-    const bool showsTotal = !response.finished || response.cancelled || response.scanned == response.total;
+    // `total` estimates the scan's work. In a result, it would be taken for the size of the topic.
+    const bool showsTotal = !response.finished && response.scanned < response.total;
     const QString scanned = format::number(response.scanned);
-    if (response.total == 0 || !showsTotal) return ReadingText::tr("scanned %1").arg(scanned);
+    if (!showsTotal) return ReadingText::tr("scanned %1").arg(scanned);
     return ReadingText::tr("scanned %1 of %2").arg(scanned, format::number(response.total));
 }
 
@@ -148,8 +148,8 @@ NoRecordsText noRecordsText(const RecordReader& reader, const QString& filter) {
 
     if (reader.isFiltered()) {
         const QString counts =
-            ReadingText::tr("0 matches in %1 of %2 record(s).", nullptr, format::plural(response.total))
-                .arg(format::number(response.scanned), format::number(response.total));
+            ReadingText::tr("0 matches in %1 scanned record(s).", nullptr, format::plural(response.scanned))
+                .arg(format::number(response.scanned));
         return {u"search"_s, ReadingText::tr("No record matches %1").arg(filter), counts};
     }
     if (reader.snapshot().records > 0) {

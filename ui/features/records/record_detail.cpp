@@ -17,7 +17,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 RecordDetail::RecordDetail(QWidget* parent) : QFrame(parent) {
-    setProperty("card", u"true"_s);
     setAccessibleName(tr("The selected record"));
 
     tabs_ = makeTabs("recordTabs", this);
@@ -37,15 +36,27 @@ RecordDetail::RecordDetail(QWidget* parent) : QFrame(parent) {
 
     mismatchLabel_ = makeNote({}, this, style::Text::caption, style::Tone::bad);
     metadataLabel_ = makeSummary(this, style::Text::caption);
+    heading_ = new QHBoxLayout;
+    heading_->addWidget(metadataLabel_, 1);
     footer_ = new QHBoxLayout;
-    footer_->addWidget(metadataLabel_, 1);
+    footer_->addStretch();
 
     QVBoxLayout* column = beginColumn(this, 4);
-    column->setContentsMargins(10, 2, 10, 8);
+    column->addLayout(heading_);
     column->addWidget(tabs_, 1);
     column->addWidget(mismatchLabel_);
     column->addLayout(footer_);
     refresh();
+}
+
+void RecordDetail::showAsCard() {
+    setProperty("card", u"true"_s);
+    layout()->setContentsMargins(10, 6, 10, 8);
+
+    QPushButton* dismiss = makeLinkButton(u"×"_s, "closeRecord", this, [this] { emit closeRequested(); });
+    dismiss->setAccessibleName(tr("Close"));
+    dismiss->setToolTip(tr("Close"));
+    heading_->addWidget(dismiss);
 }
 
 void RecordDetail::buildHeaders() {
@@ -64,10 +75,6 @@ void RecordDetail::buildHeaders() {
 
 void RecordDetail::addTab(QWidget* page, const QString& title) {
     tabs_->addTab(page, title);
-}
-
-bool RecordDetail::showsAddedTab() const {
-    return tabs_->currentIndex() > tabs_->indexOf(headers_);
 }
 
 void RecordDetail::setTabVisible(QWidget* page, bool visible) {

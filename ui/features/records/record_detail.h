@@ -1,5 +1,5 @@
 #pragma once
-// Detail view of one record: tabs for its value, key and headers, and a footer with its metadata. Its owner
+// Detail view of one record: tabs for its value, key and headers, below a line with its metadata. Its owner
 // adds more tabs and buttons. Its menus offer only the requests that are connected. UI thread.
 
 #include "ui/features/records/payload_view.h"
@@ -19,6 +19,9 @@ class RecordDetail : public QFrame {
 public:
     explicit RecordDetail(QWidget* parent = nullptr);
 
+    /// Adds a frame and a Close button, for use outside an Inspector.
+    void showAsCard();
+
     /// Sets the topic's display settings. Without them, formats are detected automatically.
     void setViewSettings(TopicViewSettings* settings);
     /// Highlights what this scan searches for, from the next record on.
@@ -31,8 +34,6 @@ public:
     void find();
 
     void addTab(QWidget* page, const QString& title);
-    /// Whether the current tab is one that the owner has added.
-    bool showsAddedTab() const;
     void setTabVisible(QWidget* page, bool visible);
     void addButton(QWidget* button);
     QTabWidget* tabs() { return tabs_; }
@@ -44,6 +45,7 @@ public:
 signals:
     /// Also emitted when the record is decoded in another format.
     void recordChanged();
+    void closeRequested();
     /// The user asks to filter the table by this expression.
     void filterRequested(const QString& filter);
     void columnRequested(const QString& path);
@@ -71,6 +73,7 @@ private:
     PayloadView* key_ = nullptr;
     QTreeWidget* headers_ = nullptr;
     QLabel* mismatchLabel_ = nullptr;
+    QHBoxLayout* heading_ = nullptr;
     QHBoxLayout* footer_ = nullptr;
     QLabel* metadataLabel_ = nullptr;
 };

@@ -351,10 +351,6 @@ TopicSnapshot RecordReader::snapshot() const {
     return TopicSnapshot::of(cluster_.bridge().rows(), topic_);
 }
 
-bool RecordReader::showsNewest() const {
-    return std::holds_alternative<api::FromNewest>(request_.start) && paging_.starts.empty();
-}
-
 bool RecordReader::showsEndOfLog() const {
     if (std::holds_alternative<api::FromNewest>(request_.start)) return paging_.starts.empty();
     return progress_.response.next.empty();

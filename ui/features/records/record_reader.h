@@ -63,7 +63,6 @@ public:
     TailState tailState() const { return tail_; }
     bool isScanning() const { return scanId_.has_value(); }
     bool isFiltered() const { return !request_.contains.empty() || request_.key || request_.where; }
-    bool showsNewest() const;
     /// Whether new records would be on this page.
     bool showsEndOfLog() const;
     /// Why nothing can be read now. Empty if it can.

@@ -2,6 +2,8 @@
 
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/style/icons.h"
+#include "ui/core/style/theme.h"
 #include "ui/features/records/reading_text.h"
 #include "ui/features/records/record_actions.h"
 #include "ui/features/records/record_detail.h"
@@ -18,6 +20,24 @@
 namespace ui {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// An open panel has the main button, Send. In a narrow tab, the filter needs the room of the text.
+void styleProduceButton(QPushButton& button, bool isPanelOpen, bool isNarrow) {
+    style::setKind(&button, isPanelOpen ? ""_L1 : "primary"_L1);
+    button.setText(isNarrow ? QString() : button.accessibleName());
+
+    // Setting an icon lays the row out again, and a live tail calls this for each response.
+    const QColor textColor = isPanelOpen ? style::colors().text : style::colors().onPrimary;
+    const QColor iconColor = isNarrow ? textColor : QColor();
+    if (button.property("iconColor") == iconColor) return;
+
+    button.setProperty("iconColor", iconColor);
+    button.setIcon(isNarrow ? style::icon(u"send"_s, iconColor) : QIcon());
+}
+
+} // namespace
 
 RecordsTab::RecordsTab(ClusterContext& cluster, QString topic, QWidget* parent)
     : QWidget(parent), cluster_(cluster), topic_(std::move(topic)), viewSettings_(cluster.name(), topic_) {
@@ -42,8 +62,11 @@ RecordsTab::~RecordsTab() {
 
 void RecordsTab::buildWidgets() {
     scanBar_ = new ScanBar(&viewSettings_, this);
+    produce_ =
+        makePrimaryButton(tr("Produce"), "toggleProduce", this, [this] { showProducePanel(!isProducing_); });
+    produce_->setAccessibleName(produce_->text());
+    scanBar_->appendControl(produce_);
     histogram_ = new TimeStrip(cluster_, topic_, this);
-    statusLine_ = new ResultLine(this);
     problemBanner_ = withName(new Banner(this), "recordsProblem");
     noticeBanner_ = withName(new Banner(this), "recordsNotice");
 
@@ -58,23 +81,26 @@ void RecordsTab::buildWidgets() {
     card->body()->addWidget(stack_);
     card->setMinimumHeight(5 * fontMetrics().lineSpacing());
 
-    panels_ = new QSplitter(this);
+    panels_ = new QSplitter(Qt::Vertical, this);
     panels_->setChildrenCollapsible(false);
     detail_ = new RecordDetail(panels_);
+    detail_->showAsCard();
     detail_->setViewSettings(&viewSettings_);
     panels_->addWidget(detail_);
-    splitter_ = makeSplitter(Qt::Vertical, card, 1, panels_, 1);
+    splitter_ = makeSplitter(Qt::Horizontal, card, 1, panels_, 1);
     panels_->setHandleWidth(splitter_->handleWidth());
     card->lower(); // A splitter reverses the order of its children, which screen readers follow.
 
-    QVBoxLayout* column = beginColumn(this, 3);
+    QVBoxLayout* column = beginColumn(this, 4);
     column->setContentsMargins(0, 6, 0, 0);
-    for (QWidget* row : QWidgetList{scanBar_, histogram_, statusLine_, problemBanner_, noticeBanner_})
+    for (QWidget* row : QWidgetList{scanBar_, histogram_, problemBanner_, noticeBanner_})
         column->addWidget(row);
     column->addWidget(splitter_, 1);
+    column->addWidget(statusLine_ = new ResultLine(this));
 
     // The arrangement follows the size, so it must not set the minimum size.
     setMinimumSize(fontMetrics().averageCharWidth() * 40, fontMetrics().lineSpacing() * 12);
+    applyTablePercent();
     arrangePanels();
 }
 
@@ -89,7 +115,6 @@ void RecordsTab::connectControls() {
     connect(statusLine_, &ResultLine::previousRequested, &reader_, &RecordReader::previousPage);
     connect(statusLine_, &ResultLine::nextRequested, &reader_, &RecordReader::nextPage);
     connect(statusLine_, &ResultLine::exportRequested, this, &RecordsTab::exportRecords);
-    connect(statusLine_, &ResultLine::produceRequested, this, [this] { showProducePanel(!isProducing_); });
     connect(statusLine_, &ResultLine::viewMenuRequested, this, [this](const QPoint& at) {
         auto* menu = new QMenu(this);
         table_->fillColumnMenu(*menu->addMenu(tr("Columns")));
@@ -105,9 +130,9 @@ void RecordsTab::connectControls() {
     connect(splitter_, &QSplitter::splitterMoved, this, [this] {
         const QList<int> sizes = splitter_->sizes();
         tablePercent_ = 100 * sizes.first() / std::max(1, sizes.first() + sizes.last());
-        appliedTablePercent_ = tablePercent_;
         refresh();
     });
+    connect(&style::Theme::instance(), &style::Theme::changed, this, &RecordsTab::arrangePanels);
     connect(detail_->tabs(), &QTabWidget::currentChanged, this, &RecordsTab::refresh);
     connect(table_, &RecordsTable::columnLayoutChanged, this, &RecordsTab::refresh);
     for (const auto signal : {&TopicViewSettings::decodersChanged, &TopicViewSettings::columnsChanged,
@@ -118,7 +143,7 @@ void RecordsTab::connectControls() {
 void RecordsTab::connectSelection() {
     // The detail keeps a record that a live tail has evicted from the table.
     const auto showCurrent = [this] {
-        const api::Record* record = table_->currentRecord();
+        const api::Record* record = table_->selectedCount() > 0 ? table_->currentRecord() : nullptr;
         const api::Record* shown = detail_->record();
         if (record && (!shown || recordIdentity(*shown) != recordIdentity(*record)))
             detail_->setRecord(*record);
@@ -128,8 +153,12 @@ void RecordsTab::connectSelection() {
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, showCurrent);
     connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this, showCurrent);
     connect(table_, &DataTable::clicked, this, &RecordsTab::revealDetail);
-    connect(table_, &DataTable::rowActivated, this, &RecordsTab::revealDetail);
+    connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (table_->selectedCount() == 0) table_->selectRow(index.row());
+        revealDetail();
+    });
 
+    connect(detail_, &RecordDetail::closeRequested, this, &RecordsTab::closeDetail);
     connect(detail_, &RecordDetail::filterRequested, this, &RecordsTab::search);
     connect(detail_, &RecordDetail::traceRequested, this, &RecordsTab::traceRequested);
     connect(detail_, &RecordDetail::columnRequested, &viewSettings_, &TopicViewSettings::addColumn);
@@ -192,7 +221,10 @@ void RecordsTab::addKeys() {
     for (QShortcut* shortcut : std::as_const(windowShortcuts_)) shortcut->setContext(Qt::WindowShortcut);
 
     add(u"Ctrl+E"_s, [this] { editSelected(); });
-    add(u"Esc"_s, [this] { reader_.stop(); });
+    add(u"Esc"_s, [this] {
+        const bool isReading = reader_.isScanning() || tailState() != TailState::off;
+        isReading ? reader_.stop() : closeDetail();
+    });
     add(u"Alt+PgDown"_s, [this] { reader_.nextPage(); });
     add(u"Alt+PgUp"_s, [this] { reader_.previousPage(); });
 }
@@ -333,10 +365,8 @@ void RecordsTab::goToWithUndo(RecordAddress address) {
 }
 
 void RecordsTab::onAboutToClear(bool isSamePage) {
-    // The selection stays on the same page, unless it is simply the newest record.
-    const api::Record* record = table_->currentRecord();
-    const bool isNewest = reader_.showsNewest() && table_->currentRow() == 0;
-    if (isSamePage && record && !isNewest && !awaited_) awaited_ = {record->partition, record->offset};
+    const api::Record* record = detail_->record();
+    if (isSamePage && record && !awaited_) awaited_ = {record->partition, record->offset};
 
     detail_->clear();
     detail_->setSearch(reader_.request());
@@ -361,19 +391,14 @@ void RecordsTab::onPageFinished() {
     if (tailState() != TailState::live) reportHiddenRecord(notFoundReason(reader_));
     awaited_ = sent_;
 
-    // If another record were selected, the user would take it for the one that was asked for.
     const auto opened = std::exchange(opened_, std::nullopt);
     if (opened && model_.find(opened->partition, opened->offset) < 0) {
         if (!reader_.progress().failure.isEmpty() || reader_.progress().response.cancelled) return;
-        return noticeBanner_->showMessage(
+        noticeBanner_->showMessage(
             Banner::Kind::warning,
             tr("Partition %1 has no record at offset %2. It may be deleted, compacted or not committed.")
                 .arg(format::id(opened->partition), format::id(opened->offset)));
     }
-
-    // The focus makes a row current without selecting it, and newer records may have arrived above that row.
-    if (table_->selectedCount() == 0 && model_.rowCount() > 0)
-        table_->selectRecord({model_.record(0).partition, model_.record(0).offset});
 }
 
 std::vector<api::Record> RecordsTab::selectedRecords() const {
@@ -472,8 +497,8 @@ void RecordsTab::refreshStatus() {
         noNext = tr("There are no more records.");
 
     statusLine_->setPage(page, page == 1 ? tr("This is the first page.") : busy, noNext);
-    statusLine_->setDisabledReasons(hasRows ? QString() : tr("There are no records to export."),
-                                    readOnlyReason(cluster_));
+    statusLine_->setExportDisabledReason(hasRows ? QString() : tr("There are no records to export."));
+    enableUnless(produce_, readOnlyReason(cluster_), tr("Show or hide the Produce panel"));
 }
 
 void RecordsTab::refreshPlaceholder() {
@@ -508,7 +533,7 @@ void RecordsTab::resizeEvent(QResizeEvent* event) {
     const bool isWide = width() >= fontMetrics().averageCharWidth() * 105;
     histogram_->setHasRoom(isWide && lines > 34);
 
-    const Qt::Orientation orientation = isWide && lines < 28 ? Qt::Horizontal : Qt::Vertical;
+    const Qt::Orientation orientation = isWide ? Qt::Horizontal : Qt::Vertical;
     if (orientation != splitter_->orientation()) {
         splitter_->setOrientation(orientation);
         applyTablePercent();
@@ -516,21 +541,11 @@ void RecordsTab::resizeEvent(QResizeEvent* event) {
     arrangePanels();
 }
 
-int RecordsTab::wantedTablePercent() const {
-    if (tablePercent_ > 0) return tablePercent_;
-
-    const bool needsHeight = isProducing_ || detail_->showsAddedTab();
-    if (!needsHeight || splitter_->orientation() == Qt::Horizontal) return 50;
-
-    // In a small window, half of the tab would show only two lines of a draft or one step of a trace.
-    const int panelHeight = 27 * fontMetrics().lineSpacing();
-    return std::clamp(100 - 100 * panelHeight / height(), 26, 50);
-}
-
 void RecordsTab::applyTablePercent() {
     constexpr int scale = 100; // Sizes that exceed the splitter's own count as shares.
-    appliedTablePercent_ = wantedTablePercent();
-    splitter_->setSizes({appliedTablePercent_ * scale, (100 - appliedTablePercent_) * scale});
+    const int standard = splitter_->orientation() == Qt::Horizontal ? 54 : 42;
+    const int percent = tablePercent_ > 0 ? tablePercent_ : standard;
+    splitter_->setSizes({percent * scale, (100 - percent) * scale});
 }
 
 void RecordsTab::restoreDetailTab() {
@@ -541,7 +556,7 @@ void RecordsTab::restoreDetailTab() {
 }
 
 bool RecordsTab::hasRoomForBothPanels() const {
-    return splitter_->orientation() == Qt::Vertical && width() >= fontMetrics().averageCharWidth() * 135;
+    return splitter_->orientation() == Qt::Horizontal && height() >= fontMetrics().lineSpacing() * 50;
 }
 
 void RecordsTab::arrangePanels() {
@@ -551,15 +566,15 @@ void RecordsTab::arrangePanels() {
     const bool showsDetail = detail_->record() && (!showsProduce || hasRoomForBothPanels());
 
     // A panel shrinks the table, which could hide the current row.
-    const int percent = wantedTablePercent();
-    const bool shrinksTable = (showsDetail && panels_->isHidden()) || percent < appliedTablePercent_;
+    const bool shrinksTable = showsDetail && panels_->isHidden();
     if (shrinksTable && tailState() != TailState::live)
         QTimer::singleShot(0, table_, [this] { table_->scrollTo(table_->currentIndex()); });
 
     detail_->setVisible(showsDetail);
     if (producePanel_) producePanel_->setVisible(showsProduce);
     panels_->setVisible(showsDetail || showsProduce);
-    if (percent != appliedTablePercent_) applyTablePercent();
+
+    styleProduceButton(*produce_, showsProduce, splitter_->orientation() == Qt::Vertical);
 }
 
 void RecordsTab::setProducePanel(QWidget* panel) {
@@ -581,6 +596,14 @@ void RecordsTab::showProducePanel(bool shown) {
 
 void RecordsTab::revealDetail() {
     if (!hasRoomForBothPanels()) showProducePanel(false);
+}
+
+void RecordsTab::closeDetail() {
+    if (detail_->isAncestorOf(focusWidget())) table_->setFocus();
+
+    table_->clearSelection();
+    detail_->clear();
+    refresh();
 }
 
 void RecordsTab::showDetailTab(QWidget* page) {

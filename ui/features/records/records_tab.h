@@ -1,7 +1,8 @@
 #pragma once
-// The records of a topic: a scan bar, a table, and the record detail or the Produce panel below it. It
-// connects these parts to a RecordReader. A notice appears whenever the table does not match the scan bar.
-// A hidden tab updates no widget, and reads only for a live tail. UI thread. Rationale: decision 0169.
+// The records of a topic: a scan bar, a table, and the record detail or the Produce panel beside it, or below
+// it in a narrow tab. It connects these parts to a RecordReader. A notice appears whenever the table does not
+// match the scan bar. A hidden tab updates no widget, and reads only for a live tail. UI thread. Rationale:
+// decision 0169.
 
 #include "ui/features/records/record_reader.h"
 #include "ui/features/records/records_model.h"
@@ -111,10 +112,10 @@ private:
     void refreshPlaceholder();
     bool hasRoomForBothPanels() const;
     void arrangePanels();
-    int wantedTablePercent() const;
     void applyTablePercent();
     void restoreDetailTab();
     void revealDetail();
+    void closeDetail();
 
     ClusterContext& cluster_;
     const QString topic_;
@@ -125,6 +126,7 @@ private:
     RecordReader reader_{cluster_, topic_, model_, viewSettings_};
 
     ScanBar* scanBar_ = nullptr;
+    QPushButton* produce_ = nullptr;
     TimeStrip* histogram_ = nullptr;
     ResultLine* statusLine_ = nullptr;
     Banner* problemBanner_ = nullptr;
@@ -143,7 +145,6 @@ private:
     bool announcesNewTopic_ = true;
     bool isProducing_ = false;
     int tablePercent_ = RecordsViewState().tablePercent;
-    int appliedTablePercent_ = 0;
     std::optional<int> savedDetailTab_;    ///< Waits for a record, which decides which tabs there are.
     std::optional<RecordAddress> awaited_; ///< The record to select when it arrives.
     std::optional<RecordAddress> sent_;    ///< The user is told if this record does not arrive.

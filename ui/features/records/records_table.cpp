@@ -150,6 +150,9 @@ void RecordsTable::applyVisibility() {
 }
 
 bool RecordsTable::isShownByDefault(int column) const {
+    // Otherwise the detail, which narrows the table, would end the sorting.
+    if (records_.columnName(column) == layout_.sortedBy) return true;
+
     // Widths are in digits. The other columns give way, so that the contents of the records get real room.
     constexpr int fieldWidth = 12, deadLetterWidth = 48;
     const int fields = records_.columnCount() - RecordsModel::columns;

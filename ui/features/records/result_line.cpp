@@ -29,11 +29,10 @@ ResultLine::ResultLine(QWidget* parent) : QWidget(parent) {
     });
     view_->setToolTip(tr("Formats, columns, isolation level and control records"));
     export_ = link(tr("Export…"), &ResultLine::exportRequested);
-    produce_ = makeLinkButton(tr("Produce"), "toggleProduce", this, [this] { emit produceRequested(); });
 
     row->addWidget(notice_);
     row->addWidget(text_, 1);
-    for (QWidget* it : std::initializer_list<QWidget*>{previous_, page_, next_, view_, export_, produce_})
+    for (QWidget* it : std::initializer_list<QWidget*>{previous_, page_, next_, view_, export_})
         row->addWidget(it);
 
     notice_->hide();
@@ -63,7 +62,7 @@ void ResultLine::setNotice(const QString& notice) {
 
 void ResultLine::elideNotice() {
     int room = width() - 4 * fontMetrics().averageCharWidth();
-    for (const QWidget* other : QWidgetList{previous_, page_, next_, view_, export_, produce_})
+    for (const QWidget* other : QWidgetList{previous_, page_, next_, view_, export_})
         if (!other->isHidden()) room -= other->sizeHint().width() + layout()->spacing();
 
     QString shown = notice_->fontMetrics().elidedText(noticeText_, Qt::ElideRight, room);
@@ -83,9 +82,8 @@ void ResultLine::setPage(int page, const QString& previousDisabledReason, const 
     enableUnless(next_, nextDisabledReason, tr("Next page (Alt+Page Down)"));
 }
 
-void ResultLine::setDisabledReasons(const QString& ofExport, const QString& ofProduce) {
-    enableUnless(export_, ofExport, tr("Save the matching records as JSON lines or CSV"));
-    enableUnless(produce_, ofProduce, tr("Show or hide the Produce panel"));
+void ResultLine::setExportDisabledReason(const QString& reason) {
+    enableUnless(export_, reason, tr("Save the matching records as JSON lines or CSV"));
 }
 
 } // namespace ui

@@ -1,6 +1,6 @@
 #pragma once
-// The status line above the record table: scan statistics, a notice if the table is outdated, and buttons for
-// paging, the view, export and Produce. UI thread.
+// The status line below the record table: scan statistics, a notice if the table is outdated, and buttons for
+// paging, the view and export. UI thread.
 
 #include <QWidget>
 
@@ -23,14 +23,13 @@ public:
     const QString& notice() const { return noticeText_; }
     /// `page` starts at 1. A non-empty reason disables the corresponding button.
     void setPage(int page, const QString& previousDisabledReason, const QString& nextDisabledReason);
-    void setDisabledReasons(const QString& ofExport, const QString& ofProduce);
+    void setExportDisabledReason(const QString& reason);
 
 signals:
     void readRequested();
     void previousRequested();
     void nextRequested();
     void exportRequested();
-    void produceRequested();
     /// Requests the View menu at this global position.
     void viewMenuRequested(const QPoint& at);
 
@@ -49,7 +48,6 @@ private:
     QPushButton* next_ = nullptr;
     QPushButton* view_ = nullptr;
     QPushButton* export_ = nullptr;
-    QPushButton* produce_ = nullptr;
 };
 
 } // namespace ui

@@ -173,7 +173,7 @@ void ScanBar::buildFilter() {
     filter_->setToolTip(tr(
         "Searches the key, value and headers of each record. Press Enter to read (Ctrl+F).\nFields: $.status "
         "== \"shipped\" && $.total > 10, also key, headers.NAME, partition, offset; ~ means contains."));
-    filter_->setMinimumWidth(fontMetrics().averageCharWidth() * 16);
+    filter_->setMinimumWidth(fontMetrics().averageCharWidth() * 10);
 
     filtersMenu_ = new QMenu(filter_);
     savedFiltersAction_ = filter_->addAction(style::icon(u"chevron-down"_s), QLineEdit::TrailingPosition);
@@ -214,6 +214,14 @@ void ScanBar::buildButtons() {
     for (QPushButton* button : {showOptions_, read_, stop_, live_}) row_->addWidget(button);
 }
 
+void ScanBar::prependControl(QWidget* control) {
+    row_->insertWidget(0, control);
+}
+
+void ScanBar::appendControl(QWidget* control) {
+    row_->addWidget(control);
+}
+
 void ScanBar::toggleLive() {
     if (isTailing())
         emit pauseRequested(state_ == State::live);
@@ -224,7 +232,8 @@ void ScanBar::toggleLive() {
 void ScanBar::enableMultiTopicMode() {
     isMultiTopic_ = true;
     live_->hide();
-    for (QPushButton* button : {read_, stop_}) style::setKind(button, {});
+    style::setKind(read_, "primary"_L1);
+    read_->setIcon({});
     stop_->setText(tr("Stop"));
     read_->setText(tr("Search"));
     read_->setAccessibleName(tr("Search"));
@@ -561,7 +570,7 @@ void ScanBar::refreshOptions() {
         {time_->parentWidget(), start_->currentIndex() == ScanInput::fromTime},
         {endTime_->parentWidget(),
          isOffered(endTime_, start_->currentIndex() == ScanInput::fromTime || !endTime_->text().isEmpty())},
-        {count_->parentWidget(), isOffered(count_, isMultiTopic_)},
+        {count_->parentWidget(), isOffered(count_, false)},
         {partitionsButton_, !isMultiTopic_ && isOffered(partitionsButton_, !selectedPartitions_.empty())},
         {latestPerKey_, isOffered(latestPerKey_, latestPerKey_->isChecked())},
         {keyChip_, key_.has_value()}};
@@ -583,7 +592,7 @@ void ScanBar::refreshOptions() {
 void ScanBar::refreshIcons() {
     showOptions_->setIcon(style::icon(u"settings"_s));
     stop_->setIcon(style::icon(u"stop"_s));
-    read_->setIcon(style::icon(u"refresh"_s));
+    if (!isMultiTopic_) read_->setIcon(style::icon(u"refresh"_s));
     savedFiltersAction_->setIcon(style::icon(u"chevron-down"_s));
 }
 

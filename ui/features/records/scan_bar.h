@@ -36,6 +36,9 @@ public:
 
     /// Hides the partitions and the live tail, and labels the other controls for a search.
     void enableMultiTopicMode();
+    /// These add a control of the owner to the row.
+    void prependControl(QWidget* control);
+    void appendControl(QWidget* control);
 
     /// The command for Read. The caller sets `topic`.
     api::ScanRecords command() const;
