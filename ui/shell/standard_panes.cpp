@@ -22,7 +22,6 @@
 #include "ui/features/storage/storage_page.h"
 #include "ui/features/timeline/timeline_panes.h"
 #include "ui/features/topics/topic_panes.h"
-#include "ui/features/trace/trace_panes.h"
 #include "ui/features/transactions/transaction_panes.h"
 #include "ui/features/workspace/workspace_panes.h"
 #include "ui/shell/monitoring_panes.h"
@@ -43,7 +42,6 @@ void addStandardPanes(PaneRegistry& registry) {
 
     addWorkspacePanes(registry);
     addSearchPanes(registry);
-    addTracePanes(registry);
     addSchemaPanes(registry);
     addConnectorPanes(registry);
     addSqlPanes(registry);

@@ -359,7 +359,7 @@ private slots:
 
         cluster.navigator().back();
         f.find<QPushButton>("traceRecord")->click();
-        QCOMPARE(cluster.navigator().current().page, u"trace"_s);
+        QCOMPARE(cluster.navigator().current().page, u"search"_s);
         QCOMPARE(cluster.navigator().current().path, (QStringList{u"invoices"_s, u"orders"_s}));
     }
     void the_filter_and_the_time_window_change_the_graph() {

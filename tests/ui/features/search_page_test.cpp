@@ -11,6 +11,7 @@
 #include "ui/features/search/search_page.h"
 #include "ui/features/search/topic_picker.h"
 
+#include <QListWidget>
 #include <QProgressBar>
 #include <QSettings>
 #include <QTemporaryDir>
@@ -82,12 +83,33 @@ private slots:
         it.respond(rig::page({huge}, true));
         const auto* detail = it.view.findChild<ui::RecordDetail*>();
 
+        QVERIFY(!detail->isVisible());
+        it.hits->selectRow(0);
         QTRY_VERIFY(detail->isVisible() && detail->record());
         QCOMPARE(detail->record()->offset, 7);
 
         it.hits->selectRow(1);
         QTRY_VERIFY(!detail->record());
     }
+    void trace_follows_the_searched_text_through_the_searched_topics() {
+        SearchPageFixture it;
+        const api::RecordsResponse found = rig::page({rig::record(0, 7, "a", "saw 4711")}, true);
+        it.view.open({u"orders"_s});
+        it.search(u"4711"_s);
+        it.respond(found);
+
+        rig::button(it.view, u"Trace"_s)->click();
+        QCOMPARE(it.sent<api::ScanRecords>().size(), 2U);
+        QCOMPARE(it.lastScan().contains, "4711");
+
+        it.respond(found);
+        it.answer(it.session->last, api::GroupsResponse{});
+        const auto* steps = it.view.findChild<QListWidget*>(u"traceSteps"_s);
+        QTRY_COMPARE(steps->count(), 1);
+        QVERIFY(steps->isVisible());
+        VERIFY_NOT_CONTAINS(steps->item(0)->text(), u"group"_s);
+    }
+
     void stop_cancels_the_scan_and_keeps_the_matches() {
         SearchPageFixture it;
         it.search(u"x"_s);

@@ -1,6 +1,6 @@
 // The Trace and Error tabs of a record, and sending dead letters back.
 
-#include "ui/features/trace/trace_view.h"
+#include "ui/features/search/trace_view.h"
 
 #include "serde/filter.h"
 #include "support/test_program.h"
@@ -9,7 +9,7 @@
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/dead_letters/dead_letter_view.h"
 #include "ui/features/dead_letters/send_back.h"
-#include "ui/features/trace/trace_list.h"
+#include "ui/features/search/trace_list.h"
 
 #include <QLineEdit>
 #include <QPlainTextEdit>

@@ -152,7 +152,9 @@ int DataTable::leastWidth(int column) const {
         leftOutTitleWidths_.value(column, horizontalHeader()->sectionSizeHint(column)) + digit / 2;
 
     // Painted content, such as replica chips, cannot be elided, so the optional columns give way to it.
-    const bool isKeptWhole = !optionalColumns_.empty() && itemDelegateForColumn(column);
+    // A delegate that can elide says so with the property "elides".
+    const QObject* delegate = itemDelegateForColumn(column);
+    const bool isKeptWhole = !optionalColumns_.empty() && delegate && !delegate->property("elides").toBool();
     return std::max({title, it.minimum, isKeptWhole ? it.content : std::min(it.content, kept)});
 }
 

@@ -285,12 +285,12 @@ void DataFlowPage::toggleFocus() {
 
 void DataFlowPage::traceRecord() {
     const FlowNode* selected = view_->selected();
-    if (!selected) return cluster_.go(u"trace"_s);
+    if (!selected) return cluster_.go(u"search"_s);
 
     QStringList topics;
     for (const auto& [id, node] : filterGraph(view_->graph(), {.focus = selected->id}).nodes)
         if (node.kind == FlowKind::topic) topics << node.name;
-    cluster_.go(u"trace"_s, topics);
+    cluster_.go(u"search"_s, topics);
 }
 
 } // namespace ui

@@ -2,13 +2,16 @@
 
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/features/records/reading_text.h"
 #include "ui/features/records/record_detail.h"
 #include "ui/features/records/scan_bar.h"
 #include "ui/features/search/topic_picker.h"
+#include "ui/features/search/trace_view.h"
 
 #include <QProgressBar>
 #include <QShortcut>
+#include <QTabWidget>
 #include <algorithm>
 
 namespace ui {
@@ -32,22 +35,23 @@ struct SearchHitKey {
 SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), settings_(cluster.name(), u"*"_s),
       search_(new TopicSearch(cluster, this)) {
-    bar_ = new ScanBar(&settings_, this);
-    bar_->enableMultiTopicMode();
+    buildBar();
     warnings_ = new Banner(this);
     picker_ = new TopicPicker(cluster_.bridge(), this);
-    QSplitter* split = makeSplitter(Qt::Horizontal, picker_, 1, buildResults(), 2);
+    picker_->hide();
+    QSplitter* split = makeSplitter(Qt::Horizontal, picker_, 1, buildResults(), 3);
 
     QVBoxLayout* column = beginPage(this, {}, {});
     column->addWidget(bar_);
     column->addWidget(warnings_);
-    column->addWidget(split, 1);
+    column->addWidget(withInspector(split, buildDetail(), InspectorWidth::wide), 1);
     setFocusProxy(bar_);
 
     connect(bar_, &ScanBar::readRequested, this, &SearchPage::start);
     connect(bar_, &ScanBar::stopRequested, search_, &TopicSearch::cancel);
     new QShortcut(Qt::Key_F5, this, this, &SearchPage::start, Qt::WidgetWithChildrenShortcut);
-    new QShortcut(Qt::Key_Escape, this, search_, &TopicSearch::cancel, Qt::WidgetWithChildrenShortcut);
+    const auto escape = [this] { search_->isRunning() ? search_->cancel() : inspector_->dismiss(); };
+    new QShortcut(Qt::Key_Escape, this, this, escape, Qt::WidgetWithChildrenShortcut);
     connect(picker_, &TopicPicker::changed, this, &SearchPage::refreshBar);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &SearchPage::refreshBar);
 
@@ -70,6 +74,19 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     showResult();
 }
 
+void SearchPage::buildBar() {
+    scope_ = makeButton({}, "searchScope", this, [this] { picker_->setVisible(scope_->isChecked()); });
+    scope_->setCheckable(true);
+    scope_->setToolTip(tr("Choose the topics to search"));
+
+    bar_ = new ScanBar(&settings_, this);
+    bar_->enableMultiTopicMode();
+    traceMatches_ = makeButton(tr("Trace"), "traceMatches", this, [this] { traceMatches(); });
+
+    bar_->prependControl(scope_);
+    bar_->appendControl(traceMatches_);
+}
+
 QWidget* SearchPage::buildResults() {
     auto* results = new QWidget(this);
     hits_ = new TableCard(u"search-results"_s, tr("Search results"),
@@ -80,10 +97,16 @@ QWidget* SearchPage::buildResults() {
                            {SearchHitColumn::key, tr("Key")},
                            {SearchHitColumn::value, tr("Value")}},
                           results);
-    hits_->table().setItemDelegateForColumn(columnIndex(SearchHitColumn::key),
-                                            new MatchDelegate(keyMatches_, this));
-    hits_->table().setItemDelegateForColumn(columnIndex(SearchHitColumn::value),
-                                            new MatchDelegate(valueMatches_, this));
+    hits_->table().setOptionalColumns(
+        {SearchHitColumn::partition, SearchHitColumn::offset, SearchHitColumn::time});
+
+    const auto highlight = [this](SearchHitColumn column, const MatchHighlight& matches) {
+        auto* delegate = new MatchDelegate(matches, this);
+        delegate->setProperty("elides", true);
+        hits_->table().setItemDelegateForColumn(columnIndex(column), delegate);
+    };
+    highlight(SearchHitColumn::key, keyMatches_);
+    highlight(SearchHitColumn::value, valueMatches_);
 
     status_ = new ElidedLabel(results);
     status_->setObjectName(u"searchStatus"_s);
@@ -95,24 +118,27 @@ QWidget* SearchPage::buildResults() {
     progress_->setTextVisible(false);
     progress_->setFixedWidth(120);
 
-    open_ = makeButton(tr("Open record"), "openRecord", results, [this] { openHit(); });
-
     QVBoxLayout* column = beginColumn(results);
-    column->addWidget(makeSplitter(Qt::Vertical, hits_, 1, buildDetail(), 1), 1);
-    column->addLayout(lineOf({progress_, status_}, {open_}));
+    column->addWidget(hits_, 1);
+    column->addLayout(lineOf({progress_, status_}, {}));
 
     connect(&hits_->table(), &DataTable::rowActivated, this, &SearchPage::openHit);
-    connect(hits_, &TableCard::selectionChanged, this, &SearchPage::refreshBar);
     connect(hits_, &TableCard::selectionChanged, this, &SearchPage::showSelectedHit);
     return results;
 }
 
 QWidget* SearchPage::buildDetail() {
-    auto* area = new QWidget(this);
-    QVBoxLayout* column = beginColumn(area);
-    column->addWidget(notKept_ = new Banner(area));
-    column->addWidget(detail_ = new RecordDetail(area), 1);
+    inspector_ = new Inspector(this);
+    inspector_->body()->addWidget(notKept_ = new Banner(inspector_));
+    inspector_->body()->addWidget(detail_ = new RecordDetail(inspector_), 1);
+    detail_->addTab(trace_ = new TraceView(cluster_, detail_), tr("Trace"));
+    inspector_->addActions({makeButton(tr("Open record"), "openRecord", this, [this] { openHit(); })});
 
+    connect(inspector_, &Inspector::closed, hits_, &TableCard::clearSelection);
+    connect(detail_, &RecordDetail::traceRequested, this, [this](const api::Record&, const QString& subject) {
+        trace_->start(subject);
+        detail_->tabs()->setCurrentWidget(trace_);
+    });
     connect(detail_, &RecordDetail::filterRequested, this, [this](const QString& filter) {
         bar_->setFilter(filter);
         start();
@@ -120,7 +146,11 @@ QWidget* SearchPage::buildDetail() {
     connect(detail_, &RecordDetail::schemaRequested, this, [this](const QString& subject, int version) {
         cluster_.go(u"schemas"_s, {subject, QString::number(version)});
     });
-    return area;
+    return inspector_;
+}
+
+void SearchPage::showEvent(QShowEvent*) {
+    picker_->refresh();
 }
 
 void SearchPage::open(const QStringList& path) {
@@ -139,8 +169,10 @@ void SearchPage::start() {
     const api::ScanRecords scan = bar_->command();
     keyMatches_ = {scan, serde::Filter::Root::key};
     valueMatches_ = {scan, serde::Filter::Root::value};
-    detail_->clear();
+    inspector_->dismiss();
     detail_->setSearch(scan);
+    trace_->setTopics(picker_->topics());
+    searchedFilter_ = bar_->filterText();
 
     search_->start(picker_->topics(), scan);
     showResult();
@@ -151,8 +183,14 @@ void SearchPage::refreshBar() {
     if (reason.isEmpty() && picker_->topics().isEmpty()) reason = tr("Select at least one topic.");
     bar_->setReason(reason);
     bar_->setState(search_->isRunning() ? ScanBar::State::reading : ScanBar::State::idle);
-    enableUnless(open_, hits_->key().isEmpty() ? tr("Select a record first.") : QString(),
-                 tr("Show the record in its topic (Enter)"));
+
+    scope_->setText(picker_->hasAllTopics()
+                        ? tr("All topics…")
+                        : tr("%n topic(s)…", nullptr, format::plural(picker_->topics().size())));
+    const bool canTrace = !searchedFilter_.isEmpty() && hits_->count() > 0;
+    enableUnless(traceMatches_, canTrace ? QString() : tr("Search for an ID or a filter first."),
+                 tr("Show the matches in time order, with their changes and consumer groups"));
+
     if (search_->result().hits.empty()) showEmptyState();
 }
 
@@ -176,8 +214,6 @@ void SearchPage::showResult() {
         lines.push_back(std::move(line));
     }
     hits_->set(std::move(lines));
-    if (!search_->isRunning()) hits_->ensureSelection();
-    detail_->parentWidget()->setHidden(result.hits.empty());
 
     status_->setText(statusText());
     progress_->setVisible(search_->isRunning());
@@ -243,8 +279,8 @@ void SearchPage::showEmptyState() {
     } else if (search_->isRunning()) {
         empty.set(u"search"_s, tr("Searching…"), {}, {});
     } else if (result.topics.isEmpty()) {
-        empty.set(u"search"_s, tr("Search several topics"),
-                  tr("Select the topics, type a text or a filter expression, and press Enter."), {});
+        empty.set(u"search"_s, tr("Search and trace records"),
+                  tr("Type an ID, a text or a filter expression, and press Enter."), {});
     } else if (!result.failures.isEmpty()) {
         empty.set(u"search"_s, tr("No matches in the records that could be searched"), {}, {});
     } else {
@@ -267,7 +303,10 @@ const SearchHit* SearchPage::selectedHit() const {
 void SearchPage::showSelectedHit() {
     const SearchHit* hit = selectedHit();
     notKept_->hide();
+    inspector_->setVisible(hit != nullptr);
     if (!hit) return detail_->clear();
+
+    inspector_->setHeading(hit->topic);
 
     if (!hit->record) {
         detail_->clear();
@@ -279,6 +318,15 @@ void SearchPage::showSelectedHit() {
     detail_->setViewSettings(hit->settings.get());
     detailSettings_ = hit->settings;
     detail_->setRecord(*hit->record);
+    trace_->setRecord(hit->topic, &*hit->record, hit->settings->recordDecoder());
+}
+
+void SearchPage::traceMatches() {
+    hits_->ensureSelection();
+    showSelectedHit();
+
+    trace_->startWithFilter(searchedFilter_);
+    detail_->tabs()->setCurrentWidget(trace_);
 }
 
 void SearchPage::openHit() {

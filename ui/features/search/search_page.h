@@ -1,5 +1,5 @@
 #pragma once
-// The page that searches the records of several topics, with the filters of the Records tab. UI thread.
+// The page that searches the records of several topics, and traces the matches. UI thread.
 
 #include "ui/core/panes/page.h"
 #include "ui/features/records/match_highlight.h"
@@ -15,10 +15,12 @@ namespace ui {
 
 class Banner;
 class ElidedLabel;
+class Inspector;
 class RecordDetail;
 class TableCard;
 class ScanBar;
 class TopicPicker;
+class TraceView;
 
 class SearchPage : public Page {
     Q_OBJECT
@@ -29,7 +31,11 @@ public:
     void open(const QStringList& path) override;
     bool find() override;
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
+    void buildBar();
     QWidget* buildResults();
     QWidget* buildDetail();
     void start();
@@ -41,6 +47,7 @@ private:
     const SearchHit* selectedHit() const;
     void showSelectedHit();
     void openHit();
+    void traceMatches();
 
     ClusterContext& cluster_;
     TopicViewSettings settings_; ///< Holds the saved filters of this page.
@@ -55,7 +62,10 @@ private:
     Banner* notKept_ = nullptr;
     ElidedLabel* status_ = nullptr;
     QProgressBar* progress_ = nullptr;
-    QPushButton* open_ = nullptr;
+    QPushButton *scope_ = nullptr, *traceMatches_ = nullptr;
+    Inspector* inspector_ = nullptr;
+    TraceView* trace_ = nullptr;
+    QString searchedFilter_;
     QTimer refreshTimer_;
 };
 

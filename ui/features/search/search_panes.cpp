@@ -8,16 +8,18 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 void addSearchPanes(PaneRegistry& registry) {
-    registry.add(PaneInfo{.id = u"search"_s,
-                          .title = SearchPage::tr("Search records"),
-                          .help = "records.md#search-several-topics",
-                          .order = 13,
-                          .icon = u"search"_s,
-                          .shortcut = QKeySequence(u"Ctrl+Shift+F"_s),
-                          .create = makePage<SearchPage>,
-                          .section = PaneSection::topics,
-                          .keywords = u"find, filter, messages, several topics"_s,
-                          .needs = &api::Capabilities::consume});
+    registry.add(
+        PaneInfo{.id = u"search"_s,
+                 .title = SearchPage::tr("Search"),
+                 .help = "records.md#search-several-topics",
+                 .tabHelp = {{"ui::TraceView", "trace.md#trace-a-record"}},
+                 .order = 13,
+                 .icon = u"search"_s,
+                 .shortcut = QKeySequence(u"Ctrl+Shift+F"_s),
+                 .create = makePage<SearchPage>,
+                 .section = PaneSection::topics,
+                 .keywords = u"search records, find, filter, messages, trace, traceparent, correlation ID"_s,
+                 .needs = &api::Capabilities::consume});
 }
 
 } // namespace ui

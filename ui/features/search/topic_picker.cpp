@@ -49,7 +49,7 @@ TopicPicker::TopicPicker(SessionBridge& bridge, QWidget* parent)
     });
     connect(&checked_, &CheckedRows::checksChanged, this, &TopicPicker::changed);
     connect(&bridge_, &SessionBridge::topicsChanged, this, [this] {
-        if (isVisible()) refresh();
+        if (parentWidget()->isVisible()) refresh();
     });
 
     refresh();

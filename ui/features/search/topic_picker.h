@@ -20,6 +20,9 @@ public:
     /// The checked topics that exist and match the filter, favourites first. At first, all are checked.
     QStringList topics() const;
     void checkOnly(const QStringList& names);
+    bool hasAllTopics() const { return topics().size() == model_.rowCount(); }
+    /// Reads the cluster's topics, as the picker itself does while its parent is visible.
+    void refresh();
 
     /// The user's input, which Drafts saves and restores.
     struct Draft {
@@ -36,8 +39,6 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void refresh();
-
     SessionBridge& bridge_;
     QLineEdit* filterLine_ = nullptr;
     QStringList requested_; ///< An internal topic is listed only if checkOnly() named it.

@@ -7,7 +7,7 @@
 #include "ui/features/produce/send_many_dialog.h"
 #include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
-#include "ui/features/trace/trace_view.h"
+#include "ui/features/search/trace_view.h"
 
 namespace ui {
 namespace {

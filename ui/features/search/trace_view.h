@@ -1,6 +1,6 @@
 #pragma once
-// Asks what to trace, and shows the result. It is a tab of a record's details, and the body of the Trace
-// page. On a local cluster, a visible view traces its record unasked. UI thread.
+// Asks what to trace, and shows the result. It is a tab of a record's details.
+// On a local cluster, a visible view traces its record unasked. UI thread.
 
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/records/record_decoder.h"
@@ -25,6 +25,8 @@ public:
     void setTopics(const QStringList& topics);
     /// Traces this subject of the record (see trace_filter.h), or else the most promising one.
     void start(const QString& subject = {});
+    /// Traces a filter expression, or a text anywhere in a record.
+    void startWithFilter(const QString& filter);
 
 signals:
     void started();

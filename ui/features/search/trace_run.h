@@ -3,7 +3,7 @@
 // destructor cancels the scans. UI thread.
 
 #include "analysis/tracer.h"
-#include "ui/features/trace/trace_entries.h"
+#include "ui/features/search/trace_entries.h"
 
 #include <QTimer>
 

@@ -1,4 +1,4 @@
-#include "ui/features/trace/trace_view.h"
+#include "ui/features/search/trace_view.h"
 
 #include "analysis/dead_letter.h"
 #include "analysis/trace_filter.h"
@@ -8,8 +8,8 @@
 #include "ui/features/records/format_text.h"
 #include "ui/features/records/topic_view_settings.h"
 #include "ui/features/search/topic_picker.h"
-#include "ui/features/trace/trace_list.h"
-#include "ui/features/trace/trace_run.h"
+#include "ui/features/search/trace_list.h"
+#include "ui/features/search/trace_run.h"
 
 #include <QDateTime>
 #include <QProgressBar>
@@ -112,6 +112,12 @@ void TraceView::setTopics(const QStringList& topics) {
 
 void TraceView::start(const QString& subject) {
     if (source_) suggest(subject, true);
+}
+
+void TraceView::startWithFilter(const QString& filter) {
+    needsSuggestions_ = false;
+    filter_->setEditText(filter);
+    search();
 }
 
 void TraceView::showEvent(QShowEvent* event) {

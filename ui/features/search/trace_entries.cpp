@@ -1,4 +1,4 @@
-#include "ui/features/trace/trace_entries.h"
+#include "ui/features/search/trace_entries.h"
 
 #include "analysis/excerpt.h"
 #include "analysis/trace.h"
@@ -59,7 +59,7 @@ QString traceGroupsText(const api::TraceGroups& groups, const api::Trace& trace)
     if (!groups.unknown.empty()) parts << TraceText::tr("Unknown for %1.").arg(traceNames(groups.unknown));
 
     if (!trace.knows_all_groups()) parts << TraceText::tr("Some groups could not be read.");
-    return parts.isEmpty() ? TraceText::tr("No group was found for this topic.") : parts.join(u' ');
+    return parts.join(u' ');
 }
 
 TraceEntry traceEntryOf(const api::TraceStep& step) {
@@ -154,6 +154,7 @@ std::vector<TraceEntry> traceEntries(const api::Trace& trace, bool isRunning) {
         TraceEntry entry = traceEntryOf(step);
         if (!entries.empty()) addTraceChanges(entry, step.diff);
         if (!isRunning) entry.lines << traceGroupsText(step.groups, trace);
+        entry.lines.removeAll(QString());
         entries.push_back(std::move(entry));
     }
 

@@ -1,7 +1,7 @@
 #pragma once
 // Shows the entries of a trace along a line. A click or Enter opens one. UI thread.
 
-#include "ui/features/trace/trace_entries.h"
+#include "ui/features/search/trace_entries.h"
 
 #include <QListWidget>
 

@@ -1,4 +1,4 @@
-#include "ui/features/trace/trace_run.h"
+#include "ui/features/search/trace_run.h"
 
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/panes/cluster_context.h"

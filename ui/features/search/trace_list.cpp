@@ -1,4 +1,4 @@
-#include "ui/features/trace/trace_list.h"
+#include "ui/features/search/trace_list.h"
 
 #include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"
