@@ -121,7 +121,7 @@ steps:
       answer: 1
       explanation: Kafka never moves a record to another partition. The new partitions start empty.
     task: Increase `orders` to 6 partitions.
-    hint: Open `orders`, select its **Partitions** tab and click **Add partitions…**.
+    hint: Open `orders`, choose **Records → Partitions** and click **Add partitions…**.
     page: topics
     check:
       - {run: topic describe orders, until: '$[0].partitions >= 6'}

@@ -111,7 +111,7 @@ steps:
         The broker checks the size of a batch as it arrives. Compression in the producer also saves network traffic and
         the broker's CPU.
     task: Set `compression.type` of the topic `reports` to `zstd`. The lab then sends the report both ways.
-    hint: Open `reports` and its **Configuration** tab. Select the key, press F2, and click **Save…**.
+    hint: Open `reports` and choose **Records → Configuration**. Select the key, press F2, and click **Save…**.
     page: topics
     check:
       - {run: config describe topic reports compression.type, until: '$[0].value == "zstd"'}
@@ -153,7 +153,7 @@ steps:
         Fetch limits are soft. The first batch of a response is returned even if it is larger, so followers and
         consumers always make progress.
     task: Set `max.message.bytes` of `scans` to 10485760, which is 10 MiB.
-    hint: Edit the key on the **Configuration** tab of `scans`, and click **Save…**.
+    hint: Edit the key on the **Configuration** view of `scans`, and click **Save…**.
     page: topics
     check:
       - {run: config describe topic scans max.message.bytes, until: '$[0].value >= 10000100'}

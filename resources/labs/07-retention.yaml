@@ -81,7 +81,7 @@ steps:
         Retention does not wait for consumers, and offsets never change. A group that falls behind the first offset has
         missed those records, and continues according to `auto.offset.reset`.
     task: Set `retention.ms` of `clicks` to one day, which is 86400000.
-    hint: Open `clicks` and its **Configuration** tab. Select the key, press F2, and click **Save…**.
+    hint: Open `clicks` and choose **Records → Configuration**. Select the key, press F2, and click **Save…**.
     page: topics
     check:
       - {run: config describe topic clicks retention.ms, until: '$[0].value >= 3600000 && $[0].value <= 86400000'}
@@ -253,7 +253,7 @@ steps:
         The broker reads the remote segment and answers an ordinary fetch. The first bytes take longer, and MSK charges
         for the retrieval.
     task: Enable tiering for `audit`, with a local retention of one hour. Keep its total retention unlimited.
-    hint: Open `audit` and its **Storage** tab. Click **Enable tiering…** and set **Local retention**.
+    hint: Open `audit` and choose **Records → Storage**. Click **Enable tiering…** and set **Local retention**.
     page: topics
     check:
       - {run: cluster tiered-storage describe audit, until: '$.partitions[0].remote.local_log_start_offset >= 1000'}

@@ -141,6 +141,7 @@ void splitWorkspace(Fixture& f) {
 
     cluster.go(u"topic"_s, {u"orders.DLT"_s, u"beside"_s});
     settle(f);
+    f.window().findChild<ui::WorkspacePage*>()->activePane()->findChild<ui::DataTable*>()->selectRow(0);
 }
 
 /// A producer, a group with one killed member, and an isolated AZ.
@@ -276,6 +277,7 @@ ui::RecordsTab& showDeadLetter(Fixture& f) {
                       "\tat java.lang.Thread.run(Thread.java:1583)\n");
 
     auto* records = f.window().findChild<ui::RecordsTab*>();
+    records->findChild<ui::DataTable*>()->selectRow(0);
     records->detail().setRecord(letter);
     records->showDetailTab(records->findChild<ui::DeadLetterView*>());
     return *records;
@@ -487,10 +489,30 @@ std::vector<Scene> topicScenes() {
          [](Fixture& f) { degradedCluster(f).go(u"topic"_s, {u"orders"_s, u"partitions"_s}); }},
         {"topic-configuration",
          [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"configuration"_s}); }},
-        {"workspace-empty", [](Fixture& f) { busyCluster(f).go(u"topic"_s); }},
+        {"topics-with-tabs",
+         [](Fixture& f) {
+             splitWorkspace(f);
+             f.window().navigator().go(u"topics"_s);
+         }},
+        {"dialog-clone-topic",
+         [](Fixture& f) {
+             ui::ClusterContext& cluster = busyCluster(f);
+             cluster.go(u"topic"_s, {u"orders"_s});
+             cluster.run(u"topic.clone"_s);
+         }},
         {"workspace-split", splitWorkspace},
         {"topic-gone", [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"nothing"_s}); }},
     };
+}
+
+void traceMatches(Fixture& f) {
+    busyCluster(f).go(u"search"_s);
+    auto* bar = f.window().findChild<ui::ScanBar*>();
+    bar->setFilter(u"customer-42"_s);
+    bar->requestScan();
+    settle(f);
+    f.find<QPushButton>("traceMatches")->click();
+    settle(f);
 }
 
 std::vector<Scene> pageScenes() {
@@ -512,15 +534,10 @@ std::vector<Scene> pageScenes() {
          }},
         {"dialog-trace-scope",
          [](Fixture& f) {
-             busyCluster(f).go(u"trace"_s);
+             traceMatches(f);
              f.find<QPushButton>("traceScope")->click();
          }},
-        {"trace",
-         [](Fixture& f) {
-             busyCluster(f).go(u"trace"_s);
-             f.find<QComboBox>("traceFilter")->setEditText(u"customer"_s);
-             f.find<QPushButton>("startTrace")->click();
-         }},
+        {"trace", traceMatches},
         {"topic-consumers", [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"consumers"_s}); }},
         {"groups", [](Fixture& f) { busyCluster(f).go(u"groups"_s); }},
         {"groups-empty", [](Fixture& f) { empty(f).go(u"groups"_s); }},

@@ -6,10 +6,12 @@
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/favourite_topics.h"
 #include "ui/features/topics/configure_topics_dialog.h"
+#include "ui/features/topics/create_topic_dialog.h"
 #include "ui/features/topics/delete_topic_dialog.h"
 #include "ui/features/topics/topics_pane.h"
 
 #include <QClipboard>
+#include <QScrollBar>
 
 using namespace Qt::StringLiterals;
 
@@ -64,6 +66,42 @@ private slots:
         QVERIFY(!ui::FavouriteTopics::of(other.open()).contains(u"orders"_s));
         QSettings().clear();
     }
+    void the_list_fits_and_transactions_elsewhere_leave_its_counts_plain() {
+        SelectedTopics f;
+        f.session->next.topics = {rig::topic("__transaction_state"), rig::topic(std::string(60, 'z'))};
+        f.drain();
+        f.pane.resize(700, 420);
+
+        VERIFY_STARTS_WITH(f.table->model()->index(1, ui::TopicsModel::records).data().toString(), u"8"_s);
+        QTRY_VERIFY(f.table->isColumnHidden(ui::TopicsModel::retention));
+        QTRY_COMPARE(f.table->horizontalScrollBar()->maximum(), 0);
+    }
+
+    void a_clone_waits_for_the_configuration_and_copies_the_overrides_exactly() {
+        rig::Context it;
+        ui::CreateTopicDialog dialog(*it.cluster);
+        dialog.cloneFrom(rig::topic("orders", 70));
+        dialog.submit();
+        QVERIFY(it.sent<api::CreateTopics>().empty());
+
+        const decltype(api::NewTopic::configs) overrides{{"cleanup.policy", "compact"},
+                                                         {"retention.bytes", "1073741825"},
+                                                         {"retention.ms", "86400000"},
+                                                         {"segment.ms", "5000"}};
+        api::ConfigResponse config{
+            .entries = {{"flush.ms", "9"},
+                        {"leader.replication.throttled.replicas", "0:1", api::ConfigSource::topic}}};
+        for (const auto& [key, value] : overrides)
+            config.entries.push_back({key, value, api::ConfigSource::topic});
+        it.answer(it.session->last, config);
+        dialog.submit();
+
+        QCOMPARE(it.sent<api::CreateTopics>().size(), 1U);
+        QCOMPARE(dialog.command().name, "orders-copy");
+        QCOMPARE(dialog.command().partitions, 70);
+        QCOMPARE(dialog.command().configs, overrides);
+    }
+
     void copy_takes_all_selected_names() {
         SelectedTopics f;
         f.table->copy();

@@ -11,7 +11,10 @@ Page* PageStack::show(const Location& to, ClusterContext* cluster) {
     const PaneInfo* pane = registry_.pane(to.page);
     if (!pane || (!pane->perApplication && !cluster)) return nullptr;
 
-    const auto key = std::make_pair(pane->perApplication ? QString() : to.cluster, to.page);
+    // A child page without a widget of its own is another location of its parent's.
+    if (!pane->create) pane = &registry_.tabOf(*pane);
+
+    const auto key = std::make_pair(pane->perApplication ? QString() : to.cluster, pane->id);
     Page*& page = pages_[key];
     if (!page) {
         page = pane->create(pane->perApplication ? nullptr : cluster, this);

@@ -75,7 +75,7 @@ private slots:
         f.cluster.go(u"topic"_s, {u"visits"_s});
         f.settle();
 
-        f.click("topicMore");
+        f.click("topicView");
         QWidget* menu = QApplication::activePopupWidget();
         QVERIFY(menu);
         for (QAction* action : menu->actions())

@@ -8,7 +8,9 @@
 #include "support/checks.h"
 #include "support/test_program.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
+#include "ui/features/records/records_table.h"
 #include "ui/features/workspace/topic_pane.h"
 #include "ui/features/workspace/workspace_page.h"
 #include "ui/rig.h"
@@ -32,6 +34,7 @@ class WorkspaceEndToEndTest : public QObject {
     std::optional<QTemporaryDir> home_;
     std::unique_ptr<ui::MainWindow> window_;
     bool byKeyboard_ = false;
+    int clicks_ = 0;
 
     ui::SessionBridge& bridge() { return window_->currentCluster()->bridge(); }
     ui::WorkspacePage& workspace() { return *window_->findChild<ui::WorkspacePage*>(); }
@@ -57,6 +60,17 @@ class WorkspaceEndToEndTest : public QObject {
     static void press(const char* keys) {
         QTest::keySequence(QApplication::focusWidget(), QKeySequence(QString::fromLatin1(keys)));
     }
+    void click(QWidget* widget, QPoint at = {}) {
+        ++clicks_;
+        QTest::mouseClick(widget, Qt::LeftButton, {}, at);
+    }
+
+    void selectNewestRecord() {
+        auto* table = pane().findChild<ui::RecordsTable*>();
+        waitUntil("a record", [&] { return table->isVisible() && table->model()->rowCount() > 0; });
+        byKeyboard_ ? press("Return") : click(table->viewport(), {20, 8});
+    }
+
     /// Finds a button by its object name or text. Clicks it, or else uses its shortcut or the Tab key.
     void use(QWidget& area, const char* name, const char* shortcut = nullptr) {
         QAbstractButton* button = nullptr;
@@ -71,7 +85,7 @@ class WorkspaceEndToEndTest : public QObject {
         });
 
         QApplication::setActiveWindow(button->window());
-        if (!byKeyboard_) return QTest::mouseClick(button, Qt::LeftButton);
+        if (!byKeyboard_) return click(button);
         if (shortcut) return press(shortcut);
 
         waitUntil(name, [&] {
@@ -159,8 +173,26 @@ class WorkspaceEndToEndTest : public QObject {
 
     // ---- The user's work
 
+    void createSendAndRead() {
+        auto* sections = window_->findChild<QListWidget*>(u"sections"_s);
+        const QListWidgetItem* topics = sections->findItems(u"Topics"_s, Qt::MatchExactly).value(0);
+        click(sections->viewport(), sections->visualItemRect(topics).center());
+        use(workspace(), "create");
+
+        QWidget* dialog = QApplication::activeModalWidget();
+        QApplication::setActiveWindow(dialog);
+        type(u"greetings"_s);
+        use(*dialog, "Create topic");
+        waitUntil("the topic's tab", [&] { return workspace().activePane() != nullptr; });
+
+        use(pane(), "toggleProduce");
+        replaceValue(u"hello"_s);
+        use(pane(), "send");
+        selectNewestRecord();
+    }
+
     void sendAndWatchTheOutput() {
-        use(workspace(), "Open a topic…", "Ctrl+T");
+        use(workspace(), "openTopic", "Ctrl+T");
         chooseTopic(u"orders"_s);
         ui::TopicPane& input = pane();
         use(workspace(), "splitTab", "Ctrl+\\");
@@ -186,6 +218,7 @@ class WorkspaceEndToEndTest : public QObject {
 
         use(*pane().parentWidget(), "openTopic", "Ctrl+T");
         chooseTopic(u"orders.DLT"_s);
+        selectNewestRecord();
         use(pane(), "sendBack");
         use(*window_, "Edit first…");
 
@@ -224,12 +257,26 @@ class WorkspaceEndToEndTest : public QObject {
 
 private slots:
     void init() {
+        byKeyboard_ = false;
+        clicks_ = 0;
+
         QApplication::setOrganizationName(u"Riparium"_s);
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, home_.emplace().path());
         ui::style::Theme::instance().start(*qApp);
     }
     void cleanup() { window_.reset(); }
+
+    void creating_a_topic_and_sending_and_reading_a_record_takes_six_clicks() {
+        launch({1100, 700});
+        QVERIFY_THROWS_NO_EXCEPTION(startCluster());
+        window_->currentCluster()->go(u"home"_s);
+
+        QVERIFY_THROWS_NO_EXCEPTION(createSendAndRead());
+        QCOMPARE(newestValue(pane()), "hello");
+        QVERIFY(pane().records().detail().isVisible());
+        QCOMPARE_LE(clicks_, 6);
+    }
 
     void a_user_sends_repairs_and_finds_everything_after_a_restart_data() {
         QTest::addColumn<QSize>("size");

@@ -8,7 +8,9 @@
 #include "ui/core/widgets/banner.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/produce/produce_panel.h"
+#include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
+#include "ui/features/records/records_table.h"
 #include "ui/features/workspace/topic_pane.h"
 #include "ui/features/workspace/workspace_page.h"
 #include "ui/features/workspace/workspace_store.h"
@@ -17,6 +19,7 @@
 #include <QDirIterator>
 #include <QPlainTextEdit>
 #include <QTabBar>
+#include <QTabWidget>
 
 using namespace Qt::StringLiterals;
 
@@ -127,6 +130,57 @@ private slots:
             QCOMPARE(f.window().navigator().current().path, QStringList{QString::fromLatin1(step.active)});
         }
     }
+    void the_list_is_the_first_tab_and_follows_the_last_closed_one() {
+        WorkspaceFixture f;
+        ui::Navigator& navigator = f.window().navigator();
+        f.go({u"orders"_s});
+        f.go({u"invoices"_s, u"beside"_s});
+
+        f.page().findChildren<QAbstractButton*>(u"allTopics"_s).first()->click();
+        f.press("Ctrl+W");
+        QCOMPARE(navigator.current().page, u"topics"_s);
+        QCOMPARE(f.tabs(), u"orders | invoices"_s);
+        QVERIFY(!f.pane().isVisible());
+
+        f.press("Ctrl+Tab");
+        QCOMPARE(navigator.current().path, QStringList{u"invoices"_s});
+        navigator.back();
+        QVERIFY(f.find<QWidget>("topicActions")->isVisible());
+
+        f.go({u"orders"_s});
+        f.press("Ctrl+W");
+        f.press("Ctrl+W");
+        QCOMPARE(navigator.current().page, u"topics"_s);
+        QVERIFY(f.find<QWidget>("topicActions")->isVisible());
+    }
+
+    void a_small_window_shows_eight_records_and_eight_editor_lines() {
+        WorkspaceFixture f;
+        f.window().resize(1100, 700);
+        f.writeDraft(u"{}"_s);
+        support::settle(f);
+
+        const auto* table = f.pane().findChild<ui::RecordsTable*>();
+        const auto* editor = f.find<QPlainTextEdit>("produceValue");
+        QTRY_COMPARE_GE(table->rowAt(table->viewport()->height() - 1), 8);
+        QTRY_COMPARE_GT(editor->viewport()->height() / editor->fontMetrics().lineSpacing(), 8);
+        QCOMPARE(f.window().size(), QSize(1100, 700));
+    }
+
+    void the_tabs_of_a_record_stay_in_place() {
+        WorkspaceFixture f;
+        f.go({u"invoices"_s});
+        QTabWidget* tabs = f.go({u"orders"_s, u"beside"_s}).records().detail().tabs();
+        support::settle(f);
+        f.pane().findChild<ui::RecordsTable*>()->selectRow(0);
+        support::settle(f);
+        const QPoint before = tabs->mapToGlobal(QPoint());
+
+        tabs->setCurrentIndex(tabs->count() - 1);
+        support::settle(f);
+        QCOMPARE(tabs->mapToGlobal(QPoint()), before);
+    }
+
     void the_first_tab_gives_the_focus_to_its_records() {
         WorkspaceFixture f;
         f.cluster().go(u"topic"_s);
@@ -142,7 +196,7 @@ private slots:
         support::settle(f);
 
         QTest::mousePress(bar, Qt::LeftButton, {}, bar->tabRect(0).center());
-        QTest::mouseRelease(bar, Qt::LeftButton, {}, {f.page().width() - 50, 300});
+        QTest::mouseRelease(bar, Qt::LeftButton, {}, {f.page().width() * 2 / 3, 300});
         QTRY_COMPARE(f.tabs(), u"invoices | orders"_s);
     }
     void the_tab_bars_are_visible_after_a_restart() {

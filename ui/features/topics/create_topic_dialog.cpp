@@ -86,6 +86,65 @@ void CreateTopicDialog::showDefaults(const api::ConfigResponse& broker) {
     defaultCleanup_ = valueOf("log.cleanup.policy").toStdString();
 }
 
+void CreateTopicDialog::cloneFrom(const api::TopicRow& source) {
+    setWindowTitle(tr("Clone %1").arg(qt(source.name)));
+    addText(tr("The new topic starts without records, schemas and ACLs."), style::Tone::muted);
+    cloneProblem_ = tr("Reading the configuration…");
+    addRule([this] { return cloneProblem_; });
+
+    name_->setText(qt(source.name) + u"-copy"_s);
+    name_->selectAll();
+    partitions_->setMaximum(std::max(partitions_->maximum(), source.partitions));
+    partitions_->setValue(source.partitions);
+    replication_->setMaximum(std::max(replication_->maximum(), source.replication_factor));
+    replication_->setEnabled(replication_->maximum() > 1);
+    replication_->setValue(source.replication_factor);
+
+    const auto onConfig = [this](const api::ResponseBody& response) {
+        if (const auto* config = response.get_if<api::ConfigResponse>()) copyConfig(*config);
+        if (const auto* failed = response.get_if<api::Failed>())
+            cloneProblem_ = tr("The configuration could not be read: %1").arg(failureMessage(*failed));
+        validate();
+    };
+    cluster_.bridge().submit(api::DescribeConfig{{api::ConfigResource::topic, source.name}}, this, onConfig);
+}
+
+void CreateTopicDialog::copyConfig(const api::ConfigResponse& source) {
+    std::vector<PairTable::Pair> others;
+    for (const api::ConfigEntry& entry : source.entries) {
+        // The form always has a policy, even an inherited one. A throttle belongs to a move of the source.
+        const bool isWanted = entry.source == api::ConfigSource::topic || entry.name == "cleanup.policy";
+        if (!isWanted || !entry.value || entry.name.ends_with(".throttled.replicas")) continue;
+
+        if (!setField(entry.name, qt(*entry.value))) others.push_back({qt(entry.name), qt(*entry.value)});
+    }
+
+    overrides_->setPairs(others);
+    cloneProblem_.clear();
+}
+
+bool CreateTopicDialog::setField(const std::string& key, const QString& value) {
+    const auto setQuantity = [number = value.toLongLong()](QuantityEdit* edit, Quantity kind) {
+        edit->setEditText(quantityText(kind, number));
+        if (edit->value() != number) edit->clearEditText();
+        return !edit->isDefault();
+    };
+    if (key == "retention.ms") return setQuantity(retentionTime_, Quantity::duration);
+    if (key == "retention.bytes") return setQuantity(retentionSize_, Quantity::bytes);
+    if (key == "max.message.bytes") return setQuantity(messageSize_, Quantity::bytes);
+
+    if (key == "remote.storage.enable") {
+        tiered_->setChecked(value == u"true");
+        return tiered_->isChecked();
+    }
+    if (key != "cleanup.policy") return false;
+
+    const bool hasBoth = value.contains(u"compact") && value.contains(u"delete");
+    const QString policy = hasBoth ? u"compact,delete"_s : value;
+    cleanup_->choose(policy);
+    return cleanup_->currentData() == policy;
+}
+
 void CreateTopicDialog::addName() {
     name_ = form().addLine(tr("Name"), {}, tr("orders"));
     name_->setMaxLength(300);
@@ -231,6 +290,12 @@ void CreateTopicDialog::onResponse(const api::ResponseBody& response) {
 void promptCreateTopic(ClusterContext& cluster, const QString& name, QWidget* window) {
     auto* dialog = new CreateTopicDialog(cluster, window);
     dialog->setName(name);
+    openDialog(cluster, dialog);
+}
+
+void promptCloneTopic(ClusterContext& cluster, const api::TopicRow& source, QWidget* window) {
+    auto* dialog = new CreateTopicDialog(cluster, window);
+    dialog->cloneFrom(source);
     openDialog(cluster, dialog);
 }
 

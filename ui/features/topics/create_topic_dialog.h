@@ -18,6 +18,8 @@ public:
     explicit CreateTopicDialog(ClusterContext& cluster, QWidget* parent = nullptr);
 
     void setName(const QString& name) { name_->setText(name); }
+    /// Fills the fields from this topic. Nothing can be created until its configuration has been read.
+    void cloneFrom(const api::TopicRow& source);
     /// The command that the "Create topic" button submits.
     api::NewTopic command() const;
 
@@ -28,6 +30,9 @@ private:
     void addCleanupPolicy();
     void readDefaults();
     void showDefaults(const api::ConfigResponse& broker);
+    void copyConfig(const api::ConfigResponse& source);
+    /// Returns false if no field of the form can hold exactly this setting.
+    bool setField(const std::string& key, const QString& value);
     QString overridesProblem() const;
     void onResponse(const api::ResponseBody& response);
 
@@ -40,9 +45,11 @@ private:
     QCheckBox* tiered_;
     TieringFields* tiering_;
     PairTable* overrides_;
+    QString cloneProblem_; ///< Why the fields lack the configuration of the topic to clone.
 };
 
 /// Opens the dialog with the name filled in.
 void promptCreateTopic(ClusterContext& cluster, const QString& name, QWidget* window);
+void promptCloneTopic(ClusterContext& cluster, const api::TopicRow& source, QWidget* window);
 
 } // namespace ui

@@ -8,7 +8,6 @@
 #include "ui/features/topics/create_topic_dialog.h"
 #include "ui/features/topics/delete_topic_dialog.h"
 #include "ui/features/topics/local_topic_dialogs.h"
-#include "ui/features/topics/topics_pane.h"
 
 #include <QCoreApplication>
 
@@ -47,7 +46,6 @@ void addLocalTopicActions(PaneRegistry& registry) {
     ActionInfo bad =
         topicDialogAction(promptBadRecord, u"topic.bad_record"_s, TopicPanes::tr("Write a bad record…"),
                           u"poison pill, duplicate, corrupt, unknown schema"_s);
-    bad.menu = u"data"_s;
     bad.icon.clear();
 
     ActionInfo clean =
@@ -59,24 +57,9 @@ void addLocalTopicActions(PaneRegistry& registry) {
     registry.add(std::move(clean));
 }
 
-void addPages(PaneRegistry& registry) {
-    registry.add(PaneInfo{.id = u"topics"_s,
-                          .title = TopicPanes::tr("Topics"),
-                          .help = "topics.md",
-                          .order = 10,
-                          .icon = u"topics"_s,
-                          .shortcut = QKeySequence(u"Ctrl+Shift+T"_s),
-                          .create = makePage<TopicsPane>,
-                          .section = PaneSection::topics,
-                          .keywords = u"records, messages"_s,
-                          .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
-                                   api::DataKind::topic_configs}});
-}
-
 } // namespace
 
 void addTopicPanes(PaneRegistry& registry) {
-    addPages(registry);
     addLocalTopicActions(registry);
 
     registry.add(ActionInfo{
@@ -89,6 +72,11 @@ void addTopicPanes(PaneRegistry& registry) {
         .run = [](ClusterContext* cluster,
                   QWidget* window) { openDialog(*cluster, new CreateTopicDialog(*cluster, window)); },
         .keywords = u"new topic, add topic"_s});
+
+    ActionInfo clone = topicDialogAction(promptCloneTopic, u"topic.clone"_s, TopicPanes::tr("Clone topic…"),
+                                         u"copy topic, duplicate topic"_s);
+    clone.icon = u"copy"_s;
+    registry.add(std::move(clone));
 
     registry.add(topicDialogAction(promptDeleteTopic, u"topic.delete"_s, TopicPanes::tr("Delete topic…"),
                                    u"remove topic, drop"_s));

@@ -77,6 +77,10 @@ std::pair<int, int> changedColumnRange(const api::TopicRow& a, const api::TopicR
 
 } // namespace
 
+bool isRecordCountUpperBound(const api::TopicRow& topic) {
+    return topic.records > 1 && topic.cleanup_policy != "delete";
+}
+
 TopicsModel::TopicsModel(SessionBridge& bridge, QObject* parent)
     : QAbstractTableModel(parent), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::topicsChanged, this, &TopicsModel::merge);
@@ -228,7 +232,7 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
         return tr("%n group(s)", nullptr, static_cast<int>(groups_.at(row.name).size()));
     case records:
         if (row.records_unknown) return QString(format::none);
-        return (api::is_record_count_upper_bound(bridge_.rows(), row) ? QStringLiteral("≤ ") : QString()) +
+        return (isRecordCountUpperBound(row) ? QStringLiteral("≤ ") : QString()) +
                format::number(row.records);
     case size:
         if (row.size_unknown) return QString(format::none);
@@ -253,8 +257,8 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
         if (groups_.contains(row.name)) return translated(api::first_names_text(groups_.at(row.name)));
         return dataUnavailableReason(bridge_.cluster(), api::DataKind::groups);
     case records:
-        if (!api::is_record_count_upper_bound(bridge_.rows(), row)) return {};
-        return tr("High watermark minus log start offset. Compaction and transaction markers leave gaps.");
+        return tr(
+            "High watermark minus log start offset. It includes transaction markers and compacted records.");
     case size:
         return row.remote_storage ? tr("The local size counts every replica. The remote store has one copy.")
                                   : QString();
@@ -313,6 +317,7 @@ QVariant TopicsModel::healthData(const api::TopicRow& row, int role) const {
         return isOnlyAtRisk ? tr("Losing one broker or AZ would stop its clients. Problems has the fix.")
                             : partitionStateHelp(outage.state);
     case pillRole:
+        if (outage.count == 0 && !isOnlyAtRisk) return {};
         return pillValue(isOnlyAtRisk ? style::colors().warning : stateColors(outage.state));
     case pillNoteRole:
         if (outage.count == 0) return {};

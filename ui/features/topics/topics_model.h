@@ -14,6 +14,10 @@ namespace ui {
 
 class FavouriteTopics;
 
+/// Whether compaction may have left fewer records than TopicRow::records, which counts offsets. Control
+/// records count as records, because no metadata tells which topics have them.
+bool isRecordCountUpperBound(const api::TopicRow& topic);
+
 class TopicsModel : public QAbstractTableModel {
     Q_OBJECT
 public:

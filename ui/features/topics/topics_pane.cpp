@@ -7,14 +7,13 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/favourite_topics.h"
-#include "ui/features/planning/planning_actions.h"
-#include "ui/features/topics/configure_topics_dialog.h"
 #include "ui/features/topics/create_topic_dialog.h"
 #include "ui/features/topics/delete_topic_dialog.h"
-#include "ui/features/topics/local_topic_dialogs.h"
 #include "ui/features/topics/rate_delegate.h"
 #include "ui/features/topics/star_delegate.h"
+#include "ui/features/topics/topic_menu.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QKeyEvent>
@@ -25,18 +24,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// The topics of some services can be deleted after a warning.
-bool isProtectedTopic(const api::TopicRow& topic) {
-    return topic.name.starts_with("__") && serviceTopicWarning(topic.name).isEmpty();
-}
-
-void addTopicMenuItem(QMenu& menu, const QString& title, const QString& disabledReason,
-                      const std::function<void()>& run) {
-    QAction* action = menu.addAction(title, &menu, run);
-    action->setEnabled(disabledReason.isEmpty());
-    action->setToolTip(disabledReason);
-}
 
 QString openInTabsDisabledReason(const QStringList& names) {
     constexpr int limit = 20;
@@ -69,20 +56,30 @@ TopicsPane::TopicsPane(ClusterContext& cluster, QWidget* parent)
 }
 
 void TopicsPane::buildBar() {
-    summary_ = makeSummary(this);
-    create_ = makePrimaryButton(tr("Create topic…"), "create", this, [this] { createTopic(); });
 
     filterEdit_ = new FilterEdit(tr("Filter topics"), this);
     connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
         filter_.setText(text);
         refresh();
     });
-    export_ = makeLinkButton(tr("Export CSV…"), "export", this, [this] { exportCsv(); });
-    delete_ = makeButton(tr("Delete…"), "delete", this, [this] { deleteSelected(); });
-    actions_ =
-        new MenuButton(tr("Actions"), "topicActions", this, [this](QMenu& menu) { fillActionsMenu(menu); });
-    beginPage(this, {summary_}, {create_})
-        ->addLayout(filterBar(filterEdit_, {}, {export_, actions_, delete_}));
+    InternalItems& internal = InternalItems::instance();
+    auto* showInternal = withName(new QCheckBox(tr("Show internal"), this), "showInternalTopics");
+    showInternal->setChecked(internal.areShown());
+    connect(showInternal, &QCheckBox::clicked, &internal, &InternalItems::setShown);
+    connect(&internal, &InternalItems::changed, showInternal,
+            [showInternal, &internal] { showInternal->setChecked(internal.areShown()); });
+
+    actions_ = new MenuButton(tr("Actions"), "topicActions", this, [this](QMenu& menu) {
+        fillActionsMenu(menu);
+        if (menu.isEmpty()) menu.addAction(tr("Select a topic first."))->setEnabled(false);
+
+        menu.addSeparator();
+        menu.addAction(tr("Export CSV…"), this, &TopicsPane::exportCsv)->setEnabled(filter_.rowCount() > 0);
+    });
+    actions_->setToolTip(tr("Hold Ctrl or Shift to select several topics"));
+    create_ = makePrimaryButton(tr("Create topic…"), "create", this, [this] { createTopic(); });
+
+    beginPage(this, {}, {})->addLayout(filterBar(filterEdit_, {showInternal}, {actions_, create_}));
 }
 
 void TopicsPane::buildTable() {
@@ -91,6 +88,8 @@ void TopicsPane::buildTable() {
     empty_ = &card->empty();
     table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
+    table_->setOptionalColumns({TopicsModel::retention, TopicsModel::lastRecord, TopicsModel::replication,
+                                TopicsModel::consumers, TopicsModel::size, TopicsModel::rate});
     table_->setItemDelegateForColumn(TopicsModel::rate, new RateDelegate(table_));
 
     connect(table_, &DataTable::rowActivated, this, &TopicsPane::openSelected);
@@ -101,11 +100,15 @@ void TopicsPane::buildTable() {
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &TopicsPane::refresh);
 
     static_cast<QVBoxLayout*>(layout())->addWidget(card, 1);
+    layout()->addWidget(summary_ = makeSummary(this, style::Text::caption));
 }
 
 void TopicsPane::setUpFavourites() {
     FavouriteTopics& favourites = FavouriteTopics::of(cluster_);
-    table_->setItemDelegateForColumn(TopicsModel::name, new StarDelegate(favourites, table_));
+    auto* stars = new StarDelegate(favourites, table_);
+    stars->setProperty("elides", true);
+    table_->setItemDelegateForColumn(TopicsModel::name, stars);
+
     filter_.setFavourites(favourites);
     connect(&favourites, &FavouriteTopics::changed, this,
             [this, &favourites] { filter_.setFavourites(favourites); });
@@ -175,13 +178,7 @@ void TopicsPane::refresh() {
 
     const std::size_t selected = selectedRows().size();
     actions_->setText(selected > 1 ? tr("Actions (%1)").arg(selected) : tr("Actions"));
-    enableUnless(actions_, selected == 0 ? tr("Select a topic first.") : QString(),
-                 tr("Hold Ctrl or Shift to select several topics"));
-    enableUnless(delete_, deleteDisabledReason(),
-                 tr("Delete the selected topics with all their records (Del)"));
 
-    enableUnless(export_, filter_.rowCount() == 0 ? tr("There is nothing to export.") : QString(),
-                 tr("Export the filtered table with unformatted numbers"));
     summary_->setText(summary());
 
     if (filter_.rowCount() > 0) return;
@@ -224,14 +221,6 @@ QStringList TopicsPane::selectedNames() const {
     return names;
 }
 
-QString TopicsPane::deleteDisabledReason() const {
-    const std::vector<int> rows = selectedRows();
-    if (rows.empty()) return tr("Select a topic first.");
-    if (std::ranges::any_of(rows, [this](int row) { return isProtectedTopic(model_.topic(row)); }))
-        return tr("Internal topics cannot be deleted.");
-    return topicAdminDisabledReason(cluster_);
-}
-
 void TopicsPane::openSelected() {
     const QStringList names = selectedNames();
     if (names.isEmpty() || !openInTabsDisabledReason(names).isEmpty()) return;
@@ -264,9 +253,9 @@ void TopicsPane::createTopic() {
 }
 
 void TopicsPane::deleteSelected() {
-    if (!deleteDisabledReason().isEmpty()) return;
-
     const std::vector<api::TopicRow> topics = selectedTopics();
+    if (topics.empty() || !deleteTopicsDisabledReason(cluster_, topics).isEmpty()) return;
+
     if (topics.size() == 1)
         promptDeleteTopic(cluster_, topics.front(), window());
     else
@@ -288,13 +277,7 @@ void TopicsPane::fillActionsMenu(QMenu& menu) {
                    [this, names, areStarred] { FavouriteTopics::of(cluster_).set(names, !areStarred); });
     menu.addAction(topics.size() == 1 ? tr("Copy name") : tr("Copy names"), this, &TopicsPane::copyNames);
 
-    std::vector<std::string> toPlan;
-    for (const api::TopicRow& topic : topics) toPlan.push_back(topic.name);
-    menu.addSeparator();
-    fillTopicsPlanMenu(menu, cluster_, toPlan, window());
-
-    menu.addSeparator();
-    addChangeActions(menu, topics);
+    addTopicChangeActions(menu, cluster_, topics, window());
 }
 
 void TopicsPane::addOneTopicActions(QMenu& menu, const api::TopicRow& topic) {
@@ -324,33 +307,6 @@ void TopicsPane::addSeveralTopicsActions(QMenu& menu, const QStringList& names) 
                      openSideBySide);
     addTopicMenuItem(menu, tr("Search records"), consumeDisabledReason(cluster_),
                      [this, names] { cluster_.go(u"search"_s, names); });
-}
-
-void TopicsPane::addChangeActions(QMenu& menu, const std::vector<api::TopicRow>& topics) {
-    const auto opening = [this](auto prompt, const auto& subject) {
-        return [this, prompt, subject] { prompt(cluster_, subject, window()); };
-    };
-    const QString reason = deleteDisabledReason();
-
-    if (topics.size() > 1) {
-        addTopicMenuItem(menu, tr("Change configuration…"), topicAdminDisabledReason(cluster_),
-                         opening(promptConfigureTopics, topics));
-        addTopicMenuItem(menu, tr("Delete all records…"), reason, opening(promptDeleteAllRecords, topics));
-        addTopicMenuItem(menu, tr("Delete topics…"), reason, opening(promptDeleteTopics, topics));
-        return;
-    }
-
-    const api::TopicRow& topic = topics.front();
-    if (!cluster_.isExternal() && !isProtectedTopic(topic)) {
-        addTopicMenuItem(menu, tr("Write a bad record…"), reason, opening(promptBadRecord, topic));
-        addTopicMenuItem(menu, tr("Run retention and compaction…"), reason, opening(promptCleanTopic, topic));
-    }
-
-    QMenu& records = *menu.addMenu(tr("Delete records"));
-    records.setToolTipsVisible(true);
-    addTopicMenuItem(records, tr("In one partition…"), reason, opening(promptDeleteRecords, topic));
-    addTopicMenuItem(records, tr("In all partitions…"), reason, opening(promptDeleteAllRecords, topics));
-    addTopicMenuItem(menu, tr("Delete topic…"), reason, opening(promptDeleteTopic, topic));
 }
 
 void TopicsPane::exportCsv() {

@@ -1,5 +1,5 @@
 #pragma once
-// The Topics page: lists, filters, creates, opens, deletes and exports topics. UI thread.
+// The All topics tab: lists, filters, creates, opens, deletes and exports topics. UI thread.
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
@@ -33,13 +33,11 @@ private:
     void fillActionsMenu(QMenu& menu);
     void addOneTopicActions(QMenu& menu, const api::TopicRow& topic);
     void addSeveralTopicsActions(QMenu& menu, const QStringList& names);
-    void addChangeActions(QMenu& menu, const std::vector<api::TopicRow>& topics);
 
     /// Rows of `model_` in the displayed order. Without a selection, the current row counts.
     std::vector<int> selectedRows() const;
     std::vector<api::TopicRow> selectedTopics() const;
     QStringList selectedNames() const;
-    QString deleteDisabledReason() const;
     QString summary() const;
 
     ClusterContext& cluster_;
@@ -48,8 +46,6 @@ private:
     QLineEdit* filterEdit_ = nullptr;
     QPushButton* create_ = nullptr;
     QPushButton* actions_ = nullptr;
-    QPushButton* delete_ = nullptr;
-    QPushButton* export_ = nullptr;
     DataTable* table_ = nullptr;
     EmptyState* empty_ = nullptr;
     QLabel* summary_ = nullptr;

@@ -2,6 +2,7 @@
 
 #include "ui/core/style/colors.h"
 #include "ui/core/style/icons.h"
+#include "ui/core/widgets/form_layout.h"
 #include "ui/core/widgets/layouts.h"
 #include "ui/features/workspace/topic_pane.h"
 
@@ -14,8 +15,7 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
-TabGroup::TabGroup(QWidget* parent)
-    : QWidget(parent), bar_(new QTabBar(this)), add_(new QToolButton(this)), split_(new QToolButton(this)) {
+TabGroup::TabGroup(QWidget* parent) : QWidget(parent), bar_(new QTabBar(this)) {
     setMinimumWidth(300);
 
     bar_->setObjectName(u"workspaceTabs"_s);
@@ -25,21 +25,14 @@ TabGroup::TabGroup(QWidget* parent)
     bar_->setIconSize({12, 12});
     bar_->installEventFilter(this);
 
-    add_->setObjectName(u"openTopic"_s);
-    add_->setAccessibleName(tr("Open a topic"));
-    add_->setToolTip(tr("Open a topic (Ctrl+T)"));
-    split_->setObjectName(u"splitTab"_s);
-    split_->setAccessibleName(tr("Move to the other side"));
-    split_->setToolTip(tr("Show two tabs side by side, or move this tab to the other side"));
+    buildStrip();
     redrawIcons();
 
-    auto* strip = new QHBoxLayout;
-    strip->addWidget(bar_);
-    strip->addWidget(add_);
-    strip->addStretch(1);
-    strip->addWidget(split_);
-    beginColumn(this, 2)->addLayout(strip);
-
+    connect(all_, &QToolButton::clicked, this, &TabGroup::listRequested);
+    connect(menu_, &QToolButton::clicked, this, [this] {
+        emit selected(current_);
+        emit menuRequested(menu_->mapToGlobal(menu_->rect().bottomLeft()));
+    });
     connect(add_, &QToolButton::clicked, this, &TabGroup::addRequested);
     connect(split_, &QToolButton::clicked, this, &TabGroup::splitRequested);
     connect(&style::Theme::instance(), &style::Theme::changed, this, &TabGroup::redrawIcons);
@@ -48,6 +41,36 @@ TabGroup::TabGroup(QWidget* parent)
         panes_.move(from, to);
         emit reordered();
     });
+}
+
+void TabGroup::buildStrip() {
+    const auto makeTool = [this](const char* name, const QString& text, const QString& tip) {
+        auto* button = withName(new QToolButton(this), name);
+        button->setText(text);
+        button->setAccessibleName(text);
+        button->setToolTip(tip);
+        return button;
+    };
+    all_ = makeTool("allTopics", tr("All topics"), tr("All topics (Ctrl+Shift+T)"));
+    add_ = makeTool("openTopic", tr("Open a topic"), tr("Open a topic (Ctrl+T)"));
+    split_ = makeTool("splitTab", tr("Move to the other side"),
+                      tr("Show two tabs side by side, or move this tab to the other side"));
+    menu_ = makeTool("topicMenu", tr("Actions"), tr("Actions for this topic and its tab"));
+
+    all_->setCheckable(true);
+    setTabOrder(all_, bar_);
+
+    headers_ = new QHBoxLayout;
+    headers_->addStretch();
+
+    auto* strip = new QHBoxLayout;
+    strip->addStrut(fontMetrics().height() +
+                    16); // The header's height, so the tabs stay in place without it.
+    for (QWidget* part : QWidgetList{all_, bar_, add_}) strip->addWidget(part);
+    strip->addLayout(headers_, 1);
+    strip->addWidget(split_);
+    strip->addWidget(menu_);
+    beginColumn(this, 2)->addLayout(strip);
 }
 
 QWidget* TabGroup::addButton() const {
@@ -85,7 +108,7 @@ void TabGroup::remove(TopicPane* pane) {
     bar_->setUsesScrollButtons(bar_->count() > 1);
     bar_->updateGeometry();
     panes_.removeOne(pane);
-    if (current_ == pane) current_ = nullptr;
+    if (current_ == pane) std::exchange(current_, nullptr)->header().setParent(pane);
 
     pane->disconnect(this);
     pane->hide();
@@ -101,8 +124,53 @@ void TabGroup::setCurrent(TopicPane* pane) {
         // Hiding would move the focus to the next widget, and the pane would forget where it was.
         if (previous->isAncestorOf(window()->focusWidget())) setFocus();
         previous->hide();
+        previous->header().setParent(previous);
     }
-    pane->show();
+
+    headers_->addWidget(&pane->header(), 1);
+    showContent();
+}
+
+void TabGroup::setOffersList(bool offers) {
+    all_->setVisible(offers);
+}
+
+void TabGroup::showList(QWidget* list) {
+    if (list != list_) {
+        // As in setCurrent(), the focus must not move on to the next widget.
+        QWidget* previous = list_ ? list_ : current_;
+        if (previous && previous->isAncestorOf(window()->focusWidget())) setFocus();
+        if (previous) previous->hide();
+    }
+
+    list_ = list;
+    if (list_ && list_->parentWidget() != this) static_cast<QVBoxLayout*>(layout())->addWidget(list_, 1);
+    showContent();
+}
+
+void TabGroup::showContent() {
+    const bool showsList = list_ != nullptr;
+    if (showsList) list_->show();
+    if (current_) {
+        current_->setVisible(!showsList);
+        current_->header().setVisible(!showsList);
+    }
+
+    all_->setChecked(showsList);
+    bar_->setVisible(!panes_.isEmpty());
+    style::setStyleProperty(bar_, "behindList", showsList);
+    fitStrip();
+}
+
+void TabGroup::fitStrip() {
+    const bool isWide = width() >= fontMetrics().averageCharWidth() * 80;
+    all_->setToolButtonStyle(isWide ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    split_->setVisible(isWide && !list_);
+    menu_->setVisible(!list_);
+}
+
+void TabGroup::resizeEvent(QResizeEvent*) {
+    fitStrip();
 }
 
 void TabGroup::setActive(bool active) {
@@ -135,6 +203,8 @@ void TabGroup::showStatus(const TopicPane* pane) {
 }
 
 void TabGroup::redrawIcons() {
+    all_->setIcon(style::icon(u"topics"_s));
+    menu_->setIcon(style::icon(u"menu"_s));
     add_->setIcon(style::icon(u"plus"_s));
     split_->setIcon(style::icon(u"split"_s));
     for (QToolButton* button : bar_->findChildren<QToolButton*>(u"closeTab"_s))
@@ -148,6 +218,11 @@ void TabGroup::redrawIcons() {
 
 bool TabGroup::eventFilter(QObject*, QEvent* event) {
     if (const auto* mouse = dynamic_cast<QMouseEvent*>(event)) onMouseEvent(*mouse);
+
+    // Behind the list, the bar still has a current tab, which the arrow keys would skip.
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (key == Qt::Key_Space || key == Qt::Key_Return) emit selected(current_);
+
     if (event->type() != QEvent::ContextMenu || !current_) return false;
 
     const auto* request = static_cast<QContextMenuEvent*>(event);

@@ -1,10 +1,11 @@
 #pragma once
-// One side of the workspace: a row of tabs with a + button, above the current tab's pane. It reports what the
-// user does, and WorkspacePage decides what follows. UI thread.
-
+// One side of the workspace: a row of tabs with the current topic's header, above its pane. The left group
+// can show the list of all topics instead. It reports what the user does, and WorkspacePage decides what
+// follows. UI thread.
 #include <QList>
 #include <QWidget>
 
+class QHBoxLayout;
 class QTabBar;
 class QToolButton;
 
@@ -32,9 +33,15 @@ public:
     /// Marks the group to which the keyboard and links apply.
     void setActive(bool active);
 
+    /// Shows or hides the All topics tab.
+    void setOffersList(bool offers);
+    /// Shows `list` in place of the current pane, and becomes its parent. Null shows the pane again.
+    void showList(QWidget* list);
+
 signals:
     void selected(ui::TopicPane* pane);
     void closeRequested(ui::TopicPane* pane);
+    void listRequested();
     void addRequested();
     void splitRequested();
     /// The menu is for the current pane.
@@ -46,16 +53,21 @@ signals:
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     int indexOf(const TopicPane* pane) const { return static_cast<int>(panes_.indexOf(pane)); }
     void showStatus(const TopicPane* pane);
+    void buildStrip();
+    void showContent();
+    void fitStrip();
     void redrawIcons();
     void onMouseEvent(const QMouseEvent& event);
 
     QTabBar* bar_;
-    QToolButton* add_;
-    QToolButton* split_;
+    QToolButton *all_ = nullptr, *add_ = nullptr, *split_ = nullptr, *menu_ = nullptr;
+    QHBoxLayout* headers_ = nullptr;
+    QWidget* list_ = nullptr; ///< Null unless it is shown.
     QList<TopicPane*> panes_; ///< In the order of the tabs.
     TopicPane* current_ = nullptr;
     bool isTabPressed_ = false;

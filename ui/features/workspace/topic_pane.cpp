@@ -55,6 +55,10 @@ TopicViews& TopicPane::views() {
     return *views_;
 }
 
+QWidget& TopicPane::header() {
+    return views().header();
+}
+
 template <class Content, class... Arguments>
 Content* TopicPane::addView(int view, Arguments&&... arguments) {
     QWidget* page = views().widget(view);

@@ -48,6 +48,8 @@ public:
     /// Pauses a live tail while the window is closed, without changing state().
     void setSuspended(bool suspended);
 
+    /// The summary and the menu of views, which the pane's TabGroup borrows while the pane is current.
+    QWidget& header();
     RecordsTab& records();
     ConfigEditor& config();
     ProducePanel& showProducePanel();

@@ -1,12 +1,12 @@
 #include "ui/features/workspace/topic_views.h"
 
-#include "analysis/figures.h"
 #include "analysis/partition_state.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/planning/ongoing_moves.h"
+#include "ui/features/topics/topics_model.h"
 
 #include <QTabBar>
 
@@ -15,8 +15,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int topic_corner_spacing = 8;
 
 int unhealthyPartitionsOf(const SessionBridge& bridge, const std::string& topic) {
     int count = 0;
@@ -39,7 +37,8 @@ TopicViews::TopicViews(ClusterContext& cluster, QString topic, QWidget* parent)
     setObjectName(u"topicTabs"_s);
     setDocumentMode(true);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
-    tabBar()->setObjectName(u"topicViewBar"_s);
+    tabBar()->hide();
+    setFocusPolicy(Qt::NoFocus);
 
     for (const QString& title : {tr("Records"), tr("Partitions"), tr("Configuration"), tr("Consumers"),
                                  tr("Storage"), tr("Analysis")}) {
@@ -49,22 +48,23 @@ TopicViews::TopicViews(ClusterContext& cluster, QString topic, QWidget* parent)
         addTab(page, title);
     }
 
-    auto* corner = new QWidget(this);
-    summary_ = new ElidedLabel(Qt::ElideRight, corner);
+    header_ = new QWidget(this);
+    header_->hide();
+    summary_ = new ElidedLabel(Qt::ElideRight, header_);
+    summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     summary_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     style::styleLabel(summary_, style::Text::caption, style::Tone::muted);
-    auto* moves = new OngoingMovesLink(cluster_, corner);
+    auto* moves = new OngoingMovesLink(cluster_, header_);
     moves->setTopic(topic_.toStdString());
-    moves_ = moves;
-    more_ = new MenuButton(tr("More"), "topicMore", corner, [this](QMenu& menu) { fillMoreMenu(menu); });
+    chooser_ = new MenuButton({}, "topicView", header_, [this](QMenu& menu) { fillViewsMenu(menu); });
+    chooser_->setToolTip(tr("Show the topic's partitions, configuration or another view"));
 
-    auto* line = new QHBoxLayout(corner);
-    line->setContentsMargins(0, 0, 0, 4); // Aligns the text with that of the tabs.
-    line->setSpacing(topic_corner_spacing);
-    line->addWidget(summary_);
-    line->addWidget(moves_);
-    line->addWidget(more_);
-    setCornerWidget(corner);
+    auto* line = new QHBoxLayout(header_);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(8);
+    line->addWidget(summary_, 1);
+    line->addWidget(moves);
+    line->addWidget(chooser_);
 
     connect(this, &QTabWidget::currentChanged, this, &TopicViews::refresh);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &TopicViews::refresh);
@@ -72,9 +72,12 @@ TopicViews::TopicViews(ClusterContext& cluster, QString topic, QWidget* parent)
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &TopicViews::refresh);
 }
 
-void TopicViews::fillMoreMenu(QMenu& menu) {
-    for (int view = 0; view < count(); ++view)
-        if (!isTabVisible(view)) menu.addAction(tabText(view), this, [this, view] { setCurrentIndex(view); });
+void TopicViews::fillViewsMenu(QMenu& menu) {
+    for (int view = 0; view < count(); ++view) {
+        QAction* action = menu.addAction(tabText(view), this, [this, view] { setCurrentIndex(view); });
+        action->setCheckable(true);
+        action->setChecked(view == currentIndex());
+    }
     menu.addSeparator();
 
     const auto addLink = [&](const QString& text, const QString& page) {
@@ -96,22 +99,15 @@ void TopicViews::showEvent(QShowEvent* event) {
     refresh();
 }
 
-void TopicViews::resizeEvent(QResizeEvent* event) {
-    fitWidth();
-    QTabWidget::resizeEvent(event);
-}
-
 void TopicViews::refresh() {
     if (!isVisible()) return;
 
+    chooser_->setText(tabText(currentIndex()));
+
     const auto& topics = cluster_.bridge().topics();
-    if (const auto found = topics.find({topic_.toStdString()}); found != topics.end()) {
-        showSummary(found->second);
-        showCounts(found->second);
-    } else {
-        summary_->clear();
-    }
-    fitWidth();
+    const auto found = topics.find({topic_.toStdString()});
+    if (found == topics.end()) return summary_->clear();
+    showSummary(found->second);
 }
 
 void TopicViews::showSummary(const api::TopicRow& row) {
@@ -119,16 +115,17 @@ void TopicViews::showSummary(const api::TopicRow& row) {
     parts << tr("%1 record(s)", nullptr, format::plural(row.records))
                  .arg(row.records < 100'000 ? format::number(row.records)
                                             : format::shortNumber(static_cast<double>(row.records)));
-    if (api::is_record_count_upper_bound(cluster_.bridge().rows(), row))
-        parts.last() = tr("at most %1").arg(parts.last());
+    if (isRecordCountUpperBound(row)) parts.last() = tr("at most %1").arg(parts.last());
     if (row.records_unknown || !isKnown(cluster_.bridge().cluster(), api::DataKind::offsets))
         parts.removeLast();
 
-    if (!row.size_unknown && isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes))
-        parts << tr("%1, all replicas").arg(tieredSizeText(row.size, row.remote_size));
-    if (row.records_in_rate >= 0.5) parts << tr("%1 in").arg(format::recordRate(row.records_in_rate));
-    parts << tr("%1 replica(s)", nullptr, format::plural(row.replication_factor)).arg(row.replication_factor);
-    summary_->setText(parts.join(u" · "_s));
+    parts
+        << tr("%1 partition(s)", nullptr, format::plural(row.partitions)).arg(format::number(row.partitions));
+
+    const QStringList problems = warnings();
+    const QString text = (problems.isEmpty() ? parts : problems).join(u" · "_s);
+    summary_->setText(text);
+    style::setTone(summary_, problems.isEmpty() ? style::Tone::muted : style::Tone::warning);
 
     const QString details =
         tr("%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and "
@@ -139,45 +136,12 @@ void TopicViews::showSummary(const api::TopicRow& row) {
     summary_->setToolTip(isExact ? summary_->text() + u'\n' + details : QString());
 }
 
-void TopicViews::showCounts(const api::TopicRow& row) {
-    const auto setTitle = [this](View view, const QString& title) {
-        if (tabText(view) != title) setTabText(view, title);
-    };
-
-    const int unhealthy = unhealthyPartitionsOf(cluster_.bridge(), row.name);
-    setTitle(partitions, unhealthy > 0 ? tr("Partitions ⚠ %1").arg(unhealthy)
-                                       : tr("Partitions %1").arg(format::number(row.partitions)));
-
-    const int overridden = row.configs_overridden;
-    setTitle(configuration, unsavedConfigs_ > 0 ? tr("Configuration • %1 unsaved").arg(unsavedConfigs_)
-                            : overridden > 0    ? tr("Configuration %1").arg(overridden)
-                                                : tr("Configuration"));
-    const QString tip =
-        tr("%1 entries are overridden by this topic", nullptr, format::plural(overridden)).arg(overridden);
-    setTabToolTip(configuration, overridden > 0 ? tip : QString());
-}
-
-void TopicViews::fitWidth() {
-    constexpr int tab_margins = 22; // Pixels: those of the style sheet, and a few for its heavier font.
-    const auto widthOf = [this](int view) {
-        return fontMetrics().horizontalAdvance(tabText(view)) + tab_margins;
-    };
-
-    int room = width() - more_->sizeHint().width() - topic_corner_spacing - widthOf(currentIndex());
-    if (!moves_->isHidden()) room -= moves_->sizeHint().width() + topic_corner_spacing;
-
-    // The current view is first, because QTabWidget switches to a tab that appears while it is hidden.
-    if (!isTabVisible(currentIndex())) setTabVisible(currentIndex(), true);
-    for (int view = 0; view < count(); ++view) {
-        if (view == currentIndex()) continue;
-
-        room -= widthOf(view);
-        const bool fits = room >= 0;
-        if (isTabVisible(view) != fits) setTabVisible(view, fits);
-    }
-
-    summary_->setFixedWidth(std::max(room, 0));
-    summary_->setVisible(room > fontMetrics().averageCharWidth() * 16);
+QStringList TopicViews::warnings() const {
+    QStringList texts;
+    if (const int unhealthy = unhealthyPartitionsOf(cluster_.bridge(), topic_.toStdString()); unhealthy > 0)
+        texts << tr("%n unhealthy partition(s)", nullptr, unhealthy);
+    if (unsavedConfigs_ > 0) texts << tr("%n unsaved setting(s)", nullptr, format::plural(unsavedConfigs_));
+    return texts;
 }
 
 } // namespace ui

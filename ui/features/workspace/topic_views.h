@@ -1,13 +1,13 @@
 #pragma once
-// The row of a topic's views (Records, Partitions and so on), with the topic's summary and a menu of related
-// pages. Views that do not fit move into that menu. The owner fills each view's page. UI thread.
-
+// A topic's views (Records, Partitions and so on). In place of a tab bar, it has a header with the topic's
+// summary and a menu of the views and related pages. The owner fills each view's page. UI thread.
 #include "ui/core/panes/cluster_context.h"
 
 #include <QTabWidget>
 
 class QLabel;
 class QMenu;
+class QPushButton;
 
 namespace ui {
 
@@ -20,27 +20,25 @@ public:
 
     TopicViews(ClusterContext& cluster, QString topic, QWidget* parent);
 
+    /// Hidden until the owner puts it in a layout.
+    QWidget& header() { return *header_; }
     void setUnsavedConfigs(std::size_t unsaved);
 
 protected:
     void showEvent(QShowEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
-    /// QTabWidget would draw a piece of the tab bar's base line behind the corner widget.
-    void paintEvent(QPaintEvent*) override {}
 
 private:
     void refresh();
     void showSummary(const api::TopicRow& row);
-    void showCounts(const api::TopicRow& row);
-    void fitWidth();
-    void fillMoreMenu(QMenu& menu);
+    QStringList warnings() const;
+    void fillViewsMenu(QMenu& menu);
 
     ClusterContext& cluster_;
     QString topic_;
     std::size_t unsavedConfigs_ = 0;
     QLabel* summary_ = nullptr;
-    QWidget* moves_ = nullptr;
-    QWidget* more_ = nullptr;
+    QWidget* header_ = nullptr;
+    QPushButton* chooser_ = nullptr;
 };
 
 } // namespace ui

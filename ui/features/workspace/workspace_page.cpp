@@ -8,6 +8,8 @@
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/canvas/search_popup.h"
 #include "ui/features/produce/produce_panel.h"
+#include "ui/features/topics/topic_menu.h"
+#include "ui/features/topics/topics_pane.h"
 #include "ui/features/workspace/tab_group.h"
 #include "ui/features/workspace/topic_pane.h"
 #include "ui/features/workspace/topic_views.h"
@@ -31,12 +33,12 @@ WorkspacePage::WorkspacePage(ClusterContext& cluster, QWidget* parent)
     left_ = makeGroup();
     right_ = makeGroup();
     splitter_ = makeSplitter(Qt::Horizontal, left_, 1, right_, 1);
-    empty_ = new EmptyState(this);
+
     column->addWidget(splitter_, 1);
-    column->addWidget(empty_, 1);
     dropHint_ = new QRubberBand(QRubberBand::Rectangle, this);
 
     addTabActions();
+    showsList_ = cluster_.navigator().current().page == u"topics";
     restore(store_.layout());
 
     connect(splitter_, &QSplitter::splitterMoved, this, [this] {
@@ -79,6 +81,8 @@ TabGroup* WorkspacePage::makeGroup() {
     auto* group = new TabGroup(this);
     connect(group, &TabGroup::selected, this, &WorkspacePage::select);
     connect(group, &TabGroup::closeRequested, this, [this](TopicPane* pane) { closeTabs({pane}); });
+    connect(group, &TabGroup::listRequested, this,
+            [this] { cluster_.navigator().open({cluster_.key(), u"topics"_s, {}}); });
     connect(group, &TabGroup::addRequested, this, [this, group] { chooseTopicFor(group); });
     connect(group, &TabGroup::menuRequested, this, &WorkspacePage::showTabMenu);
     connect(group, &TabGroup::reordered, &store_, &WorkspaceStore::scheduleSave);
@@ -106,7 +110,7 @@ void WorkspacePage::addTabActions() {
         QAction* action = addAction(text);
         action->setShortcuts(QKeySequence::listFromString(keys));
         connect(action, &QAction::triggered, this, [this, run] {
-            if (activePane()) run();
+            if (!showsList_) run();
         });
         return action;
     };
@@ -127,11 +131,17 @@ void WorkspacePage::addTabActions() {
                     addAction(tr("Reopen closed tab"), QKeySequence(u"Ctrl+Shift+O"_s), this,
                               &WorkspacePage::reopenClosedTab)};
 
-    add({}, u"Ctrl+Tab; Ctrl+PgDown"_s, [this] { selectNeighbour(1); });
-    add({}, u"Ctrl+Shift+Tab; Ctrl+PgUp"_s, [this] { selectNeighbour(-1); });
     add({}, u"Ctrl+Shift+PgDown"_s, [this] { shiftTab(1); });
     add({}, u"Ctrl+Shift+PgUp"_s, [this] { shiftTab(-1); });
     add({}, u"F7"_s, [this] { select(otherGroup()->current()); });
+
+    // These also lead from the list back to the tabs.
+    const auto addStep = [this](const QString& keys, int step) {
+        QAction* action = addAction(QString(), this, [this, step] { selectNeighbour(step); });
+        action->setShortcuts(QKeySequence::listFromString(keys));
+    };
+    addStep(u"Ctrl+Tab; Ctrl+PgDown"_s, 1);
+    addStep(u"Ctrl+Shift+Tab; Ctrl+PgUp"_s, -1);
 }
 
 // ---- Saved state
@@ -298,8 +308,12 @@ void WorkspacePage::reopenClosedTab() {
 void WorkspacePage::open(const QStringList& path) {
     if (isUpdating_) return;
 
+    showsList_ = cluster_.navigator().current().page == u"topics";
     const QString request = path.value(1);
-    if (!path.value(0).isEmpty()) {
+    if (showsList_ || path.value(0).isEmpty()) {
+        activate(activePane());
+        if (isVisible()) takeFocus();
+    } else {
         const QScopedValueRollback updating(isUpdating_, true);
         TopicPane* pane = tabFor(path);
         pane->open(path.mid(1));
@@ -318,52 +332,59 @@ void WorkspacePage::open(const QStringList& path) {
 void WorkspacePage::activate(TopicPane* pane) {
     const QScopedValueRollback updating(isUpdating_, true);
     if (pane) recent_.move(recent_.indexOf(pane), 0);
+    if (recent_.isEmpty()) showsList_ = true;
 
+    for (TopicPane* it : std::as_const(recent_))
+        if (it == activePane() || !groupOf(it)->current()) groupOf(it)->setCurrent(it);
+    arrangeGroups();
+
+    store_.scheduleSave();
+    sendPollingFocus();
+}
+
+void WorkspacePage::arrangeGroups() {
     if (left_->panes().isEmpty() && !right_->panes().isEmpty()) {
         std::swap(left_, right_);
         splitter_->insertWidget(0, left_);
     }
+
+    if (showsList_ && !list_) {
+        list_ = new TopicsPane(cluster_, this);
+        list_->setContentsMargins(0, 6, 0, 0);
+    }
+
+    right_->setVisible(!showsList_ && !right_->panes().isEmpty());
+    right_->showList(nullptr);
+    left_->showList(showsList_ ? list_ : nullptr);
+    left_->show();
+
     for (TabGroup* group : {left_, right_}) {
-        group->setVisible(!group->panes().isEmpty());
+        group->setOffersList(group == left_);
         group->setActive(group == groupOf(activePane()));
     }
-    splitter_->setVisible(!recent_.isEmpty());
     splitter_->setSizes({100 * leftPercent_, 100 * (100 - leftPercent_)});
-
-    for (TopicPane* it : std::as_const(recent_))
-        if (it == activePane() || !groupOf(it)->current()) groupOf(it)->setCurrent(it);
-
-    // Hiding the button would move the focus to the tab's first widget, instead of its records.
-    if (activePane() && empty_->isAncestorOf(window()->focusWidget())) takeFocus();
-    empty_->setVisible(recent_.isEmpty());
-    if (recent_.isEmpty()) {
-        empty_->offer(u"topics"_s, tr("No topic is open"),
-                      tr("Each tab has its own filter, live tail and draft, and two can stand side by side."),
-                      tr("Open a topic…"), [this] { chooseTopic(); });
-        if (!closed_.empty()) empty_->offerSecond(tr("Reopen closed tab"), [this] { reopenClosedTab(); });
-    }
-
-    store_.scheduleSave();
-    sendPollingFocus();
 }
 
 void WorkspacePage::select(TopicPane* pane) {
     if (!pane) return;
 
     const bool isUsingArrowKeys = groupOf(pane)->bar().hasFocus();
+    showsList_ = false;
     activate(pane);
     if (!isUsingArrowKeys) takeFocus();
     updateLocation(History::add);
 }
 
 void WorkspacePage::selectNeighbour(int step) {
+    if (showsList_) return select(activePane());
+
     const QList<TopicPane*> all = left_->panes() + right_->panes();
     select(all[(all.indexOf(activePane()) + step + all.size()) % all.size()]);
 }
 
 bool WorkspacePage::isCurrentPage() const {
     const Location& here = cluster_.navigator().current();
-    return here.cluster == cluster_.key() && here.page == u"topic";
+    return here.cluster == cluster_.key() && (here.page == u"topic" || here.page == u"topics");
 }
 
 void WorkspacePage::updateLocation(History history) {
@@ -372,10 +393,11 @@ void WorkspacePage::updateLocation(History history) {
     Navigator& navigator = cluster_.navigator();
     Location location = navigator.current();
     const QString previousTopic = location.path.value(0);
-    location.path = activePane() ? QStringList{activePane()->topic()} : QStringList();
+    location.page = showsList_ ? u"topics"_s : u"topic"_s;
+    location.path = showsList_ ? QStringList() : QStringList{activePane()->topic()};
 
     const QScopedValueRollback updating(isUpdating_, true);
-    if (history == History::add && !previousTopic.isEmpty() && previousTopic != location.path.value(0))
+    if (history == History::add && previousTopic != location.path.value(0))
         navigator.go(location);
     else
         navigator.replace(location);
@@ -384,7 +406,7 @@ void WorkspacePage::updateLocation(History history) {
 void WorkspacePage::sendPollingFocus() {
     api::SetPollingFocus focus;
     for (const TopicPane* pane : {left_->current(), right_->current()})
-        if (pane && isVisible()) focus.topics.push_back(pane->topic().toStdString());
+        if (pane && isVisible() && !showsList_) focus.topics.push_back(pane->topic().toStdString());
     PollingFocus::of(cluster_.bridge()).set(this, std::move(focus));
 }
 
@@ -406,18 +428,19 @@ void WorkspacePage::onPaneChanged(const TopicPane* pane) {
 }
 
 void WorkspacePage::onFocusChanged(const QWidget* focused) {
-    if (isUpdating_ || !isVisible() || !isCurrentPage() || !otherGroup()->isAncestorOf(focused)) return;
+    if (isUpdating_ || showsList_ || !isVisible() || !isCurrentPage() || !otherGroup()->isAncestorOf(focused))
+        return;
 
     activate(otherGroup()->current());
     updateLocation(History::replace);
 }
 
 void WorkspacePage::takeFocus() {
-    activePane() ? activePane()->takeFocus() : empty_->button()->setFocus();
+    showsList_ ? list_->takeFocus() : activePane()->takeFocus();
 }
 
 bool WorkspacePage::find() {
-    return activePane() && activePane()->find();
+    return showsList_ ? list_->find() : activePane()->find();
 }
 
 bool WorkspacePage::eventFilter(QObject*, QEvent* event) {
@@ -450,8 +473,7 @@ void WorkspacePage::chooseTopicFor(TabGroup* group) {
     for (const QString& topic : FavouriteTopics::of(cluster_).sortedFirst(topics))
         items.emplace_back(withDraft.contains(topic) ? tr("%1 (draft)").arg(topic) : topic, topic);
 
-    QWidget* anchor = empty_->button();
-    if (activePane()) anchor = (group->isHidden() ? left_ : group)->addButton();
+    QWidget* anchor = (group->isHidden() ? left_ : group)->addButton();
     auto* popup = new SearchPopup(tr("Open a topic"), items, anchor);
     connect(popup, &SearchPopup::chosen, this, [this, group](const QVariant& topic) {
         select(tabIn(group, topic.toString()));
@@ -476,6 +498,11 @@ void WorkspacePage::showTabMenu(const QPoint& globalPos) {
 
     menu->addSeparator();
     menu->addActions(menuActions_);
+
+    const auto& topics = cluster_.bridge().topics();
+    if (const auto found = topics.find({pane->topic().toStdString()}); found != topics.end())
+        addTopicChangeActions(*menu, cluster_, {found->second}, window());
+
     popUp(menu, globalPos);
 }
 

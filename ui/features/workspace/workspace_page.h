@@ -1,11 +1,14 @@
 #pragma once
-// The workspace: topics in tabs, in one group or in two side by side (decision 0164). UI thread.
+// The Topics page: the list of all topics, and the open topics in tabs, in one group or in two side by side
+// (decision 0164). UI thread.
 //
-// Its paths are {}, {topic}, a topic followed by a path of TopicPane, and {topic, request}. The request
-// "produce" shows the Produce panel, "beside" uses the other group, and "keep" keeps the tab open.
+// The location "topics" is the list, which takes the whole page. It is also shown while no tab is open.
+// The paths of "topic" are {}, {topic}, a topic followed by a path of TopicPane, and {topic, request}. The
+// request "produce" shows the Produce panel, "beside" uses the other group, and "keep" keeps the tab open.
 //
 // After each operation, the right group has tabs only if the left one has, each group with tabs shows one,
-// and the window's location names the active tab's topic. Actions on "the current topic" depend on that.
+// and the window's location names the list or the active tab's topic. Actions on "the current topic" depend
+// on that.
 
 #include "ui/core/panes/page.h"
 #include "ui/features/workspace/workspace_state.h"
@@ -16,7 +19,6 @@ class QSplitter;
 namespace ui {
 
 class ClusterContext;
-class EmptyState;
 class TabGroup;
 class TopicPane;
 class WorkspaceStore;
@@ -70,6 +72,7 @@ private:
 
     /// Makes the pane, which may be null, the active one, and arranges the groups.
     void activate(TopicPane* pane);
+    void arrangeGroups();
     /// The same for a choice of the user, which also moves the focus and adds to the Back history.
     void select(TopicPane* pane);
     void selectNeighbour(int step);
@@ -91,13 +94,14 @@ private:
     QSplitter* splitter_ = nullptr;
     TabGroup* left_ = nullptr;
     TabGroup* right_ = nullptr;
-    EmptyState* empty_ = nullptr;
+    Page* list_ = nullptr; ///< Created when it is first shown.
     QRubberBand* dropHint_ = nullptr;
     QList<QAction*> menuActions_;
 
     QList<TopicPane*> recent_; ///< All tabs, the most recently active one first.
     std::vector<TopicTabState> closed_;
     int leftPercent_ = 50;
+    bool showsList_ = false;
     bool isUpdating_ = false; ///< Changes of the focus and of panes are then not the user's.
 };
 

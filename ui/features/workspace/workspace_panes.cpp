@@ -93,22 +93,33 @@ void addWorkspaceProduceActions(PaneRegistry& registry) {
 } // namespace
 
 void addWorkspacePanes(PaneRegistry& registry) {
-    registry.add(PaneInfo{.id = u"topic"_s,
-                          .title = WorkspacePanes::tr("Workspace"),
-                          .help = "workspace.md",
-                          .tabHelp = {{"view.storage", "tiered-storage.md#watch-the-tiers-in-the-window"},
-                                      {"view.analysis", "records.md#analyze-a-topic"},
-                                      {"view.partitions", "topics.md#inspect-a-topic"},
-                                      {"view.consumers", "topics.md#inspect-a-topic"},
-                                      {"view.configuration", "configuration.md#configure-a-topic"},
-                                      {"view.records", "records.md#read-records"}},
-                          .order = 11,
-                          .icon = u"split"_s,
+    registry.add(PaneInfo{.id = u"topics"_s,
+                          .title = WorkspacePanes::tr("Topics"),
+                          .help = "topics.md",
+                          .order = 10,
+                          .icon = u"topics"_s,
+                          .shortcut = QKeySequence(u"Ctrl+Shift+T"_s),
                           .create = makePage<WorkspacePage>,
                           .section = PaneSection::topics,
-                          .keywords = u"tabs, drafts"_s,
-                          .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes},
+                          .keywords = u"records, messages, workspace, tabs, drafts"_s,
+                          .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
+                                   api::DataKind::topic_configs},
                           .onClusterAdded = WorkspaceStore::onClusterAdded});
+
+    registry.add(
+        PaneInfo{.id = u"topic"_s,
+                 .title = WorkspacePanes::tr("Topic"),
+                 .help = "workspace.md",
+                 .tabHelp = {{"view.storage", "tiered-storage.md#watch-the-tiers-in-the-window"},
+                             {"view.analysis", "records.md#analyze-a-topic"},
+                             {"view.partitions", "topics.md#inspect-a-topic"},
+                             {"view.consumers", "topics.md#inspect-a-topic"},
+                             {"view.configuration", "configuration.md#configure-a-topic"},
+                             {"view.records", "records.md#read-records"}},
+                 .area = PaneArea::child_page,
+                 .parent = u"topics"_s,
+                 .icon = u"topics"_s,
+                 .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes}});
 
     addWorkspaceTabActions(registry);
     addWorkspaceRecordActions(registry);

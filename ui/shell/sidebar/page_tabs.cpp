@@ -14,6 +14,8 @@ PageTabs::PageTabs(const PaneRegistry& registry, QWidget* parent) : QTabBar(pare
 
 void PageTabs::refresh(const QString& page, const ClusterContext* cluster) {
     const PaneInfo* current = registry_.pane(page);
+    if (current && !current->create) current = &registry_.tabOf(*current);
+
     std::vector<const PaneInfo*> tabs;
     if (current) tabs = registry_.tabsOf(registry_.tabOf(*current).section, cluster);
     if (current && std::ranges::count(tabs, current) == 0) tabs.push_back(current);
