@@ -809,6 +809,34 @@
             <numerusform>%n AZs</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 of %2 broker online</numerusform>
+            <numerusform>%1 of %2 brokers online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 of %2 controller</numerusform>
+            <numerusform>%1 of %2 controllers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+            <numerusform>%n controllers</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterTotals</name>
@@ -1425,6 +1453,16 @@
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message numerus="yes">
         <source>%1 of %2 broker(s) done</source>
@@ -1478,17 +1516,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>0 matches in %1 of %2 record(s).</source>
-        <translation>
-            <numerusform>0 matches in %1 of %2 record.</numerusform>
-            <numerusform>0 matches in %1 of %2 records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>waiting for %n offline partition(s)</source>
         <translation>
             <numerusform>waiting for %n offline partition</numerusform>
             <numerusform>waiting for %n offline partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>0 matches in %1 scanned record(s).</source>
+        <translation>
+            <numerusform>0 matches in %1 scanned record.</numerusform>
+            <numerusform>0 matches in %1 scanned records.</numerusform>
         </translation>
     </message>
 </context>
@@ -1736,6 +1774,13 @@
             <numerusform>The search was cut short, so matches in %n topics may be missing.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n topic(s)…</source>
+        <translation>
+            <numerusform>%n topic…</numerusform>
+            <numerusform>%n topics…</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::SendBackDialog</name>
@@ -1815,44 +1860,6 @@
         <translation>
             <numerusform>The minimum record size is %1 byte.</numerusform>
             <numerusform>The minimum record size is %1 bytes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-            <numerusform>%n brokers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-            <numerusform>%n controllers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 of %2 broker online</numerusform>
-            <numerusform>%1 of %2 brokers online</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 of %2 controller</numerusform>
-            <numerusform>%1 of %2 controllers</numerusform>
         </translation>
     </message>
 </context>
@@ -2029,13 +2036,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 replica(s)</source>
-        <translation>
-            <numerusform>%1 replica</numerusform>
-            <numerusform>%1 replicas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
 %2 bytes on disk, all replicas</source>
         <translation>
@@ -2046,10 +2046,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 entries are overridden by this topic</source>
+        <source>%1 partition(s)</source>
         <translation>
-            <numerusform>%1 entry is overridden by this topic</numerusform>
-            <numerusform>%1 entries are overridden by this topic</numerusform>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unhealthy partition(s)</source>
+        <translation>
+            <numerusform>%n unhealthy partition</numerusform>
+            <numerusform>%n unhealthy partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved setting(s)</source>
+        <translation>
+            <numerusform>%n unsaved setting</numerusform>
+            <numerusform>%n unsaved settings</numerusform>
         </translation>
     </message>
 </context>

@@ -927,10 +927,6 @@
         <translation>Xóa dữ liệu hết hạn và thu gọn…</translation>
     </message>
     <message>
-        <source>Topics</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
         <source>Create topic…</source>
         <translation>Tạo topic…</translation>
     </message>
@@ -961,6 +957,10 @@
     <message>
         <source>Show topic analysis</source>
         <translation>Xem phân tích topic</translation>
+    </message>
+    <message>
+        <source>Clone topic…</source>
+        <translation>Nhân bản topic…</translation>
     </message>
 </context>
 <context>
@@ -1763,10 +1763,6 @@ Producer chọn partition bằng cách lấy giá trị băm của **khóa** chi
     <message>
         <source>Increase `orders` to 6 partitions.</source>
         <translation>Tăng `orders` lên 6 partition.</translation>
-    </message>
-    <message>
-        <source>Open `orders`, select its **Partitions** tab and click **Add partitions…**.</source>
-        <translation>Mở `orders`, chọn thẻ **Partition** rồi bấm **Thêm partition…**.</translation>
     </message>
     <message>
         <source>The same key again</source>
@@ -2833,10 +2829,6 @@ Hãy giữ mỗi AZ một replica. Trên môi trường thật, hãy giới hạ
         <translation>Đặt `compression.type` của topic `reports` thành `zstd`. Sau đó bài thực hành sẽ gửi báo cáo theo cả hai cách.</translation>
     </message>
     <message>
-        <source>Open `reports` and its **Configuration** tab. Select the key, press F2, and click **Save…**.</source>
-        <translation>Mở `reports` rồi vào thẻ **Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
-    </message>
-    <message>
         <source>compression.type of reports</source>
         <translation>compression.type của reports</translation>
     </message>
@@ -2895,10 +2887,6 @@ Hãy giữ mỗi AZ một replica. Trên môi trường thật, hãy giới hạ
     <message>
         <source>Set `max.message.bytes` of `scans` to 10485760, which is 10 MiB.</source>
         <translation>Đặt `max.message.bytes` của `scans` thành 10485760, tức 10 MiB.</translation>
-    </message>
-    <message>
-        <source>Edit the key on the **Configuration** tab of `scans`, and click **Save…**.</source>
-        <translation>Sửa khóa này ở thẻ **Cấu hình** của `scans` rồi bấm **Lưu…**.</translation>
     </message>
     <message>
         <source>max.message.bytes of scans</source>
@@ -3105,10 +3093,6 @@ Topic `clicks` có một segment chứa 1.000 bản ghi từ hai ngày trước 
         <translation>Đặt `retention.ms` của `clicks` thành một ngày, tức 86400000.</translation>
     </message>
     <message>
-        <source>Open `clicks` and its **Configuration** tab. Select the key, press F2, and click **Save…**.</source>
-        <translation>Mở `clicks` rồi vào thẻ **Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
-    </message>
-    <message>
         <source>retention.ms of clicks</source>
         <translation>retention.ms của clicks</translation>
     </message>
@@ -3283,10 +3267,6 @@ Bạn bật nó cho cluster trước (ở đây đã bật sẵn), rồi bật c
     <message>
         <source>Enable tiering for `audit`, with a local retention of one hour. Keep its total retention unlimited.</source>
         <translation>Bật phân tầng cho `audit` với thời hạn giữ cục bộ một giờ. Vẫn để tổng thời hạn giữ là không giới hạn.</translation>
-    </message>
-    <message>
-        <source>Open `audit` and its **Storage** tab. Click **Enable tiering…** and set **Local retention**.</source>
-        <translation>Mở `audit` rồi vào thẻ **Lưu trữ**. Bấm **Bật phân tầng…** và đặt **Thời hạn giữ cục bộ**.</translation>
     </message>
     <message>
         <source>remote.storage.enable of audit</source>
@@ -8446,6 +8426,26 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
             <numerusform>Broker %1 còn %n replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Open `orders`, choose **Records → Partitions** and click **Add partitions…**.</source>
+        <translation>Mở `orders`, chọn **Bản ghi → Partition** rồi bấm **Thêm partition…**.</translation>
+    </message>
+    <message>
+        <source>Open `reports` and choose **Records → Configuration**. Select the key, press F2, and click **Save…**.</source>
+        <translation>Mở `reports` rồi chọn **Bản ghi → Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
+    </message>
+    <message>
+        <source>Edit the key on the **Configuration** view of `scans`, and click **Save…**.</source>
+        <translation>Sửa khóa trong phần **Cấu hình** của `scans` rồi bấm **Lưu…**.</translation>
+    </message>
+    <message>
+        <source>Open `clicks` and choose **Records → Configuration**. Select the key, press F2, and click **Save…**.</source>
+        <translation>Mở `clicks` rồi chọn **Bản ghi → Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
+    </message>
+    <message>
+        <source>Open `audit` and choose **Records → Storage**. Click **Enable tiering…** and set **Local retention**.</source>
+        <translation>Mở `audit` rồi chọn **Bản ghi → Lưu trữ**. Bấm **Bật phân tầng…** và đặt **Thời hạn giữ cục bộ**.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -9671,10 +9671,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::AwsAccountPage</name>
     <message>
-        <source>AWS account</source>
-        <translation>Tài khoản AWS</translation>
-    </message>
-    <message>
         <source>Accept any credentials</source>
         <translation>Chấp nhận mọi thông tin xác thực</translation>
     </message>
@@ -9964,21 +9960,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The rest is not shown.</source>
         <translation>Phần còn lại không được hiển thị.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::BottomPanel</name>
-    <message>
-        <source>Bottom panel</source>
-        <translation>Bảng dưới</translation>
-    </message>
-    <message>
-        <source>Collapse the panel</source>
-        <translation>Thu gọn bảng</translation>
-    </message>
-    <message>
-        <source>Expand the panel</source>
-        <translation>Mở rộng bảng</translation>
     </message>
 </context>
 <context>
@@ -11400,6 +11381,50 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect to %1</source>
         <translation>Kết nối tới %1</translation>
     </message>
+    <message>
+        <source>External cluster</source>
+        <translation>Cluster bên ngoài</translation>
+    </message>
+    <message>
+        <source>Local cluster</source>
+        <translation>Cluster cục bộ</translation>
+    </message>
+    <message>
+        <source>Attached</source>
+        <translation>Gắn vào</translation>
+    </message>
+    <message>
+        <source>Running in another process</source>
+        <translation>Đang chạy trong tiến trình khác</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 controller</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory: this process %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterTotals</name>
@@ -11616,10 +11641,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Search pages, actions, topics, groups and configuration keys</source>
         <translation>Tìm trang, thao tác, topic, group và khóa cấu hình</translation>
-    </message>
-    <message>
-        <source>Panel</source>
-        <translation>Bảng</translation>
     </message>
     <message>
         <source>Topic configuration</source>
@@ -12158,10 +12179,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPage</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>All brokers</source>
         <translation>Mọi broker</translation>
     </message>
@@ -12189,12 +12206,12 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPanes</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>Configuration of broker %1</source>
         <translation>Cấu hình của broker %1</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
     </message>
 </context>
 <context>
@@ -14611,6 +14628,22 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>Replica trên %1 broker, trải đều các AZ nếu có thể.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Clone %1</source>
+        <translation>Nhân bản %1</translation>
+    </message>
+    <message>
+        <source>The new topic starts without records, schemas and ACLs.</source>
+        <translation>Topic mới chưa có bản ghi, schema và ACL.</translation>
+    </message>
+    <message>
+        <source>Reading the configuration…</source>
+        <translation>Đang đọc cấu hình…</translation>
+    </message>
+    <message>
+        <source>The configuration could not be read: %1</source>
+        <translation>Không đọc được cấu hình: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::CtlProcess</name>
@@ -14625,10 +14658,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::DashboardsPage</name>
-    <message>
-        <source>Dashboards</source>
-        <translation>Bảng theo dõi</translation>
-    </message>
     <message>
         <source>Last %1</source>
         <translation>%1 qua</translation>
@@ -17652,10 +17681,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Topic này chưa có lịch sử</translation>
     </message>
     <message>
-        <source>New draft</source>
-        <translation>Bản nháp mới</translation>
-    </message>
-    <message>
         <source>All history…</source>
         <translation>Toàn bộ lịch sử…</translation>
     </message>
@@ -17678,20 +17703,24 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::HomePanes</name>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Tổng quan</translation>
-    </message>
-    <message>
         <source>Show a topic on the canvas</source>
         <translation>Xem một topic trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17791,10 +17820,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy and close</source>
         <translation>Sao chép và đóng</translation>
-    </message>
-    <message>
-        <source>IAM</source>
-        <translation>IAM</translation>
     </message>
     <message>
         <source>IAM users and roles</source>
@@ -17936,6 +17961,17 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Inspector</name>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Đóng (Esc)</translation>
     </message>
 </context>
 <context>
@@ -19484,10 +19520,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đến offset</translation>
     </message>
     <message>
-        <source>Log segments</source>
-        <translation>Segment log</translation>
-    </message>
-    <message>
         <source>Base offset</source>
         <translation>Offset gốc</translation>
     </message>
@@ -19880,10 +19912,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mở &amp;gần đây</translation>
     </message>
     <message>
-        <source>Reset &amp;layout</source>
-        <translation>Đặt lại &amp;bố cục</translation>
-    </message>
-    <message>
         <source>Open a cluster first.</source>
         <translation>Hãy mở một cluster trước.</translation>
     </message>
@@ -19908,12 +19936,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dữ &amp;liệu</translation>
     </message>
     <message>
-        <source>&amp;Page</source>
-        <translation>&amp;Trang</translation>
-    </message>
-    <message>
         <source>This cluster</source>
         <translation>Cluster này</translation>
+    </message>
+    <message>
+        <source>C&amp;hange</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -21529,25 +21557,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PageList</name>
-    <message>
-        <source>Data</source>
-        <translation>Dữ liệu</translation>
-    </message>
-    <message>
-        <source>Pipelines</source>
-        <translation>Pipeline</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Giám sát</translation>
-    </message>
-    <message>
-        <source>Favourites</source>
-        <translation>Yêu thích</translation>
-    </message>
-</context>
-<context>
     <name>ui::PageParts</name>
     <message>
         <source>Export</source>
@@ -21573,8 +21582,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PageTabs</name>
     <message>
-        <source>Related pages</source>
-        <translation>Các trang liên quan</translation>
+        <source>Pages of the section</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -22185,6 +22194,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Not found.</source>
         <translation>Không tìm thấy.</translation>
+    </message>
+    <message>
+        <source>Raw</source>
+        <translation>Nguyên bản</translation>
     </message>
 </context>
 <context>
@@ -23017,10 +23030,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 </context>
 <context>
     <name>ui::PlanStatusButton</name>
-    <message>
-        <source>Show it on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
-    </message>
     <message numerus="yes">
         <source>%n planned change(s)</source>
         <translation>
@@ -23986,6 +23995,39 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
+    </message>
+    <message>
+        <source>Monitoring degraded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Không có vấn đề</translation>
+    </message>
+    <message>
+        <source>Show problems and injected faults</source>
+        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message>
         <source>Undo all</source>
@@ -24092,6 +24134,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some data cannot be read from the cluster, so problems may be missing.</source>
         <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
+    </message>
+    <message>
+        <source>Show alarms</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -24239,6 +24285,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Use text</source>
         <translation>Dùng văn bản</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Mới</translation>
+    </message>
+    <message>
+        <source>New draft</source>
+        <translation>Bản nháp mới</translation>
+    </message>
+    <message>
+        <source>Start an empty draft. History keeps this one</source>
+        <translation>Bắt đầu bản nháp trống. Lịch sử giữ lại bản này</translation>
     </message>
 </context>
 <context>
@@ -24714,12 +24772,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Reading was stopped. Read again to continue.</source>
         <translation>Đã dừng đọc. Hãy đọc lại để tiếp tục.</translation>
     </message>
-    <message numerus="yes">
-        <source>0 matches in %1 of %2 record(s).</source>
-        <translation>
-            <numerusform>0 kết quả trong %1 trên %2 bản ghi.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No records here</source>
         <translation>Không có bản ghi ở đây</translation>
@@ -24793,6 +24845,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some records could not be searched</source>
         <translation>Không thể tìm trong một số bản ghi</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 matches in %1 scanned record(s).</source>
+        <translation>
+            <numerusform>0 kết quả khớp trong %1 bản ghi đã quét.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -25080,6 +25138,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>A header matches the search.</source>
         <translation>Một header khớp với nội dung tìm kiếm.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
     </message>
 </context>
 <context>
@@ -25530,6 +25592,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Select a record first.</source>
         <translation>Hãy chọn một bản ghi trước.</translation>
+    </message>
+    <message>
+        <source>Produce</source>
+        <translation>Ghi</translation>
+    </message>
+    <message>
+        <source>Show or hide the Produce panel</source>
+        <translation>Hiện hoặc ẩn khung gửi</translation>
     </message>
 </context>
 <context>
@@ -26798,20 +26868,12 @@ phút vừa qua</translation>
         <translation>Định dạng, cột, mức cô lập và bản ghi điều khiển</translation>
     </message>
     <message>
-        <source>Produce</source>
-        <translation>Ghi</translation>
-    </message>
-    <message>
         <source>Click, or press F5, to read again</source>
         <translation>Nhấp hoặc nhấn F5 để đọc lại</translation>
     </message>
     <message>
         <source>Save the matching records as JSON lines or CSV</source>
         <translation>Lưu các bản ghi khớp dưới dạng JSON lines hoặc CSV</translation>
-    </message>
-    <message>
-        <source>Show or hide the Produce panel</source>
-        <translation>Hiện hoặc ẩn khung gửi</translation>
     </message>
 </context>
 <context>
@@ -28132,10 +28194,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Schema Registry đang tắt</translation>
     </message>
     <message>
-        <source>It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent&apos;s serializers.</source>
-        <translation>Registry lưu các schema Avro, Protobuf và JSON của bản ghi, và dùng được với serializer của Confluent.</translation>
-    </message>
-    <message>
         <source>No schemas to show</source>
         <translation>Không có schema để hiển thị</translation>
     </message>
@@ -28158,6 +28216,22 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Stores Avro, Protobuf and JSON schemas.</source>
         <translation>Lưu schema Avro, Protobuf và JSON.</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Copy %1</source>
+        <translation>Sao chép %1</translation>
+    </message>
+    <message>
+        <source>Disable Schema Registry</source>
+        <translation>Tắt Schema Registry</translation>
+    </message>
+    <message>
+        <source>It stores the Avro, Protobuf and JSON schemas of your records.</source>
+        <translation>Nơi lưu các schema Avro, Protobuf và JSON của bản ghi.</translation>
     </message>
 </context>
 <context>
@@ -28262,10 +28336,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::SearchPage</name>
     <message>
-        <source>Search records</source>
-        <translation>Tìm bản ghi</translation>
-    </message>
-    <message>
         <source>Search results</source>
         <translation>Kết quả tìm kiếm</translation>
     </message>
@@ -28306,14 +28376,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Hãy chọn ít nhất một topic.</translation>
     </message>
     <message>
-        <source>Select a record first.</source>
-        <translation>Hãy chọn một bản ghi trước.</translation>
-    </message>
-    <message>
-        <source>Show the record in its topic (Enter)</source>
-        <translation>Xem bản ghi trong topic của nó (Enter)</translation>
-    </message>
-    <message>
         <source>Matches: %1 · Records scanned: %2 · Topics searched: %3 of %4</source>
         <translation>Kết quả khớp: %1 · Bản ghi đã quét: %2 · Topic đã tìm: %3 trên %4</translation>
     </message>
@@ -28336,14 +28398,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Searching…</source>
         <translation>Đang tìm…</translation>
-    </message>
-    <message>
-        <source>Search several topics</source>
-        <translation>Tìm trong nhiều topic</translation>
-    </message>
-    <message>
-        <source>Select the topics, type a text or a filter expression, and press Enter.</source>
-        <translation>Chọn các topic, nhập văn bản hoặc biểu thức lọc rồi nhấn Enter.</translation>
     </message>
     <message>
         <source>The search was stopped</source>
@@ -28377,12 +28431,85 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>The matches are too large to keep them all. Open this record to read it.</source>
         <translation>Các kết quả quá lớn nên không thể giữ hết. Hãy mở bản ghi này để đọc.</translation>
     </message>
+    <message>
+        <source>Choose the topics to search</source>
+        <translation>Chọn các topic cần tìm</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>Truy vết</translation>
+    </message>
+    <message>
+        <source>All topics…</source>
+        <translation>Mọi topic…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s)…</source>
+        <translation>
+            <numerusform>%n topic…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search for an ID or a filter first.</source>
+        <translation>Hãy tìm theo ID hoặc bộ lọc trước.</translation>
+    </message>
+    <message>
+        <source>Show the matches in time order, with their changes and consumer groups</source>
+        <translation>Hiện các kết quả theo thời gian, kèm thay đổi và consumer group</translation>
+    </message>
+    <message>
+        <source>Search and trace records</source>
+        <translation>Tìm và truy vết bản ghi</translation>
+    </message>
+    <message>
+        <source>Type an ID, a text or a filter expression, and press Enter.</source>
+        <translation>Nhập ID, văn bản hoặc biểu thức lọc rồi nhấn Enter.</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Tìm</translation>
+    </message>
 </context>
 <context>
     <name>ui::SearchPopup</name>
     <message>
         <source>Matches</source>
         <translation>Kết quả</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SectionList</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Bảo mật</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Test and learn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28402,10 +28529,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 </context>
 <context>
     <name>ui::SecurityPage</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
     <message>
         <source>Listeners</source>
         <translation>Listener</translation>
@@ -29018,13 +29141,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show all settings</source>
         <translation>Hiện mọi thiết lập</translation>
-    </message>
-</context>
-<context>
-    <name>ui::Sidebar</name>
-    <message>
-        <source>Pages of the cluster</source>
-        <translation>Các trang của cluster</translation>
     </message>
 </context>
 <context>
@@ -30057,103 +30173,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::StatusLine</name>
-    <message>
-        <source>Attached</source>
-        <translation>Gắn vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 local time</source>
-        <translation>%1 giờ địa phương</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>this process %1, %2 core</source>
-        <translation>tiến trình này %1, %2 lõi</translation>
-    </message>
-    <message>
-        <source>%1 in ALARM</source>
-        <translation>%1 đang ALARM</translation>
-    </message>
-    <message>
-        <source>Local cluster</source>
-        <translation>Cluster cục bộ</translation>
-    </message>
-    <message>
-        <source>Running in another process</source>
-        <translation>Đang chạy trong tiến trình khác</translation>
-    </message>
-    <message>
-        <source>Show problems and injected faults</source>
-        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
-    </message>
-    <message>
-        <source>monitoring is degraded</source>
-        <translation>giám sát bị suy giảm</translation>
-    </message>
-    <message>
-        <source>A fault is active</source>
-        <translation>Đang có sự cố</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>Không có vấn đề</translation>
-    </message>
-    <message>
-        <source>External cluster</source>
-        <translation>Cluster bên ngoài</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>metadata read %1</source>
-        <translation>metadata được đọc %1</translation>
-    </message>
-    <message>
-        <source>Show internal</source>
-        <translation>Hiện mục nội bộ</translation>
-    </message>
-    <message>
-        <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
-        <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 trên %2 controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Applications: %1</source>
-        <translation>Ứng dụng: %1</translation>
-    </message>
-</context>
-<context>
     <name>ui::StoragePage</name>
     <message>
         <source>Metrics</source>
@@ -30517,10 +30536,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Topic</translation>
     </message>
     <message>
-        <source>Select a subject</source>
-        <translation>Hãy chọn một subject</translation>
-    </message>
-    <message>
         <source>Loading…</source>
         <translation>Đang tải…</translation>
     </message>
@@ -30642,6 +30657,22 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>%1: live tail paused</source>
         <translation>%1: đã tạm dừng theo dõi trực tiếp</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>All topics (Ctrl+Shift+T)</source>
+        <translation>Mọi topic (Ctrl+Shift+T)</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Actions for this topic and its tab</source>
+        <translation>Thao tác với topic này và thẻ của nó</translation>
     </message>
 </context>
 <context>
@@ -31188,10 +31219,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TimelinePanes</name>
     <message>
-        <source>Timeline</source>
-        <translation>Dòng thời gian</translation>
-    </message>
-    <message>
         <source>Set log levels…</source>
         <translation>Đặt mức log…</translation>
     </message>
@@ -31199,28 +31226,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Configure log delivery…</source>
         <translation>Cấu hình chuyển log…</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopBar</name>
     <message>
         <source>Go to…  Ctrl+K</source>
         <translation>Đi tới…  Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Back (Alt+Left)</source>
-        <translation>Lùi (Alt+Trái)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Lùi</translation>
-    </message>
-    <message>
-        <source>Forward (Alt+Right)</source>
-        <translation>Tới (Alt+Phải)</translation>
-    </message>
-    <message>
-        <source>Forward</source>
-        <translation>Tới</translation>
     </message>
     <message>
         <source>Go to a page, a topic or an action</source>
@@ -31235,44 +31250,32 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đang dừng…</translation>
     </message>
     <message>
-        <source>Stop every broker cleanly</source>
-        <translation>Dừng gọn mọi broker</translation>
-    </message>
-    <message>
         <source>Start every broker (Ctrl+R)</source>
         <translation>Khởi động mọi broker (Ctrl+R)</translation>
-    </message>
-    <message>
-        <source>What if…</source>
-        <translation>Giả sử…</translation>
-    </message>
-    <message>
-        <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cluster trước.</translation>
-    </message>
-    <message>
-        <source>Stop cluster…</source>
-        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Start cluster</source>
         <translation>Khởi động cluster</translation>
     </message>
     <message>
-        <source>Client config…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Client configuration: bootstrap servers and example settings</source>
         <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
     </message>
     <message>
-        <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Predict the effect of an AZ or node failure (Ctrl+Shift+W)</source>
-        <translation>Dự đoán tác động khi một AZ hoặc node hỏng (Ctrl+Shift+W)</translation>
+        <source>Copied %1</source>
+        <translation>Đã sao chép %1</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -31357,6 +31360,53 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>
             <numerusform>Chưa hoàn tất với %n topic. %1: %2</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopicMenu</name>
+    <message>
+        <source>Internal topics cannot be deleted.</source>
+        <translation>Không thể xóa topic nội bộ.</translation>
+    </message>
+    <message>
+        <source>Change configuration…</source>
+        <translation>Đổi cấu hình…</translation>
+    </message>
+    <message>
+        <source>Delete all records…</source>
+        <translation>Xóa toàn bộ bản ghi…</translation>
+    </message>
+    <message>
+        <source>Delete topics…</source>
+        <translation>Xóa các topic…</translation>
+    </message>
+    <message>
+        <source>Clone topic…</source>
+        <translation>Nhân bản topic…</translation>
+    </message>
+    <message>
+        <source>Write a bad record…</source>
+        <translation>Ghi một bản ghi lỗi…</translation>
+    </message>
+    <message>
+        <source>Run retention and compaction…</source>
+        <translation>Xóa dữ liệu hết hạn và thu gọn…</translation>
+    </message>
+    <message>
+        <source>Delete records</source>
+        <translation>Xóa bản ghi</translation>
+    </message>
+    <message>
+        <source>In one partition…</source>
+        <translation>Trong một partition…</translation>
+    </message>
+    <message>
+        <source>In all partitions…</source>
+        <translation>Trong mọi partition…</translation>
+    </message>
+    <message>
+        <source>Delete topic…</source>
+        <translation>Xóa topic…</translation>
     </message>
 </context>
 <context>
@@ -31502,10 +31552,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Phân tích</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>Thêm</translation>
-    </message>
-    <message>
         <source>Metrics</source>
         <translation>Chỉ số</translation>
     </message>
@@ -31523,20 +31569,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>at most %1</source>
         <translation>nhiều nhất %1</translation>
     </message>
-    <message>
-        <source>%1, all replicas</source>
-        <translation>%1, mọi replica</translation>
-    </message>
-    <message>
-        <source>%1 in</source>
-        <translation>%1 vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 replica(s)</source>
-        <translation>
-            <numerusform>%1 replica</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
 %2 bytes on disk, all replicas</source>
@@ -31546,25 +31578,25 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         </translation>
     </message>
     <message>
-        <source>Partitions ⚠ %1</source>
-        <translation>Partition ⚠ %1</translation>
-    </message>
-    <message>
-        <source>Partitions %1</source>
-        <translation>Partition %1</translation>
-    </message>
-    <message>
-        <source>Configuration • %1 unsaved</source>
-        <translation>Cấu hình • %1 chưa lưu</translation>
-    </message>
-    <message>
-        <source>Configuration %1</source>
-        <translation>Cấu hình %1</translation>
+        <source>Show the topic&apos;s partitions, configuration or another view</source>
+        <translation>Xem partition, cấu hình hoặc phần khác của topic</translation>
     </message>
     <message numerus="yes">
-        <source>%1 entries are overridden by this topic</source>
+        <source>%1 partition(s)</source>
         <translation>
-            <numerusform>%1 mục được topic này đặt riêng</numerusform>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unhealthy partition(s)</source>
+        <translation>
+            <numerusform>%n partition có vấn đề</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved setting(s)</source>
+        <translation>
+            <numerusform>%n thiết lập chưa lưu</numerusform>
         </translation>
     </message>
 </context>
@@ -31619,10 +31651,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Topic nội bộ %1</translation>
     </message>
     <message>
-        <source>High watermark minus log start offset. Compaction and transaction markers leave gaps.</source>
-        <translation>High watermark trừ log start offset. Compaction và dấu giao dịch để lại khoảng trống.</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>không</translation>
     </message>
@@ -31660,17 +31688,13 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>On disk</source>
         <translation>Trên đĩa</translation>
     </message>
+    <message>
+        <source>High watermark minus log start offset. It includes transaction markers and compacted records.</source>
+        <translation>High watermark trừ log start offset. Số này gồm cả dấu giao dịch và bản ghi đã bị compaction loại bỏ.</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicsPane</name>
-    <message>
-        <source>Write a bad record…</source>
-        <translation>Ghi một bản ghi lỗi…</translation>
-    </message>
-    <message>
-        <source>Run retention and compaction…</source>
-        <translation>Xóa dữ liệu hết hạn và thu gọn…</translation>
-    </message>
     <message>
         <source>Topics</source>
         <translation>Topic</translation>
@@ -31684,20 +31708,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Xuất CSV…</translation>
     </message>
     <message>
-        <source>Delete…</source>
-        <translation>Xóa…</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 trên %2</translation>
     </message>
     <message>
         <source>Select a topic first.</source>
         <translation>Hãy chọn topic trước.</translation>
-    </message>
-    <message>
-        <source>There is nothing to export.</source>
-        <translation>Không có gì để xuất.</translation>
     </message>
     <message>
         <source>Clear the filter</source>
@@ -31728,24 +31744,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chép tên</translation>
     </message>
     <message>
-        <source>Delete topic…</source>
-        <translation>Xóa topic…</translation>
-    </message>
-    <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
     </message>
     <message>
         <source>Create a topic (Ctrl+N on this page)</source>
         <translation>Tạo topic (Ctrl+N ở trang này)</translation>
-    </message>
-    <message>
-        <source>Internal topics cannot be deleted.</source>
-        <translation>Không thể xóa topic nội bộ.</translation>
-    </message>
-    <message>
-        <source>Export the filtered table with unformatted numbers</source>
-        <translation>Xuất bảng đã lọc với số chưa định dạng</translation>
     </message>
     <message>
         <source>Filter topics</source>
@@ -31794,10 +31798,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Giữ Ctrl hoặc Shift để chọn nhiều topic</translation>
     </message>
     <message>
-        <source>Delete the selected topics with all their records (Del)</source>
-        <translation>Xóa các topic đã chọn cùng toàn bộ bản ghi (Del)</translation>
-    </message>
-    <message>
         <source>Remove from favourites</source>
         <translation>Bỏ khỏi mục yêu thích</translation>
     </message>
@@ -31826,28 +31826,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Tìm bản ghi</translation>
     </message>
     <message>
-        <source>Change configuration…</source>
-        <translation>Đổi cấu hình…</translation>
-    </message>
-    <message>
-        <source>Delete all records…</source>
-        <translation>Xóa toàn bộ bản ghi…</translation>
-    </message>
-    <message>
-        <source>Delete topics…</source>
-        <translation>Xóa các topic…</translation>
-    </message>
-    <message>
-        <source>Delete records</source>
-        <translation>Xóa bản ghi</translation>
-    </message>
-    <message>
-        <source>In one partition…</source>
-        <translation>Trong một partition…</translation>
-    </message>
-    <message>
-        <source>In all partitions…</source>
-        <translation>Trong mọi partition…</translation>
+        <source>Show internal</source>
+        <translation>Hiện mục nội bộ</translation>
     </message>
 </context>
 <context>
@@ -31894,10 +31874,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Some groups could not be read.</source>
         <translation>Không đọc được một số group.</translation>
-    </message>
-    <message>
-        <source>No group was found for this topic.</source>
-        <translation>Không tìm thấy group nào cho topic này.</translation>
     </message>
     <message>
         <source>No timestamp</source>
@@ -32629,10 +32605,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Client</translation>
     </message>
     <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Log</translation>
     </message>
@@ -32651,6 +32623,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add chart…</source>
         <translation>Thêm biểu đồ…</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
     </message>
 </context>
 <context>
@@ -32962,10 +32938,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chuyển tới vùng kế tiếp</translation>
     </message>
     <message>
-        <source>Toggle the bottom panel</source>
-        <translation>Mở hoặc thu gọn bảng dưới</translation>
-    </message>
-    <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
@@ -32976,10 +32948,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
         <translation>Bản sao của tệp cluster, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
-    </message>
-    <message>
-        <source>Next related page</source>
-        <translation>Trang liên quan tiếp theo</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -33021,16 +32989,24 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
         <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
     </message>
+    <message>
+        <source>Go to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::WirePage</name>
     <message>
         <source>Fault rule…</source>
         <translation>Quy tắc lỗi…</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Client</source>
@@ -33432,18 +33408,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Vẫn đóng</translation>
     </message>
     <message>
-        <source>No topic is open</source>
-        <translation>Chưa mở topic nào</translation>
-    </message>
-    <message>
-        <source>Each tab has its own filter, live tail and draft, and two can stand side by side.</source>
-        <translation>Mỗi thẻ có bộ lọc, chế độ theo dõi trực tiếp và bản nháp riêng. Có thể đặt hai thẻ cạnh nhau.</translation>
-    </message>
-    <message>
-        <source>Open a topic…</source>
-        <translation>Mở topic…</translation>
-    </message>
-    <message>
         <source>%1 (draft)</source>
         <translation>%1 (bản nháp)</translation>
     </message>
@@ -33483,10 +33447,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Ghi từ một tệp…</translation>
     </message>
     <message>
-        <source>Workspace</source>
-        <translation>Không gian làm việc</translation>
-    </message>
-    <message>
         <source>Edit and resend…</source>
         <translation>Sửa và gửi lại…</translation>
     </message>
@@ -33497,6 +33457,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Export records…</source>
         <translation>Xuất bản ghi…</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
     </message>
 </context>
 <context>
