@@ -405,6 +405,9 @@ std::string phrase(const FilterProblem& problem) {
             return "expected a time, such as \"2026-05-04 10:30\", 2026-05-04T10:30Z or now-1h";
         case FilterProblem::Why::needs_equality:
             return "null, true and false can only be compared with == or !=";
+        case FilterProblem::Why::bad_regex:
+            return "expected a short regular expression such as /^R-[0-9]+$/, without lookaround or "
+                   "backreferences";
         case FilterProblem::Why::needs_field:
             return "a condition needs a field without quotes, such as $.status or key";
         }

@@ -31,6 +31,7 @@ struct FilterProblem {
         needs_time,       ///< An invalid time, or the timestamp is compared with something else.
         needs_equality,   ///< null, true or false with an operator other than == and !=.
         needs_field,      ///< Nothing in the comparison comes from the record.
+        bad_regex,        ///< Not between slashes, invalid or too large.
     };
     Why why = Why::value_missing;
     std::size_t at = 0;

@@ -11,6 +11,7 @@ namespace serde {
 namespace {
 
 constexpr int max_filter_nesting = 50;
+constexpr int max_filter_regexes = 16;         // Each can take a megabyte.
 constexpr std::size_t max_filter_nodes = 4000; // Evaluating a chain of conditions is recursive.
 
 std::optional<double> constant_as_number(const Scalar& constant) {
@@ -112,6 +113,8 @@ private:
             {"=", Operator::equal},          {"~", Operator::contains}};
 
         Filter::Node node{.a = take_operand(), .is_negated = is_negated_};
+        if (!problem_ && take("=~")) return take_regex_match(std::move(node));
+
         for (const auto& [sign, meaning] : signs) {
             if (problem_ || !take(sign)) continue;
             node.op = meaning;
@@ -129,6 +132,35 @@ private:
 
         filter_.nodes_.push_back(std::move(node));
         return filter_.nodes_.size() - 1;
+    }
+
+    std::size_t take_regex_match(Filter::Node node) {
+        if (node.a.root == Root::constant) fail(Why::needs_field, node.a.at);
+        if (++regex_count_ > max_filter_regexes) fail(Why::too_deep);
+
+        skip_space();
+        node.op = Operator::contains;
+        node.b = {.constant = {ValueKind::text}, .at = position()};
+        if (auto search = take_regex())
+            node.search = std::move(*search);
+        else
+            fail(Why::bad_regex, node.b.at);
+
+        filter_.nodes_.push_back(std::move(node));
+        return filter_.nodes_.size() - 1;
+    }
+
+    /// Takes /pattern/ or /pattern/i. Quotes would make escapes such as \b ambiguous.
+    std::optional<TextSearch> take_regex() {
+        if (!take("/")) return {};
+
+        std::size_t end = 0;
+        while (end < text_.size() && text_[end] != '/') end += text_[end] == '\\' ? 2U : 1U;
+        if (end >= text_.size()) return {};
+
+        const std::string pattern(text_.substr(0, end));
+        text_.remove_prefix(end + 1);
+        return TextSearch::for_regex(take("i") ? "(?i)" + pattern : pattern);
     }
 
     static void swap_operands(Filter::Node& node) {
@@ -209,8 +241,7 @@ private:
             operand.constant = {Scalar::Kind::text, text.value_or("")};
         } else if (first == '-' || (first >= '0' && first <= '9')) {
             operand.constant = take_number_or_time();
-        } else if (first == '$') {
-            text_.remove_prefix(1);
+        } else if (take("$") || (leading_identifier(text_) == "value" && take("value"))) {
             operand.root = Root::value;
             take_path(operand);
         } else {
@@ -269,6 +300,7 @@ private:
     Filter& filter_;
     TimeContext time_;
     bool is_negated_ = false;
+    int regex_count_ = 0;
     std::optional<FilterProblem> problem_;
 };
 
@@ -288,8 +320,10 @@ bool Filter::looks_like_filter(std::string_view text) {
 
     const std::string_view word = leading_identifier(text);
     const bool value = text[0] == '$';
-    const bool known =
-        word == "key" || word == "headers" || word == "partition" || word == "offset" || word == "timestamp";
+    // Without a comparison, value.serializer is more likely a text to search for.
+    const bool compares_value = word == "value" && text.find_first_of("=<>~") != std::string_view::npos;
+    const bool known = compares_value || word == "key" || word == "headers" || word == "partition" ||
+                       word == "offset" || word == "timestamp";
     if (!value && !known) return false;
 
     const std::string_view behind = text.substr(value ? 1 : word.size());
@@ -297,7 +331,7 @@ bool Filter::looks_like_filter(std::string_view text) {
     if (sign == std::string_view::npos) return value;
 
     // ".name" or "[0]" must follow immediately, but spaces may precede a comparison operator.
-    const std::string_view close = word == "headers" || value || word == "key" ? ".[" : "";
+    const std::string_view close = word == "headers" || value || compares_value || word == "key" ? ".[" : "";
     return (sign == 0 && close.find(behind[0]) != std::string_view::npos) ||
            std::string_view("=!<>~").find(behind[sign]) != std::string_view::npos;
 }

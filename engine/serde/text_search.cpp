@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <re2/re2.h>
 
 namespace serde {
 namespace {
@@ -36,6 +37,23 @@ std::string bytes_of_hex_search(std::string_view text) {
     return bytes;
 }
 
+std::vector<TextRange> find_regex_matches(const RE2& regex, std::string_view text, std::size_t limit) {
+    // Each search can read the rest of the text, so their number is limited by its size.
+    constexpr std::size_t max_searched_bytes = 16 << 20;
+    std::size_t searches_left = std::min(limit, 1 + max_searched_bytes / (text.size() + 1));
+
+    std::vector<TextRange> ranges;
+    re2::StringPiece found;
+    for (std::size_t from = 0; from < text.size() && searches_left > 0; --searches_left) {
+        if (!regex.Match({text.data(), text.size()}, from, text.size(), RE2::UNANCHORED, &found, 1)) break;
+
+        const auto at = static_cast<std::size_t>(found.data() - text.data());
+        if (!found.empty()) ranges.push_back({at, found.size()});
+        from = at + std::max<std::size_t>(found.size(), 1);
+    }
+    return ranges;
+}
+
 } // namespace
 
 TextSearch::TextSearch(std::string_view text, Decoder key, Decoder value)
@@ -55,7 +73,24 @@ TextSearch::TextSearch(std::string_view text, Decoder key, Decoder value)
     if (ignores_spacing_ && spellings_.size() == 1) words_ = words_between_punctuation(spellings_[0]);
 }
 
+std::optional<TextSearch> TextSearch::for_regex(const std::string& pattern) {
+    // RE2 expands repetitions and Unicode classes while it parses, before its memory limit applies.
+    constexpr std::size_t max_pattern_bytes = 1000;
+    if (pattern.size() > max_pattern_bytes) return {};
+
+    RE2::Options options;
+    options.set_log_errors(false);
+    options.set_never_capture(true);
+    options.set_max_mem(1 << 20);
+
+    TextSearch search;
+    search.regex_ = std::make_shared<const RE2>(pattern, options);
+    if (!search.regex_->ok()) return {};
+    return search;
+}
+
 bool TextSearch::is_in(std::string_view text) const {
+    if (regex_) return RE2::PartialMatch({text.data(), text.size()}, *regex_);
     if (empty()) return true;
     if (text.size() < spellings_.back().size()) return false; // Normalizing never makes a text longer.
 
@@ -110,6 +145,7 @@ bool TextSearch::matches(const RecordFields& record, std::optional<Decoded>* und
 std::vector<TextRange> TextSearch::find_all(std::string_view text, std::size_t limit) const {
     std::vector<TextRange> ranges;
     if (empty() || !is_in(text)) return ranges;
+    if (regex_) return find_regex_matches(*regex_, text, limit);
 
     TextOrigins origins;
     std::string normal =

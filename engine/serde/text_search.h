@@ -7,6 +7,10 @@
 #include "serde/normal_text.h"
 #include "serde/record_fields.h"
 
+namespace re2 {
+class RE2;
+}
+
 namespace serde {
 
 /// In bytes of UTF-8.
@@ -21,7 +25,11 @@ public:
     /// An empty text matches everything and highlights nothing.
     explicit TextSearch(std::string_view text, Decoder key = {}, Decoder value = {});
 
-    bool empty() const { return spellings_.empty(); }
+    /// Finds a regular expression in linear time, in text that is not normalized. Returns nullopt if RE2
+    /// rejects it.
+    static std::optional<TextSearch> for_regex(const std::string& pattern);
+
+    bool empty() const { return spellings_.empty() && !regex_; }
     bool is_in(std::string_view text) const;
     /// Searches the key, the value, and the names and values of the headers. Sets `undecodable` if a framed
     /// key or value could not be decoded.
@@ -35,6 +43,7 @@ private:
     bool is_in_decoded(const Decoded& decoded, base::Bytes bytes) const;
 
     Decoder key_, value_;
+    std::shared_ptr<const re2::RE2> regex_; ///< If it is set, the members below are unused.
     bool ignores_case_ = false, ignores_spacing_ = false;
     std::vector<std::string> spellings_; ///< Normalized: as typed, and with its escapes resolved.
     std::vector<std::string> words_;     ///< Every match has them, whatever its spacing is.

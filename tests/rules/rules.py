@@ -22,7 +22,7 @@ LIBRARIES = [
     (r'boost/beast|curl/', ('http',), True, 'Beast and libcurl stay behind io/http'),
     (r'openssl/', ASIO_HOMES + ('crypto', 'security'), False, 'OpenSSL lives where Asio does'),
     (r'spdlog/', ('base', 'app'), True, 'spdlog is behind base/log.h'),
-    (r're2/', ('groups', 'serde'), True, 'RE2 stays behind groups/topic_pattern.h and serde/json_schema/pattern.h'),
+    (r're2/', ('groups', 'serde'), True, 'RE2 stays behind the wrappers in groups and serde'),
     (r'google/protobuf/', ('serde',), False, 'libprotobuf stays behind serde/protobuf/protobuf_schema.h'),
     (r'zlib\.h', ('records', 'serde'), True, 'codecs live in records'),
     (r'lz4|snappy|zstd', ('records',), True, 'codecs live in records'),

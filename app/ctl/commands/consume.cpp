@@ -415,6 +415,7 @@ Commands consume_commands() {
          "In a filter, `$` is the value. "
          "You can also use `key`, `headers.NAME`, `partition`, `offset` and `timestamp`.\n"
          "  ripariumctl consume orders --tail 10 --follow --format '%p/%o %k: %s\\n'\n"
+         "  ripariumctl consume orders --where 'key =~ /^customer-[0-9]+$/'\n"
          "  ripariumctl consume orders --where 'timestamp > now-1h' --columns 'time,key,$.total'\n"
          "  ripariumctl consume orders --value-format avro:order.avsc --where '$.items[*].sku ~ \"R-\"'"},
     };

@@ -33,6 +33,36 @@ bool matches(const char* text, const RecordFields& parts = record()) {
 class FilterTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_regular_expression_matches_a_part_of_a_field() {
+        QVERIFY(matches("$.items[*].sku =~ /^R-\\d$/ && key=~/\\b7$/"));
+        QVERIFY(matches("headers.source =~ /^(EU|US)-/i && offset =~ /04$/"));
+        QVERIFY(matches("$ =~ /^a\\/b$/", record("a/b")));
+        QVERIFY(matches("!($.missing =~ /.*/)"));
+
+        QVERIFY(!matches("$.status =~ /SHIP/"));
+        QVERIFY(!matches("$.note =~ /null/"));
+        QVERIFY(!matches("$ =~ /^(a+)+$/", record(std::string(100'000, 'a') + 'b')));
+    }
+
+    void an_invalid_regular_expression_is_refused() {
+        for (const std::string regex : {"", "'a'", "/a", "/a\\", "/(/", "/(?=a)/", "/\\pL{1000}/"}) {
+            const auto problem = std::get<FilterProblem>(Filter::parse("key =~ " + regex));
+            QCOMPARE(problem.why, FilterProblem::Why::bad_regex);
+            QCOMPARE(problem.at, 7U);
+        }
+    }
+
+    void the_matches_of_a_regular_expression_are_highlighted() {
+        const auto searches = std::get<Filter>(Filter::parse("key =~ /\\d*/")).highlights(Filter::Root::key);
+        QVERIFY((searches.at(0).find_all("a12b3") == std::vector<serde::TextRange>{{1, 2}, {4, 1}}));
+    }
+
+    void value_is_another_name_for_the_dollar_sign() {
+        QVERIFY(matches("value.total > 10 && value != null"));
+        QVERIFY(Filter::looks_like_filter("value.amount > 100"));
+        QVERIFY(!Filter::looks_like_filter("value.serializer"));
+    }
+
     void a_filter_matches_the_expected_records_data() {
         QTest::addColumn<bool>("expected");
 
