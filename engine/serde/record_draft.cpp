@@ -135,6 +135,12 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
     reader.headers(record);
     reader.number("timestamp", record.timestamp_ms);
     reader.number("partition", record.partition);
+
+    // An export has -1 for a record without a timestamp.
+    if (record.timestamp_ms == -1) record.timestamp_ms.reset();
+    if (record.timestamp_ms.value_or(0) < 0)
+        reader.problem = "timestamp must not be negative; give the milliseconds since 1970, or leave it out";
+
     if (const auto topic = json->member(0, "topic"); topic && json->node(*topic).kind == JsonKind::string)
         record.topic = json->value(*topic);
 

@@ -34,6 +34,12 @@ std::string read(const std::string& text, RecordFile::Kind kind, std::string_vie
 class RecordFileTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_negative_timestamp_is_never_imported() {
+        QVERIFY(serde::parse_json_record("{\"value\":1,\"timestamp\":-5}").has_error());
+        QVERIFY(!serde::parse_json_record("{\"value\":1,\"timestamp\":-1}")->timestamp_ms);
+        QVERIFY(serde::parse_json_record("{\"value\":1,\"timestamp\":0}")->timestamp_ms == 0);
+    }
+
     void each_line_is_a_value() {
         QCOMPARE(read("a\r\n\nb,c", RecordFile::Kind::lines), std::string("null=a;null=;null=b,c;"));
         QCOMPARE(read("", RecordFile::Kind::lines), std::string());
