@@ -12198,7 +12198,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::ConfigurationsTab</name>
+    <name>ui::ConfigurationsPage</name>
     <message>
         <source>Apply to this cluster</source>
         <translation>Áp dụng cho cluster này</translation>
@@ -28161,7 +28161,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::ScramSecretsTab</name>
+    <name>ui::ScramSecretsPage</name>
     <message>
         <source>Disassociate…</source>
         <translation>Hủy liên kết…</translation>

@@ -107,7 +107,7 @@ steps:
       do.
 
 
-      This lab has its own local AWS account, which the **AWS account** pages show.
+      This lab has its own local AWS account, which the **AWS** pages show.
     setup:
       - shell: sh can.sh checkout Connect cluster > connect.txt || true
       # A role that is created again has another ID, and the lab has no credentials for it.
@@ -125,7 +125,7 @@ steps:
     task: >-
       Look at the role `checkout` in the **Policy simulator**. Its policy allows deleting clusters, so clear the
       text on the **Policy** tab and save it.
-    hint: On **AWS account → IAM**, select `checkout`. On the **Policy** tab, delete the whole text and click **Save**.
+    hint: On **AWS → IAM**, select `checkout`. On the **Policy** tab, delete the whole text and click **Save**.
     page: identities
     check:
       - shell: ripariumctl aws call iam GetRole RoleName=checkout | grep -f role-id.txt

@@ -178,7 +178,7 @@ steps:
       `PER_BROKER`, `PER_TOPIC_PER_BROKER` and `PER_TOPIC_PER_PARTITION` each add billed metrics. **CloudWatch view**
       previews a level without changing it.
     task: You need `OffsetLag`, which tells which partition is behind. Set the monitoring level that has it.
-    hint: On **AWS account → Amazon MSK**, click **Monitoring level…** and choose the most detailed level.
+    hint: On **AWS → Amazon MSK**, click **Monitoring level…** and choose the most detailed level.
     page: msk/summary
     check:
       - shell: ripariumctl aws call kafka DescribeCluster clusterArn="$MSK_CLUSTER_ARN"

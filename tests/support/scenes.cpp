@@ -641,8 +641,9 @@ std::vector<Scene> monitoringScenes() {
     };
 }
 
-void mskTab(Fixture& f, const QString& tab) {
-    busyCluster(f).go(u"msk"_s, {tab});
+void pressForFirstRow(Fixture& f, const QString& page, const char* button) {
+    visit(f, page, nullptr, 0);
+    f.find<QAbstractButton>(button)->click();
 }
 
 /// A cluster whose files request actions, one of which is approved.
@@ -669,17 +670,16 @@ std::vector<Scene> accountScenes() {
              settle(f);
              f.find<QAbstractButton>("toggleEndpoint")->click();
          }},
-        {"dialog-credentials", [](Fixture& f) { visit(f, u"identities"_s, "credentials"); }},
-        {"msk", [](Fixture& f) { mskTab(f, u"summary"_s); }},
-        {"msk-operations", [](Fixture& f) { mskTab(f, u"operations"_s); }},
-        {"msk-configurations", [](Fixture& f) { mskTab(f, u"configurations"_s); }},
-        {"msk-tags", [](Fixture& f) { mskTab(f, u"tags"_s); }},
-        {"msk-export", [](Fixture& f) { mskTab(f, u"export"_s); }},
+        {"dialog-credentials", [](Fixture& f) { pressForFirstRow(f, u"identities"_s, "credentials"); }},
+        {"msk", [](Fixture& f) { visit(f, u"msk"_s, nullptr); }},
+        {"msk-configurations", [](Fixture& f) { visit(f, u"msk-configurations"_s, nullptr, 0); }},
+        {"msk-secrets", [](Fixture& f) { visit(f, u"msk-secrets"_s, nullptr); }},
+        {"msk-export", [](Fixture& f) { visit(f, u"msk-export"_s, nullptr); }},
         {"msk-account", [](Fixture& f) { visit(f, u"account"_s, nullptr); }},
-        {"identities", [](Fixture& f) { visit(f, u"identities"_s, nullptr); }},
+        {"identities", [](Fixture& f) { visit(f, u"identities"_s, nullptr, 0); }},
         {"cost", [](Fixture& f) { visit(f, u"cost"_s, nullptr); }},
         {"dialog-identity", [](Fixture& f) { visit(f, u"identities"_s, "addIdentity"); }},
-        {"dialog-rate", [](Fixture& f) { visit(f, u"cost"_s, "setRate"); }},
+        {"dialog-rate", [](Fixture& f) { pressForFirstRow(f, u"cost"_s, "setRate"); }},
         {"dialog-msk-cluster", [](Fixture& f) { run(f, empty(f), u"cluster.new_msk"_s); }},
     };
 }

@@ -9,8 +9,9 @@
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/headline.h"
 #include "ui/features/msk/account_page.h"
-#include "ui/features/msk/configurations_tab.h"
+#include "ui/features/msk/configurations_page.h"
 #include "ui/features/msk/msk_cluster_dialog.h"
 #include "ui/features/pipelines/pipeline_requests.h"
 #include "ui/shell/main_window.h"
@@ -57,6 +58,13 @@ class MskPagesTest : public QObject {
         seen<QPushButton>(name)->click();
         return true;
     }
+    bool selectFirstRow(const QString& table) const {
+        if (!soon([&] { return seen<ui::TableCard>(table) && seen<ui::TableCard>(table)->count() > 0; }))
+            return false;
+        seen<ui::TableCard>(table)->table().selectRow(0);
+        return true;
+    }
+
     /// Types into the first line of the dialog, and presses Return.
     void fillIn(const QString& text) const {
         auto* line = seen<QDialog>()->findChild<QLineEdit*>();
@@ -126,7 +134,7 @@ private slots:
     }
 
     void the_summary_has_the_state_the_addresses_to_copy_and_plain_facts() {
-        window_->currentCluster()->go(u"msk"_s, {u"summary"_s});
+        window_->currentCluster()->go(u"msk"_s);
         const auto offers = [&](const QString& text) {
             return std::ranges::any_of(window_->findChildren<ui::CopyField*>(), [&](const ui::CopyField* it) {
                 return it->isVisible() && it->text() == text;
@@ -138,24 +146,24 @@ private slots:
         QVERIFY(soon([&] { return offers(arn_); }));
         for (const QJsonValue addresses : brokers) QVERIFY(offers(addresses.toString()));
 
-        QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->accessibleName(), u"orders"_s);
-        QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->findChild<ui::StatusPill*>()->text(), u"Active"_s);
+        QCOMPARE(seen<ui::Headline>()->word(), u"Active"_s);
         QCOMPARE(seen<QLabel>(u"provisioned.enhancedMonitoring"_s)->text(), u"Default"_s);
         QVERIFY(!seen<QLabel>(u"serverless.clientAuthentication.sasl.iam.enabled"_s));
     }
 
     void a_configuration_is_written_applied_and_exported() {
-        window_->currentCluster()->go(u"msk"_s, {u"configurations"_s});
+        window_->currentCluster()->go(u"msk-configurations"_s);
         QVERIFY(press(u"newConfiguration"_s));
         fillIn(u"own"_s);
 
+        QVERIFY(selectFirstRow(u"mskConfigurations"_s));
         QVERIFY(press(u"applyConfiguration"_s));
         QVERIFY(soon([&] { return showsText(u"starts a rolling restart"_s); }));
         QVERIFY(press(u"submit"_s));
         QVERIFY(soon(
             [&] { return fact(u"provisioned.currentBrokerSoftwareInfo.configurationRevision"_s) == 1; }));
 
-        window_->currentCluster()->go(u"msk"_s, {u"export"_s});
+        window_->currentCluster()->go(u"msk-export"_s);
         QVERIFY(soon([&] {
             const auto* text = seen<ui::CopyField>(u"exported"_s);
             return text && text->text().contains(u"num.partitions=6"_s);
@@ -166,7 +174,7 @@ private slots:
 
     void the_monitoring_level_is_changed() {
         QVERIFY(soon([&] { return fact(u"state"_s) == "ACTIVE"_L1; }));
-        window_->currentCluster()->go(u"msk"_s, {u"summary"_s});
+        window_->currentCluster()->go(u"msk"_s);
         QVERIFY(soon([&] { return showsText(fact(u"currentVersion"_s).toString()); }));
 
         QVERIFY(press(u"monitoringLevel"_s));
@@ -177,12 +185,13 @@ private slots:
     }
 
     void a_new_secret_has_a_customer_key_and_needs_the_scram_listener() {
-        window_->currentCluster()->go(u"msk"_s, {u"secrets"_s});
+        window_->currentCluster()->go(u"msk-secrets"_s);
         QVERIFY(press(u"newSecret"_s));
         seen<QLineEdit>(u"secretUser"_s)->setText(u"shop"_s);
         seen<QLineEdit>(u"secretPassword"_s)->setText(u"shop-secret"_s);
         fillIn(u"AmazonMSK_shop"_s);
 
+        QVERIFY(selectFirstRow(u"scramSecrets"_s));
         QVERIFY(press(u"associateSecret"_s));
         QVERIFY(soon([&] { return showsText(u"SASL/SCRAM is not turned on"_s); }));
         const QJsonValue secrets = call(u"secretsmanager:ListSecrets"_s).value("SecretList"_L1);
@@ -190,7 +199,8 @@ private slots:
     }
 
     void a_configuration_that_is_in_use_is_not_deleted() {
-        window_->currentCluster()->go(u"msk"_s, {u"configurations"_s});
+        window_->currentCluster()->go(u"msk-configurations"_s);
+        QVERIFY(selectFirstRow(u"mskConfigurations"_s));
         QVERIFY(press(u"deleteConfiguration"_s));
         for (QPushButton* it : seen<QDialog>()->findChildren<QPushButton*>())
             if (!it->isDefault()) it->click();
@@ -250,6 +260,7 @@ private slots:
 
         for (const QString& item : {u"ebs-gib-month"_s, u"cross-az-gb"_s})
             call(u"riparium:PutRate"_s, {{u"item"_s, item}, {u"rate"_s, 0}});
+        QVERIFY(selectFirstRow(u"bill"_s));
         QVERIFY(press(u"setRate"_s));
         fillIn(u"$0,1"_s);
         QVERIFY(soon([&] { return total(u"provisioned"_s) == "$219.00"_L1; }));
@@ -305,7 +316,7 @@ private slots:
         drawn->start();
         QVERIFY(soon([&] { return drawn->isRunning(); }));
 
-        drawn->go(u"msk"_s, {u"export"_s});
+        drawn->go(u"msk-export"_s);
         QVERIFY(soon([&] {
             const auto* text = seen<ui::CopyField>(u"exported"_s);
             return text && text->text().contains(u"unclean.leader.election.enable=false"_s);
@@ -398,7 +409,7 @@ private slots:
         target->start();
         const QAbstractItemModel* list = seen<ui::TableCard>(u"replicators"_s)->table().model();
         const auto cell = [list](int column) { return list->index(0, column).data().toString(); };
-        QVERIFY(soon([&] { return cell(1) == "RUNNING"_L1 && cell(4) == "0"_L1; }));
+        QVERIFY(soon([&] { return cell(1) == "Running"_L1 && cell(4) == "0"_L1; }));
         QCOMPARE(cell(2) + u' ' + cell(3), u"single dev"_s);
 
         QVERIFY(press(u"editReplicator"_s));

@@ -3,6 +3,7 @@
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "ui/core/style/colors.h"
+#include "ui/core/widgets/table_card.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/shell/closing.h"
 #include "ui/shell/window_inspector.h"
@@ -138,6 +139,9 @@ private slots:
 
         const auto policy = [&f] { return f.window().findChild<QPlainTextEdit*>(u"policyText"_s); };
         cluster.go(u"identities"_s);
+        auto* identities = f.window().findChild<ui::TableCard*>(u"identities"_s);
+        QTRY_VERIFY(identities->count() > 0);
+        identities->table().selectRow(0);
         QTRY_VERIFY(!policy()->toPlainText().isEmpty());
         policy()->setPlainText(u"{ unfinished"_s);
 

@@ -1,6 +1,7 @@
 #include "ui/features/msk/account_page.h"
 
 #include <QFormLayout>
+#include <QHeaderView>
 #include <QRegularExpression>
 #include <cmath>
 
@@ -90,11 +91,19 @@ LineCell clusterStateCell(const std::string& state, const std::string& code) {
 LineCell awsStateCell(const std::string& state) {
     const style::Colors& colors = style::colors();
     const bool isSettled = state == "ACTIVE" || state == "RUNNING" || state.ends_with("COMPLETE");
-    return pillCell(awsConstantText(qt(state)),
-                    state.ends_with("FAILED") ? colors.bad
-                    : isSettled               ? colors.ok
-                                              : colors.info,
-                    qt(state));
+    const QString text = awsConstantText(qt(state));
+    if (isSettled) return {text, {}, qt(state)};
+    return pillCell(text, state.ends_with("FAILED") ? colors.bad : colors.info, qt(state));
+}
+
+void setFittedLines(TableCard& card, std::vector<Line> lines) {
+    constexpr int maxRows = 8;
+    card.set(std::move(lines));
+    card.setVisible(card.count() > 0);
+
+    DataTable& table = card.table();
+    const int rowsHeight = std::min(card.count(), maxRows) * table.verticalHeader()->defaultSectionSize();
+    table.parentWidget()->setFixedHeight(table.horizontalHeader()->sizeHint().height() + rowsHeight + 4);
 }
 
 QStringList qtList(const std::vector<std::string>& texts) {

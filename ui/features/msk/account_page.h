@@ -6,6 +6,7 @@
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
 
 namespace ui {
 
@@ -88,10 +89,13 @@ void listAllPages(AccountPage& page, Request request, aws::Member<Items> Request
 QString valueText(const base::Json& value);
 /// Turns a constant such as "REBOOTING_BROKER" into "Rebooting broker". Other text is unchanged.
 QString awsConstantText(const QString& constant);
-/// The pill for the state of a cluster, an operation or a replicator. The tooltip has AWS's constant.
+/// The state of a cluster, an operation or a replicator: a pill unless it is normal. The tooltip has AWS's
+/// constant.
 LineCell awsStateCell(const std::string& state);
 /// MSK has no state for a stopped cluster, so the API reports HEALING with a code. This says "Stopped".
 LineCell clusterStateCell(const std::string& state, const std::string& code);
+/// For a table on a scrolling page: sets its lines, fits its height to them, and hides it if there are none.
+void setFittedLines(TableCard& card, std::vector<Line> lines);
 QStringList qtList(const std::vector<std::string>& texts);
 /// Formats epoch milliseconds.
 LineCell timeCell(qint64 ms);

@@ -6,6 +6,7 @@
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QPushButton>
+#include <QScrollArea>
 
 namespace ui {
 
@@ -32,14 +33,16 @@ struct AccountPlaceholderKey {
 
 AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
     QWidget* endpoint = buildEndpoint();
-    QPushButton* create = makeButton(tr("New MSK-style cluster…"), "newAccountCluster", this,
-                                     [&cluster] { cluster.run(u"cluster.new_msk"_s); });
-    QVBoxLayout* column = beginPage(this, {endpointSwitch_}, {create});
+    QVBoxLayout* column = beginPage(this, {endpointSwitch_}, {});
     column->addWidget(&banner());
-    column->addWidget(endpoint);
-    column->addWidget(tabs_ = new QTabWidget(this), 1);
 
-    clusters_ = new TableCard(u"accountClusters"_s, tr("Clusters"),
+    auto* area = new QScrollArea(this);
+    column->addWidget(area, 1);
+    QVBoxLayout* cards = beginScrolling(area);
+    cards->addWidget(endpoint);
+    cards->addWidget(buildSettings());
+
+    clusters_ = new TableCard(u"accountClusters"_s, tr("Clusters in this region"),
                               {{AccountClusterColumn::cluster, tr("Cluster")},
                                {AccountClusterColumn::state, tr("State")},
                                {AccountClusterColumn::type, tr("Type")},
@@ -51,16 +54,13 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
                                {AccountWarningColumn::apiCall, tr("API call")},
                                {AccountWarningColumn::warning, tr("Warning")}},
                               this);
-    warnings_->empty().set(u"check"_s, tr("No warnings"),
-                           tr("Parameters without effect and IDs that exist only on AWS are listed here."),
-                           {});
-    warnings_->empty().setCompact();
 
-    tabs_->setDocumentMode(true);
-    tabs_->addTab(clusters_, tr("Clusters"));
-    tabs_->addTab(buildSettings(), tr("Settings"));
-    tabs_->addTab(warnings_, tr("Warnings"));
-    tabs_->addTab(buildPlaceholders(), tr("Placeholders"));
+    for (TableCard* table : {warnings_, clusters_, buildPlaceholders()}) {
+        table->showTitle();
+        table->hide();
+        cards->addWidget(table);
+    }
+    cards->addStretch(1);
 
     showEndpoint({});
 }
@@ -106,9 +106,9 @@ void AwsAccountPage::showEndpoint(const aws::riparium::Account& account) {
 }
 
 QWidget* AwsAccountPage::buildSettings() {
-    auto* tab = new Card(this);
+    auto* card = new Card(tr("Settings"), this);
     auto* grid = new QGridLayout;
-    tab->body()->addLayout(grid);
+    card->body()->addLayout(grid);
     grid->setColumnStretch(1, 1);
     grid->setHorizontalSpacing(16);
 
@@ -142,11 +142,10 @@ QWidget* AwsAccountPage::buildSettings() {
     add(u"enforceVolumeSize"_s, tr("Enforce volume size"),
         tr("A broker with a full volume refuses writes until its storage grows."));
 
-    grid->setRowStretch(grid->rowCount(), 1);
-    return tab;
+    return card;
 }
 
-QWidget* AwsAccountPage::buildPlaceholders() {
+TableCard* AwsAccountPage::buildPlaceholders() {
     placeholders_ = new TableCard(u"accountPlaceholders"_s, tr("Placeholders"),
                                   {{AccountPlaceholderColumn::type, tr("Type")},
                                    {AccountPlaceholderColumn::id, u"ID"_s},
@@ -155,10 +154,6 @@ QWidget* AwsAccountPage::buildPlaceholders() {
                                    {AccountPlaceholderColumn::stack, tr("Stack")},
                                    {AccountPlaceholderColumn::created, tr("Created")}},
                                   this);
-    placeholders_->empty().set(
-        u"check"_s, tr("No placeholders"),
-        tr("With the setting Placeholders, resources that cannot run here are stored and listed."), {});
-    placeholders_->empty().setCompact();
     return placeholders_;
 }
 
@@ -177,12 +172,7 @@ void AwsAccountPage::showPlaceholders(const aws::riparium::PlaceholderList& list
         lines.push_back(std::move(line));
     }
 
-    showCount(placeholders_, tr("Placeholders"), lines.size());
-    placeholders_->set(std::move(lines));
-}
-
-void AwsAccountPage::showCount(QWidget* tab, const QString& title, std::size_t count) {
-    tabs_->setTabText(tabs_->indexOf(tab), count == 0 ? title : u"%1 %2"_s.arg(title).arg(count));
+    setFittedLines(*placeholders_, std::move(lines));
 }
 
 void AwsAccountPage::refresh() {
@@ -198,12 +188,11 @@ void AwsAccountPage::refresh() {
                 Line line(id);
                 line[AccountClusterColumn::cluster] = {qt(*it.cluster_name)};
                 line[AccountClusterColumn::state] = clusterStateCell(*it.state, *it.state_info->code);
-                line[AccountClusterColumn::type] = {qt(*it.cluster_type)};
+                line[AccountClusterColumn::type] = {awsConstantText(qt(*it.cluster_type))};
                 line[AccountClusterColumn::arn] = {id, {}, id};
                 lines.push_back(std::move(line));
             }
-            clusters_->set(std::move(lines));
-            tabs_->setTabText(tabs_->indexOf(clusters_), tr("Clusters in %1").arg(region()));
+            setFittedLines(*clusters_, std::move(lines));
         });
 }
 
@@ -221,8 +210,7 @@ void AwsAccountPage::showAccount(const aws::riparium::Account& account) {
         line[AccountWarningColumn::warning] = {text, {}, text};
         lines.push_back(std::move(line));
     }
-    showCount(warnings_, tr("Warnings"), lines.size());
-    warnings_->set(std::move(lines));
+    setFittedLines(*warnings_, std::move(lines));
 }
 
 } // namespace ui

@@ -18,9 +18,8 @@ public:
 private:
     QWidget* buildEndpoint();
     QWidget* buildSettings();
-    QWidget* buildPlaceholders();
+    TableCard* buildPlaceholders();
     void showPlaceholders(const aws::riparium::PlaceholderList& list);
-    void showCount(QWidget* tab, const QString& title, std::size_t count);
     void showEndpoint(const aws::riparium::Account& account);
     void refresh() override;
     void showAccount(const aws::riparium::Account& account);
@@ -29,7 +28,6 @@ private:
     FeatureSwitch* endpointSwitch_ = nullptr;
     QLabel* endpointState_ = nullptr;
     CopyField* environment_ = nullptr;
-    QTabWidget* tabs_ = nullptr;
     TableCard* clusters_ = nullptr;
     TableCard* warnings_ = nullptr;
     TableCard* placeholders_ = nullptr;

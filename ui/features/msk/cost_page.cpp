@@ -4,6 +4,7 @@
 
 #include <QGridLayout>
 #include <QLocale>
+#include <QScrollArea>
 #include <cmath>
 
 namespace ui {
@@ -13,7 +14,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 enum class BillColumn { option, item, quantity, rate, cost };
-enum class RateColumn { item, rate, source };
 
 struct BillKey {
     QString option;
@@ -104,60 +104,54 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     followerFetching_ = new QCheckBox(tr("Follower fetching"), this);
     followerFetching_->setToolTip(tr("Consumers read in their own AZ (client.rack)"));
 
-    edit_ = makeButton(tr("Set rate…"), "setRate", this, [this] {
-        const BillKey billed = bill_->key().as<BillKey>().value_or(BillKey());
-        editRate(rateTable_->isVisible() ? rateTable_->key().name() : billed.item);
-    });
-
-    QVBoxLayout* column = beginPage(this, {brokerType_, replication_, followerFetching_}, {edit_});
-    column->addWidget(&banner());
-    column->addWidget(makeComparison());
-
-    column->addWidget(noteLabel_ = new QLabel(this));
-    style::setTone(noteLabel_, style::Tone::muted);
-    noteLabel_->setWordWrap(true);
-
-    auto* tabs = new QTabWidget(this);
-    tabs->setDocumentMode(true);
-
     bill_ = new TableCard(u"bill"_s, tr("Bill"),
                           {{BillColumn::option, tr("Option")},
                            {BillColumn::item, tr("Item")},
                            {BillColumn::quantity, tr("Quantity"), true},
                            {BillColumn::rate, tr("Rate"), true},
                            {BillColumn::cost, tr("Cost"), true}},
-                          tabs);
-    rateTable_ = new TableCard(u"rates"_s, tr("Rates"),
-                               {{RateColumn::item, tr("Item")},
-                                {RateColumn::rate, tr("Rate"), true},
-                                {RateColumn::source, tr("Source")}},
-                               tabs);
+                          this);
+    bill_->empty().set(u"info"_s, tr("Loading…"), {}, {});
+    bill_->table().setOptionalColumns({BillColumn::rate, BillColumn::quantity});
     chart_ =
         new TimeChart(tr("Projected monthly cost over time"),
-                      {[](double dollars) { return u'$' + format::number(std::llround(dollars)); }}, tabs);
+                      {[](double dollars) { return u'$' + format::number(std::llround(dollars)); }}, this);
+    chart_->setMinimumHeight(14 * fontMetrics().height());
+    noteLabel_ = makeNote({}, this);
 
-    tabs->addTab(bill_, tr("Bill"));
-    tabs->addTab(chart_, tr("Chart"));
-    tabs->addTab(rateTable_, tr("Rates"));
-    column->addWidget(tabs, 1);
+    auto* area = new QScrollArea(this);
+    QVBoxLayout* cards = beginScrolling(area);
+    for (QWidget* part : QWidgetList{makeComparison(), noteLabel_, bill_}) cards->addWidget(part);
+    cards->addWidget(chart_, 1);
 
-    const auto follow = [this] {
-        const TableCard* list = rateTable_->isVisible() ? rateTable_ : bill_;
-        enableUnless(edit_,
-                     !list->isVisible() || list->key().isEmpty() ? tr("Select an item first.") : QString());
-    };
+    inspector_ = new Inspector(this);
+    QPushButton* edit = makeButton(tr("Set rate…"), "setRate", this, [this] { editRate(selectedItem()); });
+    inspector_->addActions({edit});
 
-    for (TableCard* list : {bill_, rateTable_}) {
-        list->empty().set(u"info"_s, tr("Loading…"), {}, {});
-        connect(list, &TableCard::selectionChanged, this, follow);
-        connect(&list->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
-    }
-    connect(tabs, &QTabWidget::currentChanged, this, follow);
+    QVBoxLayout* column = beginPage(this, {brokerType_, replication_, followerFetching_}, {});
+    column->addWidget(&banner());
+    column->addWidget(withInspector(area, inspector_), 1);
+
+    connect(bill_, &TableCard::selectionChanged, this, &CostPage::showSelected);
+    connect(&bill_->table(), &DataTable::rowActivated, edit, &QPushButton::click);
+    connect(inspector_, &Inspector::closed, bill_, &TableCard::clearSelection);
     for (Choice* choice : {brokerType_, replication_})
         connect(choice, &Choice::changed, this, &AccountPage::poll);
     connect(followerFetching_, &QCheckBox::toggled, this, &AccountPage::poll);
+}
 
-    follow();
+QString CostPage::selectedItem() const {
+    return bill_->key().as<BillKey>().value_or(BillKey()).item;
+}
+
+void CostPage::showSelected() {
+    const QString item = selectedItem();
+    inspector_->setVisible(!item.isEmpty());
+    if (item.isEmpty()) return;
+
+    const aws::riparium::Rate& rate = rates_[item];
+    inspector_->setHeading(itemText(item),
+                           tr("Rate: %1").arg(rateCell(rate.rate).text) + u'\n' + rateSourceText(rate));
 }
 
 QWidget* CostPage::makeComparison() {
@@ -198,19 +192,11 @@ void CostPage::showRates(const aws::riparium::RateList& response) {
     ratesDate_ = qt(*response.date);
     ratesRegion_ = qt(*response.region);
     Choice::Items types{{tr("Current type"), QString()}};
-    std::vector<Line> lines;
     for (const auto& it : *response.rates) {
         const QString item = qt(*it.item);
-        rates_[item] = it.rate;
-
-        Line line(item);
-        line[RateColumn::item] = {itemText(item), qint64(lines.size())};
-        line[RateColumn::rate] = rateCell(it.rate);
-        line[RateColumn::source] = {rateSourceText(it)};
-        lines.push_back(std::move(line));
+        rates_[item] = it;
         if (item.contains(u'.')) types.emplaceBack(item, item);
     }
-    rateTable_->set(std::move(lines));
     brokerType_->setItems(types);
 }
 
@@ -253,7 +239,7 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
             : tr("Provisioned is cheaper than Serverless above %1 written.").arg(format::byteRate(*even));
     noteLabel_->setText(
         tr("Average while running in the last hour: %1 written, %2 read, %3 replicated (free). "
-           "List prices for %4 as of %5; the Rates tab has the source of each. %6")
+           "List prices for %4 as of %5. %6")
             .arg(format::byteRate(*cost.bytes_in), format::byteRate(*cost.bytes_out),
                  format::byteRate(*cost.replication_bytes), ratesRegion_, ratesDate_, verdict));
 
@@ -276,8 +262,8 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
         }
     }
 
-    bill_->set(std::move(lines));
-    bill_->ensureSelection();
+    setFittedLines(*bill_, std::move(lines));
+    showSelected();
 
     showChart(cost);
 }
@@ -303,7 +289,7 @@ void CostPage::editRate(const QString& item) {
                                       "empty to restore the list price."),
                                    window());
     QLineEdit* rate = dialog->form().addLine(
-        tr("Rate"), rates_[item].is_set() ? QString::number(*rates_[item], 'g', 8) : QString());
+        tr("Rate"), rates_[item].rate.is_set() ? QString::number(*rates_[item].rate, 'g', 8) : QString());
 
     change(dialog, tr("Save"), [item, rate] {
         QString typed = rate->text().remove(u'$').replace(u',', u'.').trimmed();

@@ -22,9 +22,11 @@ private:
     void showComparison(const aws::riparium::CostReport& cost);
     void showCost(const aws::riparium::CostReport& cost);
     void showChart(const aws::riparium::CostReport& cost);
+    QString selectedItem() const;
+    void showSelected();
     void editRate(const QString& item);
 
-    std::map<QString, aws::Member<double>> rates_;
+    std::map<QString, aws::riparium::Rate> rates_;
     Choice *brokerType_, *replication_;
     QCheckBox* followerFetching_;
     struct OptionLabels {
@@ -32,8 +34,8 @@ private:
     };
     std::vector<OptionLabels> options_; ///< One for each compared option.
     QLabel *noteLabel_, *tieredSavingLabel_ = nullptr;
-    TableCard *bill_, *rateTable_;
-    QPushButton* edit_;
+    TableCard* bill_;
+    Inspector* inspector_;
     TimeChart* chart_;
     QString ratesDate_, ratesRegion_;
 };

@@ -60,7 +60,7 @@ QString formattedPolicy(const QString& text) {
 } // namespace
 
 IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
-    : AccountPage(cluster, parent), tabs_(new QTabWidget(this)) {
+    : AccountPage(cluster, parent), inspector_(new Inspector(this)) {
     credentials_ = makeButton(tr("Credentials…"), "credentials", this, [this] {
         constexpr int seconds = 43'200;
         const aws::riparium::Identity it = selected();
@@ -81,7 +81,8 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
     remove_ = makeButton(tr("Remove…"), "removeIdentity", this, [this] { remove(); });
     QPushButton* add = makePrimaryButton(tr("Add…"), "addIdentity", this, [this] { this->add(); });
 
-    QVBoxLayout* column = beginPage(this, {}, {credentials_, remove_, add});
+    auto* filter = new FilterEdit(tr("Filter users and roles"), this);
+    QVBoxLayout* column = beginPage(this, {filter}, {add});
     column->addWidget(&banner());
 
     column->addWidget(enforcementNote_ = new QLabel(this));
@@ -91,14 +92,17 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
     list_ = new TableCard(u"identities"_s, tr("IAM users and roles"),
                           {{IdentityColumn::name, tr("Name")}, {IdentityColumn::type, tr("Type")}}, this);
     list_->empty().set(u"lock"_s, tr("No users or roles"),
-                       tr("Their policies control what IAM clients can do."), tr("Add…"));
+                       tr("Their policies control what IAM clients can do."), {});
+    list_->setFilter(filter);
 
-    tabs_->setDocumentMode(true);
-    tabs_->addTab(buildPolicy(), tr("Policy"));
-    tabs_->addTab(buildSimulator(), tr("Policy simulator"));
-    column->addWidget(makeSplitter(Qt::Horizontal, list_, 1, tabs_, 3), 1);
+    QTabWidget* tabs = makeTabs("identityTabs", this);
+    tabs->addTab(buildPolicy(), tr("Policy"));
+    tabs->addTab(buildSimulator(), tr("Policy simulator"));
+    inspector_->body()->addWidget(tabs, 1);
+    inspector_->addActions({credentials_, remove_});
+    column->addWidget(withInspector(list_, inspector_, InspectorWidth::wide), 1);
 
-    connect(&list_->empty(), &EmptyState::triggered, add, &QPushButton::click);
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
     connect(list_, &TableCard::selectionChanged, this, &IdentitiesPage::onSelectionChanged);
     onSelectionChanged();
 
@@ -142,13 +146,12 @@ QWidget* IdentitiesPage::buildPolicy() {
 
 QWidget* IdentitiesPage::buildSimulator() {
     auto* tab = new QWidget(this);
-    auto* names = new QHBoxLayout;
+    auto* names = new FormLayout;
 
     const auto field = [&](const QString& title, const QString& text) {
         auto* edit = new QLineEdit(text, tab);
         edit->setAccessibleName(title);
-        names->addWidget(new QLabel(title, tab));
-        names->addWidget(edit, 1);
+        names->addRow(title, edit);
         connect(edit, &QLineEdit::textChanged, this, &IdentitiesPage::simulate);
         return edit;
     };
@@ -191,10 +194,8 @@ void IdentitiesPage::refresh() {
 }
 
 void IdentitiesPage::showIdentities(const std::vector<aws::riparium::Identity>& identities) {
-    const bool more = identities.size() > identities_.size();
     identities_ = identities;
     std::vector<Line> lines;
-    QString fresh;
     for (const auto& it : identities) {
         const QString arn = qt(*it.arn);
 
@@ -202,10 +203,10 @@ void IdentitiesPage::showIdentities(const std::vector<aws::riparium::Identity>& 
         line[IdentityColumn::name] = {qt(*it.name), {}, arn};
         line[IdentityColumn::type] = {*it.kind == "Role" ? tr("role") : tr("user")};
         lines.push_back(std::move(line));
-        if (fresh.isEmpty() || arn == arnToSelect_) fresh = arn;
     }
+    const bool isListed = std::ranges::count(lines, RowKey(arnToSelect_), &Line::key) > 0;
     list_->set(std::move(lines));
-    if (list_->key().isEmpty() || (more && fresh == arnToSelect_)) list_->select(fresh);
+    if (isListed) list_->select(std::exchange(arnToSelect_, {}));
     onSelectionChanged();
 }
 
@@ -221,9 +222,8 @@ QString IdentitiesPage::storedPolicy() const {
 
 void IdentitiesPage::onSelectionChanged() {
     const aws::riparium::Identity it = selected();
-    for (QPushButton* button : {credentials_, remove_})
-        enableUnless(button, !it.arn.is_set() ? tr("Select a user or a role first.") : QString());
-    tabs_->setVisible(it.arn.is_set());
+    inspector_->setHeading(qt(*it.name));
+    inspector_->setVisible(it.arn.is_set());
     if (!it.arn.is_set()) return;
 
     Choice::Items names;
@@ -276,7 +276,7 @@ void IdentitiesPage::check() {
 
         if (response.error.is_set()) return showMessage(qt(*response.error), style::Tone::bad);
         showMessage(advice.isEmpty() ? tr("Policy is valid.") : advice.join(u'\n'),
-                    advice.isEmpty() ? style::Tone::ok : style::Tone::warning);
+                    advice.isEmpty() ? style::Tone::muted : style::Tone::warning);
     });
 }
 

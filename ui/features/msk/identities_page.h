@@ -44,7 +44,7 @@ private:
     PolicyKey openPolicyKey_;
     std::map<PolicyKey, QString> drafts_; ///< Unsaved policy text, by policy key.
     TableCard *list_, *decisions_;
-    QTabWidget* tabs_;
+    Inspector* inspector_;
     Choice* policy_;
     CodeEdit* editor_;
     QLabel *lintLabel_, *enforcementNote_;

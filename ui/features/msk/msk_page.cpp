@@ -2,11 +2,11 @@
 
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/widgets/form_layout.h"
-#include "ui/features/msk/configurations_tab.h"
+#include "ui/core/widgets/headline.h"
 #include "ui/features/msk/msk_cluster_dialog.h"
-#include "ui/features/msk/scram_secrets_tab.h"
 
 #include <QGridLayout>
+#include <QMenu>
 
 namespace ui {
 
@@ -76,53 +76,38 @@ QString bootstrapListenerLabel(QString key) {
 } // namespace
 
 MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
-    : AccountPage(cluster, parent), tabs_(makeTabs("mskTabs", this)) {
+    : AccountPage(cluster, parent), headline_(new Headline(this)) {
     monitoring_ =
         makeButton(tr("Monitoring level…"), "monitoringLevel", this, [this] { editMonitoringLevel(); });
-    QVBoxLayout* column = beginPage(this, {}, {monitoring_});
     monitoring_->hide(); // Until the cluster is known to be provisioned.
+
+    auto* more = new MenuButton(tr("More"), "mskMore", this, [this, &cluster](QMenu& menu) {
+        const auto add = [&](const QString& title, const QString& page) {
+            menu.addAction(title, this, [&cluster, page] { cluster.go(page); });
+        };
+        add(tr("Configurations"), u"msk-configurations"_s);
+        if (clusterInfo_.provisioned.is_set()) add(tr("SCRAM secrets"), u"msk-secrets"_s);
+        add(tr("Export"), u"msk-export"_s);
+    });
+
+    QVBoxLayout* column = beginPage(this, {headline_}, {monitoring_, more});
     column->addWidget(&banner());
-
-    column->addWidget(header_ = withName(new DetailPane(this), "mskHeader"));
-    header_->setHeading(cluster.name());
-    header_->body()->addWidget(stateReason_ = makeNote({}, this, style::Text::body, style::Tone::bad));
-    stateReason_->hide();
-    column->addWidget(tabs_, 1);
-
-    const auto add = [this](QWidget* tab, const char* name, const QString& title) {
-        tab->setObjectName(QLatin1StringView(name));
-        tabs_->addTab(tab, title);
-    };
-
-    add(buildSummary(), "summary", tr("Summary"));
-    add(buildOperations(), "operations", tr("Operations"));
-    add(configurations_ = new ConfigurationsTab(*this), "configurations", tr("Configurations"));
-    add(secrets_ = new ScramSecretsTab(*this), "secrets", tr("SCRAM secrets"));
-    add(buildTags(), "tags", tr("Tags"));
-    add(buildExport(), "export", tr("Export"));
-
-    connect(tabs_, &QTabWidget::currentChanged, this, &AccountPage::poll);
-}
-
-void MskPage::open(const QStringList& path) {
-    for (int i = 0; i < tabs_->count(); ++i)
-        if (tabs_->widget(i)->objectName() == path.value(0)) tabs_->setCurrentIndex(i);
+    column->addWidget(buildSummary(), 1);
 }
 
 QWidget* MskPage::buildSummary() {
-    auto* tab = new QScrollArea(this);
-    QVBoxLayout* column = beginScrolling(tab);
+    auto* area = new QScrollArea(this);
+    QVBoxLayout* column = beginScrolling(area);
 
-    auto* copyCard = new Card(tab);
+    auto* copyCard = new Card(area);
     copyForm_ = beginMskFacts(copyCard);
     column->addWidget(copyCard);
 
     auto* grid = new QGridLayout;
     column->addLayout(grid);
-    column->addStretch(1);
 
     for (const MskFactGroup& group : mskFactGroups()) {
-        auto* card = new Card(group.title, tab);
+        auto* card = new Card(group.title, area);
         QFormLayout* form = beginMskFacts(card);
         for (const auto& [title, path] : group.facts) {
             form->addRow(makeLabel(title, card, style::Text::body, style::Tone::muted),
@@ -140,73 +125,41 @@ QWidget* MskPage::buildSummary() {
         grid->setColumnStretch(index % 2, 1);
     }
 
-    for (Card* card : tab->findChildren<Card*>()) card->hide(); // Until the cluster is described.
-    return tab;
+    for (Card* card : area->findChildren<Card*>()) card->hide(); // Until the cluster is described.
+
+    column->insertWidget(1, buildOperations());
+    column->addWidget(buildTags());
+    column->addStretch(1);
+    return area;
 }
 
 QWidget* MskPage::buildOperations() {
-    auto* tab = new QWidget(this);
     operations_ = new TableCard(u"mskOperations"_s, tr("Operations"),
                                 {{MskOperationColumn::started, tr("Started")},
                                  {MskOperationColumn::operation, tr("Operation")},
                                  {MskOperationColumn::state, tr("State")},
                                  {MskOperationColumn::steps, tr("Steps")}},
-                                tab);
-    operations_->empty().set(u"log"_s, tr("No operations yet"),
-                             tr("Updates through the API appear here, such as adding brokers, applying a "
-                                "configuration or a reboot."),
-                             {});
-
-    beginTab(tab)->addWidget(operations_);
-    return tab;
+                                this);
+    operations_->hide();
+    return operations_;
 }
 
 QWidget* MskPage::buildTags() {
-    auto* tab = new QWidget(this);
-    QVBoxLayout* column = beginTab(tab);
+    auto* section = new QWidget(this);
+    removeTag_ = makeButton(tr("Remove"), "removeTag", section, [this] { removeTag(); });
+    QPushButton* add = makeButton(tr("Add tag…"), "addTag", section, [this] { addTag(); });
+    tags_ = new TableCard(u"mskTags"_s, tr("Tags"),
+                          {{MskTagColumn::key, tr("Key")}, {MskTagColumn::value, tr("Value")}}, section);
 
-    removeTag_ = makeButton(tr("Remove"), "removeTag", tab, [this] { removeTag(); });
-    column->addLayout(
-        lineOf({}, {removeTag_, makeButton(tr("Add tag…"), "addTag", tab, [this] { addTag(); })}));
+    QVBoxLayout* column = beginColumn(section);
+    column->addLayout(lineOf({makeLabel(tr("Tags"), section, style::Text::strong)}, {removeTag_, add}));
+    column->addWidget(tags_);
 
-    column->addWidget(
-        tags_ = new TableCard(u"mskTags"_s, tr("Tags"),
-                              {{MskTagColumn::key, tr("Key")}, {MskTagColumn::value, tr("Value")}}, tab),
-        1);
-    tags_->empty().set(u"info"_s, tr("No tags"), tr("Tags are included in every export."), {});
-
-    const auto follow = [this] {
-        enableUnless(removeTag_, tags_->key().isEmpty() ? tr("Select a tag first.") : QString());
-    };
-    connect(tags_, &TableCard::selectionChanged, this, follow);
-    follow();
-    return tab;
-}
-
-QWidget* MskPage::buildExport() {
-    auto* tab = new QWidget(this);
-
-    exportFormat_ = new Choice(tr("Tool"),
-                               {{u"CloudFormation"_s, u"cloudformation"_s},
-                                {u"Terraform"_s, u"terraform"_s},
-                                {u"AWS CLI"_s, u"cli"_s},
-                                {u"boto3"_s, u"boto3"_s}},
-                               tab);
-    exportFormat_->setObjectName(u"tool"_s);
-
-    save_ = makeButton(tr("Save as file…"), "saveExport", tab, [this] {
-        const QStringList suffixes{u".yaml"_s, u".tf"_s, u".sh"_s, u".py"_s};
-        saveAs(this, cluster().name() + suffixes[exportFormat_->currentIndex()], exported_->text().toUtf8());
-    });
-
-    QVBoxLayout* column = beginTab(tab);
-    column->addLayout(lineOf({exportFormat_}, {save_}));
-    column->addWidget(exportNote_ = makeNote({}, tab));
-    column->addWidget(exported_ = new CopyField(tr("the exported text"), CopyField::Lines::many, tab), 1);
-    exported_->setObjectName(u"exported"_s);
-
-    connect(exportFormat_, &Choice::changed, this, &MskPage::exportText);
-    return tab;
+    tags_->hide();
+    removeTag_->hide();
+    connect(tags_, &TableCard::selectionChanged, this,
+            [this] { removeTag_->setVisible(!tags_->key().isEmpty()); });
+    return section;
 }
 
 void MskPage::refresh() {
@@ -217,9 +170,6 @@ void MskPage::refresh() {
     callAws(aws::kafka::DescribeClusterV2{arn()}, [this](const auto& response) {
         clusterInfo_ = *response.cluster_info;
         showCluster();
-        if (configurations_->isVisible()) configurations_->refresh(clusterInfo_);
-        if (secrets_->isVisible()) secrets_->refresh();
-        if (exportFormat_->isVisible()) exportText();
 
         cluster().account().call(
             aws::kafka::GetBootstrapBrokers{arn()}, this,
@@ -234,14 +184,13 @@ void MskPage::showCluster() {
         summary.insert(1, u"Apache Kafka "_s +
                               qt(*clusterInfo_.provisioned->current_broker_software_info->kafka_version));
     }
-    header_->setHeading(qt(*clusterInfo_.cluster_name), summary.join(u" · "_s));
 
     monitoring_->setVisible(clusterInfo_.provisioned.is_set());
-    tabs_->setTabVisible(tabs_->indexOf(secrets_), clusterInfo_.provisioned.is_set());
 
     const LineCell state = clusterStateCell(*clusterInfo_.state, *clusterInfo_.state_info->code);
-    header_->setStatus(state.text, *state.pill);
-    setOptionalText(stateReason_, qt(*clusterInfo_.state_info->message));
+    const QString reason = qt(*clusterInfo_.state_info->message);
+    headline_->set(state.text, *clusterInfo_.state == "FAILED" ? style::Tone::bad : style::Tone::normal,
+                   reason.isEmpty() ? summary.join(u" · "_s) : reason);
 
     const base::JsonObject info = base::to_json(clusterInfo_);
     std::map<QWidget*, bool> hasFacts; // By card.
@@ -261,7 +210,7 @@ void MskPage::showCluster() {
         line[MskTagColumn::value] = {qt(value)};
         tagged.push_back(std::move(line));
     }
-    tags_->set(std::move(tagged));
+    setFittedLines(*tags_, std::move(tagged));
 }
 
 void MskPage::showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& brokers) {
@@ -317,7 +266,7 @@ void MskPage::showOperations(const aws::kafka::ListClusterOperations::Response& 
         line[MskOperationColumn::steps] = {details, {}, details, !error.isEmpty()};
         lines.push_back(std::move(line));
     }
-    operations_->set(std::move(lines));
+    setFittedLines(*operations_, std::move(lines));
 }
 
 void MskPage::editMonitoringLevel() {
@@ -351,33 +300,6 @@ void MskPage::removeTag() {
         banner().showMessage(Banner::Kind::info, tr("Removed tag %1.").arg(qt(key)), tr("Undo"),
                              [this, again] { change(again); });
     });
-}
-
-void MskPage::exportText() {
-    const auto show = [this](const QString& text, const QString& remark, style::Tone tone) {
-        if (text != exported_->text()) exported_->setText(text);
-        exportNote_->setText(remark);
-        style::setTone(exportNote_, tone);
-        enableUnless(save_, text.isEmpty() ? remark : QString());
-    };
-
-    if (!cluster().isRunning()) {
-        return show({}, tr("Start the cluster first. The export includes its topics and users."),
-                    style::Tone::muted);
-    }
-
-    const auto onExported = [show](const auto& response) {
-        const QString validationError = qt(*response.objection);
-        show(qt(*response.text),
-             validationError.isEmpty() ? tr("Creates this cluster on AWS with its topics and users. "
-                                            "Only Terraform also creates the ACLs. "
-                                            "Passwords are not included.")
-                                       : tr("AWS would reject this cluster: %1").arg(validationError),
-             validationError.isEmpty() ? style::Tone::muted : style::Tone::warning);
-    };
-
-    cluster().account().call(aws::riparium::ExportCluster{arn(), exportFormat_->text()}, this, onExported,
-                             [show](const QString& why) { show({}, why, style::Tone::bad); });
 }
 
 } // namespace ui

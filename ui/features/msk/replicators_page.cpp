@@ -83,7 +83,8 @@ void readReplicatorLag(AccountLink& account, const QString& name, QObject* conte
     });
 }
 
-ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
+ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent)
+    : AccountPage(cluster, parent), inspector_(new Inspector(this)) {
     delete_ = makeButton(tr("Delete…"), "deleteReplicator", this, [this] { confirmDelete(); });
     edit_ = makeButton(tr("Edit…"), "editReplicator", this, [this] {
         if (const Replicator* it = selected()) openEditReplicatorDialog(*this, it->description);
@@ -95,7 +96,7 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
     });
     style::setKind(create_, "primary"_L1);
 
-    QVBoxLayout* column = beginPage(this, {}, {delete_, edit_, create_});
+    QVBoxLayout* column = beginPage(this, {}, {create_});
     column->addWidget(&banner());
 
     list_ = new TableCard(u"replicators"_s, tr("Replicators"),
@@ -113,19 +114,25 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
            "both are running. For an external cluster, use Migration > Copy topics to another "
            "cluster."),
         {});
-    column->addWidget(list_, 2);
+    list_->table().setOptionalColumns(
+        {ReplicatorColumn::created, ReplicatorColumn::source, ReplicatorColumn::target});
+    column->addWidget(withInspector(list_, inspector_, InspectorWidth::wide), 1);
 
-    column->addWidget(stateReason_ = new QLabel(this));
+    inspector_->addActions({edit_, delete_});
+
+    inspector_->body()->addWidget(stateReason_ = new QLabel(this));
     stateReason_->setObjectName(u"stateReason"_s);
     stateReason_->setTextFormat(Qt::PlainText);
     stateReason_->setWordWrap(true);
 
-    column->addWidget(details_ = new TableCard(u"replicatorDetails"_s, tr("Replicator details"),
-                                               {{ReplicatorDetailColumn::property, tr("Property")},
-                                                {ReplicatorDetailColumn::value, tr("Value")}},
-                                               this),
-                      3);
+    inspector_->body()->addWidget(details_ =
+                                      new TableCard(u"replicatorDetails"_s, tr("Replicator details"),
+                                                    {{ReplicatorDetailColumn::property, tr("Property")},
+                                                     {ReplicatorDetailColumn::value, tr("Value")}},
+                                                    this),
+                                  3);
 
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
     connect(list_, &TableCard::selectionChanged, this, &ReplicatorsPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
     showSelected();
@@ -179,9 +186,10 @@ void ReplicatorsPage::showList() {
 
         Line line(key);
         line[ReplicatorColumn::replicator] = {qt(*it.replicator_name), {}, key};
-        line[ReplicatorColumn::state] =
-            pillCell(isStalled ? tr("%1, with a problem").arg(state) : state,
-                     isStalled ? style::colors().warning : *awsStateCell(*it.replicator_state).pill, reason);
+        line[ReplicatorColumn::state] = isStalled
+                                            ? pillCell(tr("%1, with a problem").arg(awsConstantText(state)),
+                                                       style::colors().warning, reason)
+                                            : awsStateCell(*it.replicator_state);
         line[ReplicatorColumn::source] = replicatorClusterCell(it, u"source"_s);
         line[ReplicatorColumn::target] = replicatorClusterCell(it, u"target"_s);
         line[ReplicatorColumn::lag] =
@@ -192,7 +200,6 @@ void ReplicatorsPage::showList() {
     const bool createdIsListed = std::ranges::count(lines, RowKey(createdArn_), &Line::key) > 0;
     list_->set(std::move(lines));
     if (createdIsListed) list_->select(std::exchange(createdArn_, {}));
-    list_->ensureSelection();
     showSelected();
 }
 
@@ -205,9 +212,6 @@ void ReplicatorsPage::showSelected() {
     const Replicator* it = selected();
     const auto description = it ? it->description : ReplicatorDescription();
 
-    const QString none = it ? QString() : tr("Select a replicator first.");
-    enableUnless(edit_, none);
-    enableUnless(delete_, none);
     enableUnless(create_, clusters_.size() < 2
                               ? tr("A replicator needs two clusters. Create or open a second local cluster.")
                               : QString());
@@ -218,7 +222,8 @@ void ReplicatorsPage::showSelected() {
                                                                                   : style::Tone::warning);
     stateReason_->setVisible(!reason.isEmpty());
 
-    details_->setVisible(it != nullptr);
+    inspector_->setHeading(qt(*description.replicator_name));
+    inspector_->setVisible(it != nullptr);
     if (it) details_->set(replicatorDetailLines(description));
 }
 

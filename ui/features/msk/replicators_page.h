@@ -34,6 +34,7 @@ private:
     std::vector<aws::kafka::Cluster> clusters_;
     QString createdArn_; ///< Selected as soon as it is listed.
     TableCard *list_, *details_;
+    Inspector* inspector_;
     QLabel* stateReason_;
     QPushButton *create_, *edit_, *delete_;
 };

@@ -1,6 +1,7 @@
 #include "ui/features/pipelines/s3_page.h"
 
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/install_dialog.h"
 #include "ui/features/components/log_view.h"
@@ -45,9 +46,8 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
     more_ = makeButton(tr("Load more"), "moreObjects", this, [this] { list(); });
     filter_ = new FilterEdit(tr("Filter objects"), this);
 
-    QVBoxLayout* column = beginPage(this, {up_, location_}, {refresh, copy_, save_});
+    QVBoxLayout* column = beginPage(this, {up_, filter_, location_}, {more_, refresh, copy_});
     column->addWidget(banner_ = new Banner(this));
-    column->addLayout(filterBar(filter_, {}, {more_}));
 
     list_ = new TableCard(u"s3Objects"_s, tr("Objects"),
                           {{S3ObjectColumn::name, tr("Name")},
@@ -55,12 +55,18 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
                            {S3ObjectColumn::lastModified, tr("Last modified")}},
                           this);
     list_->setFilter(filter_);
+    list_->table().setOptionalColumns({S3ObjectColumn::lastModified});
 
-    preview_ = new DetailPane(this);
+    preview_ = new Inspector(this);
+    preview_->addActions({save_});
     preview_->body()->addWidget(previewText_ = new LogTextView(tr("Preview"), preview_), 1);
     previewText_->setObjectName(u"objectPreview"_s);
-    column->addWidget(makeSplitter(Qt::Vertical, list_, 1, preview_, 1), 1);
+    column->addWidget(withInspector(list_, preview_, InspectorWidth::wide), 1);
 
+    connect(preview_, &Inspector::closed, this, [this] {
+        list_->clearSelection();
+        showObject({});
+    });
     connect(list_, &TableCard::selectionChanged, this, &S3Page::onSelectionChanged);
     connect(&list_->table(), &DataTable::rowActivated, this, &S3Page::activate);
     connect(new QShortcut(Qt::Key_Backspace, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
@@ -184,7 +190,6 @@ void S3Page::onSelectionChanged() {
 void S3Page::showObject(const QString& key) {
     objectKey_ = key;
     preview_->setVisible(!key.isEmpty());
-    enableUnless(save_, key.isEmpty() ? tr("Select an object first.") : QString());
     enableUnless(copy_,
                  bucket_.isEmpty() && list_->key().isEmpty() ? tr("Select a bucket first.") : QString());
     if (key.isEmpty()) return;

@@ -8,6 +8,7 @@
 
 namespace ui {
 
+class Inspector;
 class LogTextView;
 
 class S3Page : public Page {
@@ -42,7 +43,7 @@ private:
     TableCard* list_;
     QLineEdit* filter_;
     QLabel* location_;
-    DetailPane* preview_;
+    Inspector* preview_;
     LogTextView* previewText_;
     QPushButton *up_, *more_, *copy_, *save_;
 };

@@ -1,4 +1,4 @@
-#include "ui/features/msk/configurations_tab.h"
+#include "ui/features/msk/configurations_page.h"
 
 #include "ui/core/editors/code_edit.h"
 
@@ -34,11 +34,12 @@ QString lineDiffText(const QString& before, const QString& after) {
     return lines.join(u'\n');
 }
 
-QString ConfigurationsTab::Revision::properties() const {
+QString ConfigurationsPage::Revision::properties() const {
     return QString::fromUtf8(QByteArray::fromBase64(qt(*description->server_properties).toLatin1()));
 }
 
-ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(page) {
+ConfigurationsPage::ConfigurationsPage(ClusterContext& context, QWidget* parent)
+    : AccountPage(context, parent), inspector_(new Inspector(this)) {
     reviseButton_ = makeButton(tr("New revision…"), "revise", this, [this] { edit(selected()); });
 
     apply_ = makeButton(tr("Apply to this cluster"), "applyConfiguration", this, [this] {
@@ -46,53 +47,61 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
         if (!it) return;
 
         const aws::kafka::UpdateClusterConfiguration in{
-            .cluster_arn = page_.arn(),
+            .cluster_arn = arn(),
             .configuration_info = {it->arn.toStdString(), it->number},
             .current_version = *clusterInfo_.current_version};
-        page_.change(
+        change(
             new DialogFrame(
-                tr("Apply %1, revision %2, to %3").arg(it->name).arg(it->number).arg(page_.cluster().name()),
+                tr("Apply %1, revision %2, to %3").arg(it->name).arg(it->number).arg(cluster().name()),
                 tr("This starts a rolling restart. A shorter retention deletes records permanently."),
                 window()),
-            tr("Apply"), [in] { return in; }, [this](const auto&) { page_.open({u"operations"_s}); });
+            tr("Apply"), [in] { return in; }, [this](const auto&) { cluster().go(u"msk"_s); });
     });
 
     delete_ = makeButton(tr("Delete…"), "deleteConfiguration", this, [this] {
         const Revision* it = selected();
         if (!it) return;
-        page_.change(
-            new DialogFrame(tr("Delete %1").arg(it->name),
-                            tr("All revisions are deleted. The configuration must not be in use."), window()),
-            tr("Delete"), [arn = it->arn] { return aws::kafka::DeleteConfiguration{arn.toStdString()}; });
+        change(new DialogFrame(tr("Delete %1").arg(it->name),
+                               tr("All revisions are deleted. The configuration must not be in use."),
+                               window()),
+               tr("Delete"), [arn = it->arn] { return aws::kafka::DeleteConfiguration{arn.toStdString()}; });
     });
 
     QPushButton* add =
-        makeButton(tr("New configuration…"), "newConfiguration", this, [this] { edit(nullptr); });
+        makePrimaryButton(tr("New configuration…"), "newConfiguration", this, [this] { edit(nullptr); });
 
-    QVBoxLayout* column = beginTab(this);
-    column->addLayout(lineOf({}, {delete_, reviseButton_, apply_, add}));
-    column->addWidget(list_ = new TableCard(u"mskConfigurations"_s, tr("Configurations"),
-                                            {{RevisionColumn::configuration, tr("Configuration")},
-                                             {RevisionColumn::revision, tr("Revision"), true},
-                                             {RevisionColumn::created, tr("Created")},
-                                             {RevisionColumn::thisCluster, tr("This cluster")}},
-                                            this),
-                      1);
+    QVBoxLayout* column = beginPage(this, {}, {add});
+    column->addWidget(&banner());
 
-    column->addWidget(
+    list_ = new TableCard(u"mskConfigurations"_s, tr("Configurations"),
+                          {{RevisionColumn::configuration, tr("Configuration")},
+                           {RevisionColumn::revision, tr("Revision"), true},
+                           {RevisionColumn::created, tr("Created")},
+                           {RevisionColumn::thisCluster, tr("This cluster")}},
+                          this);
+    list_->table().setOptionalColumns({RevisionColumn::created});
+    column->addWidget(withInspector(list_, inspector_, InspectorWidth::wide), 1);
+
+    inspector_->addActions({apply_, reviseButton_, delete_});
+    inspector_->body()->addWidget(
         text_ = new CodeEdit(CodeEdit::Mode::view, tr("Properties and changes in this revision"), this), 1);
 
     list_->empty().set(u"settings"_s, tr("No configurations"),
                        tr("A configuration is a set of broker properties that clusters can share."), {});
     list_->empty().setCompact();
 
-    connect(list_, &TableCard::selectionChanged, this, &ConfigurationsTab::showSelected);
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
+    connect(list_, &TableCard::selectionChanged, this, &ConfigurationsPage::showSelected);
     showSelected();
 }
 
-void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
-    clusterInfo_ = info;
-    page_.callAws(aws::kafka::ListConfigurations(), [this](const auto& response) {
+void ConfigurationsPage::refresh() {
+    callAws(aws::kafka::DescribeClusterV2{arn()}, [this](const auto& response) {
+        clusterInfo_ = *response.cluster_info;
+        showLines();
+    });
+
+    callAws(aws::kafka::ListConfigurations(), [this](const auto& response) {
         auto before = std::exchange(revisions_, {});
         for (const aws::kafka::Configuration& it : *response.configurations) {
             for (qint64 number = 1; number <= *it.latest_revision->revision; ++number) {
@@ -101,11 +110,11 @@ void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
                 revisions_[key] = {qt(*it.name), arn, number, before[key].description};
                 if (before[key].description.is_set()) continue; // Revisions are immutable.
 
-                page_.callAws(aws::kafka::DescribeConfigurationRevision{*it.arn, number},
-                              [this, key](const auto& description) {
-                                  if (revisions_.contains(key)) revisions_[key].description = description;
-                                  showLines();
-                              });
+                callAws(aws::kafka::DescribeConfigurationRevision{*it.arn, number},
+                        [this, key](const auto& description) {
+                            if (revisions_.contains(key)) revisions_[key].description = description;
+                            showLines();
+                        });
             }
         }
 
@@ -113,13 +122,13 @@ void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
     });
 }
 
-bool ConfigurationsTab::isInUse(const Revision& revision) const {
+bool ConfigurationsPage::isInUse(const Revision& revision) const {
     const auto& software = *clusterInfo_.provisioned->current_broker_software_info;
     return qt(*software.configuration_arn) == revision.arn &&
            *software.configuration_revision == revision.number;
 }
 
-void ConfigurationsTab::showLines() {
+void ConfigurationsPage::showLines() {
     std::vector<Line> lines;
     for (const auto& [key, it] : revisions_) {
         if (it.description.is_set()) {
@@ -132,33 +141,28 @@ void ConfigurationsTab::showLines() {
         }
     }
 
-    const RowKey last = lines.empty() ? RowKey() : lines.back().key;
     list_->set(std::move(lines));
-    if (list_->key().isEmpty()) list_->select(last);
     showSelected();
 }
 
-const ConfigurationsTab::Revision* ConfigurationsTab::selected() const {
+const ConfigurationsPage::Revision* ConfigurationsPage::selected() const {
     const auto found = revisions_.find(list_->key());
     return found == revisions_.end() ? nullptr : &found->second;
 }
 
-void ConfigurationsTab::showSelected() {
+void ConfigurationsPage::showSelected() {
     const Revision* it = selected();
-    const QString none = it ? QString() : tr("Select a revision first."), state = qt(*clusterInfo_.state);
+    inspector_->setVisible(it != nullptr);
+    if (!it) return;
 
-    enableUnless(reviseButton_, none);
-    enableUnless(delete_, none);
+    inspector_->setHeading(it->name, tr("Revision %1").arg(it->number));
+    const QString state = qt(*clusterInfo_.state);
     enableUnless(apply_,
-                 !it                                ? none
-                 : isInUse(*it)                     ? tr("The cluster already uses this revision.")
+                 isInUse(*it)                       ? tr("The cluster already uses this revision.")
                  : clusterInfo_.serverless.is_set() ? tr("Serverless clusters do not support configurations.")
                  : state != "ACTIVE"_L1             ? tr("The cluster is %1, not ACTIVE.").arg(state)
                                                     : QString(),
                  tr("Apply this revision with a rolling restart"));
-
-    text_->setVisible(it);
-    if (!it) return;
 
     const auto before = revisions_.find(revisionKey(it->arn, it->number - 1));
     const QString text =
@@ -166,7 +170,7 @@ void ConfigurationsTab::showSelected() {
     text_->setCode(text);
 }
 
-void ConfigurationsTab::edit(const Revision* from) {
+void ConfigurationsPage::edit(const Revision* from) {
     auto* dialog = new DialogFrame(from ? tr("New revision of %1").arg(from->name) : tr("New configuration"),
                                    tr("No cluster changes until it is applied."), window());
 
@@ -186,7 +190,7 @@ void ConfigurationsTab::edit(const Revision* from) {
                                                .server_properties = base64};
     };
 
-    page_.change(dialog, tr("Save"), request);
+    change(dialog, tr("Save"), request);
 }
 
 } // namespace ui

@@ -1,4 +1,4 @@
-// The SCRAM secrets tab: the account's secrets in Secrets Manager, and their association with the cluster.
+// The SCRAM secrets page: the account's secrets in Secrets Manager, and their association with the cluster.
 // UI thread. Source: "Sign-in credentials authentication with AWS Secrets Manager" in MSK's guide.
 #pragma once
 
@@ -7,23 +7,23 @@
 
 namespace ui {
 
-class ScramSecretsTab : public QWidget {
+class ScramSecretsPage : public AccountPage {
     Q_OBJECT
 public:
-    explicit ScramSecretsTab(AccountPage& page);
-    void refresh();
+    explicit ScramSecretsPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
+    void refresh() override;
     void showSecrets(const std::vector<aws::secretsmanager::SecretListEntry>& secrets);
-    void updateButtons();
+    void showSelected();
     void promptNewSecret();
     void createSecret(DialogFrame* dialog, aws::secretsmanager::CreateSecret secret);
     void associate();
     void disassociate();
 
-    AccountPage& page_;
+    Inspector* inspector_;
     QStringList associatedArns_;
-    std::string keyArn_; ///< The KMS key that this tab has created, if any.
+    std::string keyArn_; ///< The KMS key that this page has created, if any.
     TableCard* list_;
     QPushButton *associate_, *disassociate_;
 };

@@ -1,4 +1,4 @@
-// The Configurations tab: the account's MSK configurations, the changes in each revision and the revision in
+// The Configurations page: the account's MSK configurations, the changes in each revision and the revision in
 // use. UI thread.
 #pragma once
 
@@ -9,11 +9,10 @@ namespace ui {
 
 class CodeEdit;
 
-class ConfigurationsTab : public QWidget {
+class ConfigurationsPage : public AccountPage {
     Q_OBJECT
 public:
-    explicit ConfigurationsTab(AccountPage& page);
-    void refresh(const aws::kafka::Cluster& info);
+    explicit ConfigurationsPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
     struct Revision {
@@ -22,13 +21,14 @@ private:
         aws::Member<aws::kafka::DescribeConfigurationRevision::Response> description; ///< Once loaded.
         QString properties() const;
     };
+    void refresh() override;
     const Revision* selected() const;
     bool isInUse(const Revision& revision) const;
     void showLines();
     void showSelected();
     void edit(const Revision* from);
 
-    AccountPage& page_;
+    Inspector* inspector_;
     aws::kafka::Cluster clusterInfo_;
     std::map<RowKey, Revision> revisions_; ///< In order of ARN and revision number.
     TableCard* list_;

@@ -1,4 +1,4 @@
-#include "ui/features/msk/scram_secrets_tab.h"
+#include "ui/features/msk/scram_secrets_page.h"
 
 #include "aws/types/kafka.h"
 #include "aws/types/kms.h"
@@ -17,10 +17,11 @@ enum class ScramSecretColumn { name, cluster, key };
 
 } // namespace
 
-ScramSecretsTab::ScramSecretsTab(AccountPage& page) : QWidget(&page), page_(page) {
+ScramSecretsPage::ScramSecretsPage(ClusterContext& context, QWidget* parent)
+    : AccountPage(context, parent), inspector_(new Inspector(this)) {
     disassociate_ = makeButton(tr("Disassociate…"), "disassociateSecret", this, [this] { disassociate(); });
     associate_ = makeButton(tr("Associate"), "associateSecret", this, [this] { associate(); });
-    QPushButton* add = makeButton(tr("New secret…"), "newSecret", this, [this] { promptNewSecret(); });
+    QPushButton* add = makePrimaryButton(tr("New secret…"), "newSecret", this, [this] { promptNewSecret(); });
 
     list_ = new TableCard(u"scramSecrets"_s, tr("SCRAM secrets"),
                           {{ScramSecretColumn::name, tr("Name")},
@@ -30,56 +31,60 @@ ScramSecretsTab::ScramSecretsTab(AccountPage& page) : QWidget(&page), page_(page
     list_->empty().set(u"lock"_s, tr("No secrets"),
                        tr("On MSK, each SCRAM user is a secret in Secrets Manager."), {});
 
-    QVBoxLayout* column = beginTab(this);
-    column->addLayout(lineOf({}, {disassociate_, associate_, add}));
-    column->addWidget(list_, 1);
+    inspector_->addActions({associate_, disassociate_});
+    QVBoxLayout* column = beginPage(this, {}, {add});
+    column->addWidget(&banner());
+    column->addWidget(withInspector(list_, inspector_), 1);
 
-    connect(list_, &TableCard::selectionChanged, this, &ScramSecretsTab::updateButtons);
-    updateButtons();
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
+    connect(list_, &TableCard::selectionChanged, this, &ScramSecretsPage::showSelected);
+    showSelected();
 }
 
-void ScramSecretsTab::refresh() {
+void ScramSecretsPage::refresh() {
     using aws::kafka::ListScramSecrets;
     using aws::secretsmanager::ListSecrets;
 
     const auto onAssociations = [this](const std::vector<std::string>& arns) {
         associatedArns_ = qtList(arns);
-        listAllPages(page_, ListSecrets(), &ListSecrets::Response::secret_list,
+        listAllPages(*this, ListSecrets(), &ListSecrets::Response::secret_list,
                      [this](const auto& secrets) { showSecrets(secrets); });
     };
-    listAllPages(page_, ListScramSecrets{page_.arn()}, &ListScramSecrets::Response::secret_arn_list,
+    listAllPages(*this, ListScramSecrets{arn()}, &ListScramSecrets::Response::secret_arn_list,
                  onAssociations);
 }
 
-void ScramSecretsTab::showSecrets(const std::vector<aws::secretsmanager::SecretListEntry>& secrets) {
+void ScramSecretsPage::showSecrets(const std::vector<aws::secretsmanager::SecretListEntry>& secrets) {
     std::vector<Line> lines;
     for (const auto& secret : secrets) {
         const QString arn = qt(*secret.arn), key = qt(*secret.kms_key_id);
 
         Line line(arn);
         line[ScramSecretColumn::name] = {qt(*secret.name), {}, arn};
-        line[ScramSecretColumn::cluster] = associatedArns_.contains(arn)
-                                               ? pillCell(tr("associated"), style::colors().ok)
-                                               : pillCell(tr("not associated"), style::colors().neutral);
+        line[ScramSecretColumn::cluster] = {associatedArns_.contains(arn) ? tr("associated")
+                                                                          : tr("not associated")};
         line[ScramSecretColumn::key] = {key.isEmpty() ? u"aws/secretsmanager"_s : key};
         lines.push_back(std::move(line));
     }
 
     list_->set(std::move(lines));
-    if (list_->key().isEmpty() && !secrets.empty()) list_->select(qt(*secrets.front().arn));
-    updateButtons();
+    showSelected();
 }
 
-void ScramSecretsTab::updateButtons() {
-    const bool hasSelection = !list_->key().isEmpty();
-    const bool isAssociated = hasSelection && associatedArns_.contains(list_->key().name());
+void ScramSecretsPage::showSelected() {
+    const QString secretArn = list_->key().name();
+    const bool isAssociated = associatedArns_.contains(secretArn);
 
-    enableUnless(associate_,
-                 hasSelection && !isAssociated ? QString() : tr("Select a secret that is not associated."));
-    enableUnless(disassociate_, isAssociated ? QString() : tr("Select an associated secret."));
+    inspector_->setHeading(secretArn.section(u':', -1),
+                           isAssociated
+                               ? tr("Associated with this cluster.")
+                               : tr("Its user cannot log in until you associate it with this cluster."));
+    inspector_->setVisible(!secretArn.isEmpty());
+    associate_->setVisible(!isAssociated);
+    disassociate_->setVisible(isAssociated);
 }
 
-void ScramSecretsTab::promptNewSecret() {
+void ScramSecretsPage::promptNewSecret() {
     auto* dialog = new DialogFrame(tr("New secret"),
                                    tr("MSK needs a name that starts with AmazonMSK_, and a customer managed "
                                       "KMS key. The key is created for you."),
@@ -96,48 +101,48 @@ void ScramSecretsTab::promptNewSecret() {
     form.require(user, tr("Enter a user name."));
     form.require(password, tr("Enter a password."));
 
-    dialog->openWithAction(page_.cluster(), tr("Create"), [=, this] {
+    dialog->openWithAction(cluster(), tr("Create"), [=, this] {
         const QJsonObject login{{u"username"_s, user->text().trimmed()}, {u"password"_s, password->text()}};
         createSecret(dialog, {.name = name->text().trimmed().toStdString(),
                               .secret_string = QJsonDocument(login).toJson().toStdString()});
     });
 }
 
-void ScramSecretsTab::createSecret(DialogFrame* dialog, aws::secretsmanager::CreateSecret secret) {
+void ScramSecretsPage::createSecret(DialogFrame* dialog, aws::secretsmanager::CreateSecret secret) {
     const DialogFrame::Completion conclude = dialog->beginWork();
-    const std::string region = page_.region().toStdString();
+    const std::string regionName = region().toStdString();
 
     if (keyArn_.empty()) {
         const auto onKey = [=, this](const aws::kms::CreateKey::Response& response) {
             keyArn_ = *response.key_metadata->arn;
             createSecret(dialog, secret);
         };
-        page_.cluster().account().call(aws::kms::CreateKey{.description = "SCRAM secrets"}, dialog, onKey,
-                                       conclude, region);
+        cluster().account().call(aws::kms::CreateKey{.description = "SCRAM secrets"}, dialog, onKey, conclude,
+                                 regionName);
         return;
     }
 
     const auto onCreated = [this, conclude](const auto&) {
         conclude({});
-        page_.poll();
+        poll();
     };
     secret.kms_key_id = keyArn_;
-    page_.cluster().account().call(secret, this, onCreated, conclude, region);
+    cluster().account().call(secret, this, onCreated, conclude, regionName);
 }
 
-void ScramSecretsTab::associate() {
-    const aws::kafka::BatchAssociateScramSecret request{page_.arn(), {list_->key().name().toStdString()}};
-    page_.change(request, [this](const auto& response) {
+void ScramSecretsPage::associate() {
+    const aws::kafka::BatchAssociateScramSecret request{arn(), {list_->key().name().toStdString()}};
+    change(request, [this](const auto& response) {
         for (const auto& refused : *response.unprocessed_scram_secrets)
-            page_.banner().showMessage(Banner::Kind::warning, qt(*refused.error_message));
+            banner().showMessage(Banner::Kind::warning, qt(*refused.error_message));
     });
 }
 
-void ScramSecretsTab::disassociate() {
-    const aws::kafka::BatchDisassociateScramSecret request{page_.arn(), {list_->key().name().toStdString()}};
+void ScramSecretsPage::disassociate() {
+    const aws::kafka::BatchDisassociateScramSecret request{arn(), {list_->key().name().toStdString()}};
     auto* dialog = new DialogFrame(tr("Disassociate the secret?"),
                                    tr("Its user can no longer log in. The secret is kept."), window());
-    page_.change(dialog, tr("Disassociate"), [request] { return request; });
+    change(dialog, tr("Disassociate"), [request] { return request; });
 }
 
 } // namespace ui
