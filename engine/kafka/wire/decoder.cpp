@@ -211,10 +211,12 @@ void Decoder::visit(const char*, Struct& v, const FieldSpec&) {
     read(v);
 }
 
-void Decoder::visit(const char* name, StructRef& v, const FieldSpec&) {
+void Decoder::visit(const char* name, StructRef& v, const FieldSpec& spec) {
     std::int8_t marker = -1;
     number(name, marker);
-    if (failed_ || marker < 0) return;
+
+    // In a tagged field, Kafka writes null as 0 instead of -1.
+    if (failed_ || marker < 0 || (marker == 0 && spec.tag >= 0)) return;
     read(v.make());
 }
 
