@@ -4,9 +4,17 @@
 
 namespace serde {
 
-std::optional<Decoded> RecordFields::decode(RecordPart part, const Decoder& decoder) const {
+std::optional<Decoded> RecordFields::decode(RecordPart part, const Decoder& decoder,
+                                            std::size_t limit) const {
     if (!payload(part)) return {};
-    return decoder.decode(*payload(part), {schemas, find_schema_header(headers, part)});
+    if (!topic_decoder || decoder.format() != Format::automatic)
+        return decoder.decode(*payload(part), {schemas, find_schema_header(headers, part)}, limit);
+
+    // Detection is no fallback, because it would take the leading version for a schema ID or a number.
+    const auto json =
+        key ? topic_decoder(*key, part == RecordPart::value ? value : std::nullopt) : std::nullopt;
+    if (!json) return Decoder(Format::hex).decode(*payload(part), limit);
+    return Decoder(Format::json).decode(base::as_bytes(*json), limit);
 }
 
 Decoded decode_header(base::Bytes bytes, std::size_t limit) {

@@ -12,12 +12,15 @@ struct RecordFields {
     std::int32_t partition = 0;
     std::int64_t offset = 0, timestamp_ms = -1;
     const SchemaCache* schemas = nullptr;
+    /// Replaces automatic detection in a topic whose format Kafka defines. See wire::coordinator_decoder().
+    std::optional<std::string> (*topic_decoder)(base::Bytes, std::optional<base::Bytes>) = nullptr;
 
     const std::optional<base::Bytes>& payload(RecordPart part) const {
         return part == RecordPart::key ? key : value;
     }
     /// Returns nullopt for a null key or value.
-    std::optional<Decoded> decode(RecordPart part, const Decoder& decoder) const;
+    std::optional<Decoded> decode(RecordPart part, const Decoder& decoder,
+                                  std::size_t limit = Decoder::max_text_bytes) const;
 };
 
 /// `Record` is api::Record or client::ScanRecord.

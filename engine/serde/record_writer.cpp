@@ -62,7 +62,8 @@ struct ExportedPayload {
         const bool is_json = tree && tree->text().size() == decoded->text.size();
         json = is_json ? json_on_one_line(decoded->text) : exported_string(decoded->text);
 
-        if (!decoded->frame && (decoded->format == Format::text || decoded->format == Format::json)) return;
+        const bool is_text = decoded->format == Format::text || decoded->format == Format::json;
+        if (!decoded->frame && is_text && decoded->text == base::as_text(*bytes)) return;
         base64 = base::to_base64(*bytes);
         checksum = export_checksum(json, *bytes);
     }

@@ -8,6 +8,7 @@
 #include "app/ctl/table.h"
 #include "base/text.h"
 #include "kafka/client/group_reader.h"
+#include "kafka/wire/coordinator_json.h"
 #include "platform/signals.h"
 #include "serde/filter.h"
 
@@ -29,6 +30,7 @@ struct ConsumeOptions {
     bool follow = false;
     std::optional<serde::RecordWriter> writer; ///< For JSON and CSV, instead of `format`.
     RecordFormat format;
+    wire::CoordinatorDecoder topic_decoder = nullptr;
     std::optional<serde::Decoder> key, value; ///< nullopt decodes only what has a schema in the registry.
 };
 
@@ -171,7 +173,10 @@ std::optional<ConsumeOptions> parse_consume_options(const Invocation& call) {
     consume_options.query.topic = call.arguments[0];
     consume_options.query.limit = no_limit;
     consume_options.query.read_committed = call.has("--read-committed");
-    if (!call.has("--raw")) consume_options.query.schemas = make_schema_resolver(call);
+    if (!call.has("--raw")) {
+        consume_options.query.schemas = make_schema_resolver(call);
+        consume_options.topic_decoder = wire::coordinator_decoder(consume_options.query.topic);
+    }
 
     consume_options.follow = call.has("--follow");
     if (const auto key = call.value("--key")) consume_options.query.key = to_byte_vector(*key);
@@ -186,7 +191,9 @@ std::optional<ConsumeOptions> parse_consume_options(const Invocation& call) {
     // With --tail, `limit` is already the tail length, and the printer enforces --max-messages.
     if (consume_options.query.start != Start::newest) consume_options.query.limit = consume_options.count;
 
-    auto format = RecordFormat::parse(call.value("--format").value_or("%s\\n"), call.has("--utc"));
+    // Only the key says which group or transaction a coordinator's record is about.
+    const char* const default_format = consume_options.topic_decoder ? "%k %s\\n" : "%s\\n";
+    auto format = RecordFormat::parse(call.value("--format").value_or(default_format), call.has("--utc"));
     if (!format) return usage_error(format.error().detail), std::nullopt;
     consume_options.format = std::move(*format);
     return consume_options;
@@ -272,6 +279,12 @@ private:
 
     std::optional<serde::Decoded> read_as(serde::RecordPart which, const client::ScanRecord& record) {
         const auto& decoder = which == serde::RecordPart::key ? options_.key : options_.value;
+        if (options_.topic_decoder && (!decoder || decoder->format() == serde::Format::automatic)) {
+            serde::RecordFields fields = serde::fields_of(record);
+            fields.topic_decoder = options_.topic_decoder;
+            return fields.decode(which, {});
+        }
+
         const auto& part = which == serde::RecordPart::key ? record.key : record.value;
         const auto& schemas = options_.query.schemas;
         const serde::DecodeContext context{schemas ? &schemas->cache() : nullptr,
@@ -402,7 +415,7 @@ Commands consume_commands() {
            "Decode keys as auto, text, json, int8 to int64, float, double (suffix -le for "
            "little-endian), uuid, hex, msgpack, avro:FILE, protobuf:FILE or protobuf:FILE#MESSAGE"},
           {"--value-format", "TYPE", "Decode values; takes the same types as --key-format"},
-          {"--raw", "", "Do not decode keys and values with the schema registry"},
+          {"--raw", "", "Do not decode keys and values with the schema registry or as coordinator records"},
           {"--read-committed", "", "Print only committed records (read_committed)"},
           {"--format", "FORMAT",
            "Output format: %s value, %k key, %h headers, %t topic, %p partition, %o offset, "
@@ -412,6 +425,7 @@ Commands consume_commands() {
            "headers, $.FIELD, key.FIELD, headers.NAME"},
           {"--output", "text|json|csv", "Output format; json prints one object per line (default: text)"}},
          "Records from all partitions are printed in the order in which they were written.\n"
+         "Those of __consumer_offsets and __transaction_state are printed as JSON, with their keys.\n"
          "In a filter, `$` is the value. "
          "You can also use `key`, `headers.NAME`, `partition`, `offset` and `timestamp`.\n"
          "  ripariumctl consume orders --tail 10 --follow --format '%p/%o %k: %s\\n'\n"

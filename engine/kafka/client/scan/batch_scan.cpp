@@ -51,7 +51,8 @@ bool is_candidate(const RecordView& record, const ScanFilter& filter, std::int32
 /// registry.
 bool matches_content(const RecordView& record, const ScanFilter& filter, std::int32_t partition,
                      BatchScan& result) {
-    if (filter.schemas && needs_schemas(record, *filter.schemas)) result.needs_schemas = true;
+    if (filter.schemas && !filter.topic_decoder && needs_schemas(record, *filter.schemas))
+        result.needs_schemas = true;
     if (result.needs_schemas) return false;
     if (!filter.where && !filter.contains) return true;
 
@@ -60,7 +61,8 @@ bool matches_content(const RecordView& record, const ScanFilter& filter, std::in
                                .partition = partition,
                                .offset = record.offset,
                                .timestamp_ms = record.timestamp,
-                               .schemas = filter.schemas ? &filter.schemas->cache() : nullptr};
+                               .schemas = filter.schemas ? &filter.schemas->cache() : nullptr,
+                               .topic_decoder = filter.topic_decoder};
     fields.headers.reserve(record.headers.size());
     for (const records::HeaderView& header : record.headers)
         fields.headers.emplace_back(header.key, header.value);

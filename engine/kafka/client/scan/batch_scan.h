@@ -4,6 +4,7 @@
 
 #include "kafka/client/scan/scan.h"
 
+#include "kafka/wire/coordinator_json.h"
 #include "kafka/wire/messages/fetch.h"
 
 #include <limits>
@@ -46,6 +47,7 @@ struct ScanFilter {
     std::shared_ptr<const serde::Filter> where;
     serde::FilterEvidence* evidence = nullptr;
     SchemaResolver* schemas = nullptr;
+    wire::CoordinatorDecoder topic_decoder = nullptr;
     /// Until it is finished, the records are added to it and none matches. Then only its records match.
     LatestOffsets* latest_offsets = nullptr;
     std::int64_t until_ms = max_time_ms;                     ///< Later records do not count as matches.

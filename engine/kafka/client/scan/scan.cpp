@@ -37,6 +37,7 @@ Scan::State::State(std::shared_ptr<ClusterClient::State> c, ScanQuery q, OnPage 
     filter.where = query.where;
     filter.evidence = &evidence;
     filter.schemas = query.schemas.get();
+    filter.topic_decoder = wire::coordinator_decoder(query.topic);
     filter.read_committed = query.read_committed;
     filter.control = query.control;
     filter.mark_aborted = query.mark_aborted;
