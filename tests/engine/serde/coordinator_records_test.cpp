@@ -38,8 +38,8 @@ private slots:
             std::string line;
             serde::RecordWriter().append(line, view_of(record), decoded);
             const serde::RecordDraft imported = serde::parse_json_record(line).value();
-            QVERIFY(imported.key == record.key);
-            QVERIFY(imported.value == record.value);
+            QCOMPARE(imported.key, record.key);
+            QCOMPARE(imported.value, record.value);
         }
     }
 

@@ -54,7 +54,7 @@ private slots:
 
     void the_matches_of_a_regular_expression_are_highlighted() {
         const auto searches = std::get<Filter>(Filter::parse("key =~ /\\d*/")).highlights(Filter::Root::key);
-        QVERIFY((searches.at(0).find_all("a12b3") == std::vector<serde::TextRange>{{1, 2}, {4, 1}}));
+        QCOMPARE(searches.at(0).find_all("a12b3"), (std::vector<serde::TextRange>{{1, 2}, {4, 1}}));
     }
 
     void value_is_another_name_for_the_dollar_sign() {

@@ -37,7 +37,7 @@ private slots:
     void a_negative_timestamp_is_never_imported() {
         QVERIFY(serde::parse_json_record("{\"value\":1,\"timestamp\":-5}").has_error());
         QVERIFY(!serde::parse_json_record("{\"value\":1,\"timestamp\":-1}")->timestamp_ms);
-        QVERIFY(serde::parse_json_record("{\"value\":1,\"timestamp\":0}")->timestamp_ms == 0);
+        QCOMPARE(serde::parse_json_record("{\"value\":1,\"timestamp\":0}")->timestamp_ms.value(), 0);
     }
 
     void each_line_is_a_value() {
