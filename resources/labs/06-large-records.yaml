@@ -190,7 +190,7 @@ steps:
     task: Copy these settings. Paste them into a new MSK configuration, and apply it to the cluster.
     paste: large.properties
     hint: >-
-      On **Amazon MSK → More → Configurations**, click **New configuration…**, paste the settings and save. Select it and click
+      On **Amazon MSK → Manage → Configurations**, click **New configuration…**, paste the settings and save. Select it and click
       **Apply to this cluster**.
     page: msk/configurations
     check:

@@ -116,7 +116,7 @@ steps:
       MSK supports only SCRAM-SHA-512. Each user is a secret in Secrets Manager, whose name starts with `AmazonMSK_` and
       which is encrypted with your own KMS key.
     task: Create the secret `AmazonMSK_shop` for the user `shop`, and associate it with the cluster.
-    hint: On **Amazon MSK → More → SCRAM secrets**, click **New secret…**. Then select the secret and click **Associate**.
+    hint: On **Amazon MSK → Manage → SCRAM secrets**, click **New secret…**. Then select the secret and click **Associate**.
     page: msk/secrets
     check:
       - {shell: ripariumctl aws call kafka ListScramSecrets clusterArn="$MSK_CLUSTER_ARN", until: '$.secretArnList[0]'}

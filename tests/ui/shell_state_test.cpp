@@ -140,7 +140,7 @@ private slots:
         const auto policy = [&f] { return f.window().findChild<QPlainTextEdit*>(u"policyText"_s); };
         cluster.go(u"identities"_s);
         auto* identities = f.window().findChild<ui::TableCard*>(u"identities"_s);
-        QTRY_VERIFY(identities->count() > 0);
+        QTRY_COMPARE(identities->count(), 1);
         identities->table().selectRow(0);
         QTRY_VERIFY(!policy()->toPlainText().isEmpty());
         policy()->setPlainText(u"{ unfinished"_s);

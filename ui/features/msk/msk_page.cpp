@@ -81,7 +81,7 @@ MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
         makeButton(tr("Monitoring level…"), "monitoringLevel", this, [this] { editMonitoringLevel(); });
     monitoring_->hide(); // Until the cluster is known to be provisioned.
 
-    auto* more = new MenuButton(tr("More"), "mskMore", this, [this, &cluster](QMenu& menu) {
+    auto* more = new MenuButton(tr("Manage"), "mskManage", this, [this, &cluster](QMenu& menu) {
         const auto add = [&](const QString& title, const QString& page) {
             menu.addAction(title, this, [&cluster, page] { cluster.go(page); });
         };
