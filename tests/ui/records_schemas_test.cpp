@@ -8,6 +8,7 @@
 #include "support/window_fixture.h"
 #include "ui/core/models/record_text.h"
 #include "ui/features/load_generators/start_dialog.h"
+#include "ui/features/produce/draft.h"
 #include "ui/features/produce/send_many_dialog.h"
 #include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
@@ -70,6 +71,16 @@ class RecordsSchemasTest : public QObject {
     }
 
 private slots:
+    void a_coordinator_record_is_shown_as_json_and_edited_as_hex() {
+        const ui::TopicViewSettings settings(u"lab"_s, u"__transaction_state"_s);
+        const api::Record record = rig::record(0, 0, std::string("\0\0\0\3pay", 7), {});
+
+        const serde::Decoded key = settings.recordDecoder().decode(record, serde::RecordPart::key);
+        QCOMPARE(key.text, "{\"type\":\"TransactionLog\",\"transactionalId\":\"pay\"}");
+        QVERIFY(!key.frame);
+        QCOMPARE(ui::draftOfRecord(record, settings.recordDecoder()).key.text, u"00000003706179"_s);
+    }
+
     void initTestCase() {
         support::WindowFixture settings; // Isolates the settings.
     }

@@ -108,6 +108,10 @@ QString verbatimText(std::string_view utf8) {
 }
 
 Draft draftOfRecord(const api::Record& record, const RecordDecoder& decoder) {
+    // The JSON of a coordinator's record cannot be encoded again.
+    const serde::Decoder hex(serde::Format::hex);
+    if (decoder.topicDecoder) return draftOfRecord(record, {.keys = hex, .values = hex});
+
     const auto contextOf = [&](serde::RecordPart part) {
         return serde::DecodeContext{decoder.schemas.get(), serde::find_schema_header(record.headers, part)};
     };

@@ -197,6 +197,10 @@ QString problemMessage(const serde::FilterProblem& problem) {
     case Why::needs_equality:
         what = FormatText::tr("null, true and false can only be compared with == or !=.");
         break;
+    case Why::bad_regex:
+        what = FormatText::tr("expected a short regular expression such as /^R-[0-9]+$/, without lookaround "
+                              "or backreferences.");
+        break;
     case Why::needs_field:
         what = FormatText::tr("a condition needs a field without quotes, such as $.status or key.");
         break;

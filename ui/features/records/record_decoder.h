@@ -3,7 +3,8 @@
 // the schemas. Any thread.
 
 #include "api/commands/record_commands.h"
-#include "serde/decoder.h"
+#include "kafka/wire/coordinator_json.h"
+#include "serde/record_fields.h"
 
 namespace ui {
 
@@ -17,6 +18,7 @@ struct RecordDecoder {
     serde::Decoder keys, values;
     std::optional<Subject> keySubject, valueSubject;
     std::shared_ptr<serde::SchemaCache> schemas = std::make_shared<serde::SchemaCache>();
+    wire::CoordinatorDecoder topicDecoder = nullptr;
 
     /// Call it before the page's records are shown.
     void addSchemas(const std::vector<serde::ResolvedSchemaPtr>& found) const {
@@ -25,12 +27,10 @@ struct RecordDecoder {
     /// A null key or value gives an empty text.
     serde::Decoded decode(const api::Record& record, serde::RecordPart part,
                           std::size_t limit = serde::Decoder::max_text_bytes) const {
-        const bool isKey = part == serde::RecordPart::key;
-        const auto& payload = isKey ? record.key : record.value;
-        if (!payload) return {};
-        return (isKey ? keys : values)
-            .decode(payload->bytes(), {schemas.get(), serde::find_schema_header(record.headers, part)},
-                    limit);
+        serde::RecordFields fields = serde::fields_of(record, schemas.get());
+        fields.topic_decoder = topicDecoder;
+        return fields.decode(part, part == serde::RecordPart::key ? keys : values, limit)
+            .value_or(serde::Decoded());
     }
 };
 

@@ -1,6 +1,7 @@
 #include "ui/features/records/record_export.h"
 
 #include "analysis/scan_warnings.h"
+#include "kafka/wire/coordinator_json.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/reasons.h"
@@ -27,7 +28,9 @@ struct RecordExport::Output {
             if (record.transaction_status == api::TransactionStatus::aborted) continue;
 
             line.clear();
-            if (!writer.append(line, serde::fields_of(record, schemas.get()))) ++undecodable;
+            serde::RecordFields fields = serde::fields_of(record, schemas.get());
+            fields.topic_decoder = wire::coordinator_decoder(writer.topic);
+            if (!writer.append(line, fields)) ++undecodable;
             if (!put(line)) return error();
             ++written;
         }

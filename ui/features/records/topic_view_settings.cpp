@@ -17,6 +17,8 @@ constexpr QLatin1StringView recordsUtcKey("records/utc");
 
 TopicViewSettings::TopicViewSettings(const QString& cluster, const QString& topic, QObject* parent)
     : QObject(parent) {
+    decoder_.topicDecoder = wire::coordinator_decoder(topic.toStdString());
+
     QString name = cluster;
     settingsGroup_ = QStringLiteral("records/%1/%2/").arg(name.replace(u'/', u'|'), topic);
 

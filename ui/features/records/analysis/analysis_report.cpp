@@ -193,7 +193,8 @@ void AnalysisReport::showHotKeys(const RecordDecoder& decoder) {
     std::vector<Line> lines;
     for (const api::KeyStatistics& key : statistics_.hot_keys) {
         const bool isWhole = std::ssize(key.prefix) == key.size;
-        const serde::Decoded decoded = decoder.keys.decode(key.prefix, {decoder.schemas.get(), {}});
+        const serde::Decoded decoded =
+            decoder.decode({.key = base::Buffer::copy_of(key.prefix)}, serde::RecordPart::key);
         const QString text = key.size == 0 ? tr("(empty)") : decodedCell(decoded, key.prefix, 200);
         QStringList tip{key.partition < 0 ? tr("In several partitions.")
                                           : tr("In partition %1.").arg(key.partition)};
