@@ -504,6 +504,11 @@ std::vector<Scene> pageScenes() {
              press(f,
                    [](const QAbstractButton& button) { return button.text() == ui::ScanBar::tr("Search"); });
          }},
+        {"dialog-repair",
+         [](Fixture& f) {
+             ui::RecordsTab& records = showDeadLetter(f);
+             emit records.editRequested(*records.detail().record());
+         }},
         {"topic-dead-letter", [](Fixture& f) { showDeadLetter(f); }},
         {"dialog-send-back",
          [](Fixture& f) {

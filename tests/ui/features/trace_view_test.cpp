@@ -9,6 +9,8 @@
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/dead_letters/dead_letter_view.h"
 #include "ui/features/dead_letters/send_back.h"
+#include "ui/features/dead_letters/sent_back_log.h"
+#include "ui/features/produce/produce_panel.h"
 #include "ui/features/trace/trace_list.h"
 
 #include <QLineEdit>
@@ -87,6 +89,45 @@ private slots:
         rig::button(view, u"Open the original"_s)->click();
         QCOMPARE(it.navigator.current().path, (QStringList{u"orders"_s, u"records"_s, u"3"_s, u"812"_s}));
     }
+    void only_acknowledged_dead_letters_are_marked_until_their_topic_is_recreated() {
+        rig::Context it;
+        QWidget owner;
+        const std::vector letters{deadLetterFrom("orders", 40), deadLetterFrom("orders", 41)};
+        ui::promptSendBack(*it.cluster, &owner, u"empty"_s, letters, api::TransactionOutcomes::known);
+        owner.findChild<ui::DialogFrame*>()->submit();
+        it.answer(it.session->last, api::ProduceResponse{.done = 1, .total = 2, .failure = api::Failed()});
+
+        delete &ui::SentBackLog::of(*it.cluster); // As in a restart.
+        const auto isMarked = [&](const api::Record& letter) {
+            return ui::SentBackLog::of(*it.cluster)
+                .contains(ui::DeadLetterTopic::of(*it.cluster, u"empty"_s), letter);
+        };
+        QVERIFY(isMarked(letters[0]));
+        QVERIFY(!isMarked(letters[1]));
+
+        it.session->next.topics = {rig::topic("empty")};
+        it.session->next.topics[0].id.bytes[0] = 7;
+        it.drain();
+        QVERIFY(!isMarked(letters[0]));
+    }
+
+    void a_dead_letter_is_repaired_for_its_original_topic_and_schema() {
+        rig::Context it;
+        QWidget owner;
+        const auto repair = [&](const api::Record& record) {
+            return ui::promptRepair(*it.cluster, &owner, u"empty"_s, record, api::TransactionOutcomes::known,
+                                    {});
+        };
+        QVERIFY(!repair(rig::record(0, 0, "k", "v")));
+        QVERIFY(repair(deadLetterFrom("orders", 50)));
+
+        const auto* panel = owner.findChild<ui::ProducePanel*>();
+        QCOMPARE(panel->topic(), u"orders"_s);
+        QCOMPARE(panel->draft().pinnedPartition().value(), 3);
+        QVERIFY(panel->draft().value.format.followsTopic());
+        VERIFY_EMPTY(panel->draft().headers);
+    }
+
     void send_back_in_production_asks_once_before_it_sends() {
         rig::Context it;
         it.session->next.cluster = rig::runningCluster();

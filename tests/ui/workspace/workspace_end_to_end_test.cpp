@@ -8,6 +8,7 @@
 #include "support/checks.h"
 #include "support/test_program.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/dead_letters/repair_dialog.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/workspace/topic_pane.h"
 #include "ui/features/workspace/workspace_page.h"
@@ -186,15 +187,19 @@ class WorkspaceEndToEndTest : public QObject {
 
         use(*pane().parentWidget(), "openTopic", "Ctrl+T");
         chooseTopic(u"orders.DLT"_s);
-        use(pane(), "sendBack");
-        use(*window_, "Edit first…");
-
-        waitUntil("the record as JSON",
-                  [&] { return editor() && editor()->toPlainText().contains(u"\"VDN\""); });
-        replaceValue(uR"({"currency": "VND"})"_s);
-        use(pane(), "send", "Ctrl+Return");
+        use(pane(), "resend");
+        auto* repair = window_->findChild<ui::RepairDialog*>();
+        auto* value = repair->findChild<QPlainTextEdit*>(u"produceValue"_s);
+        VERIFY_CONTAINS(value->toPlainText(), u"\"VDN\""_s);
+        value->setPlainText(u"{\"currency\": \"VND\"}"_s);
+        waitUntil("the schema", [&] { return repair->findChild<QWidget*>(u"send"_s)->isEnabled(); });
+        use(*repair, "send", "Ctrl+Return");
 
         waitUntil("the second invoice", [&] { return bridge().topics().at({"invoices"}).records == 2; });
+        const QModelIndex error = pane().records().model().index(0, ui::RecordsModel::error);
+        waitUntil("the mark", [&] { return error.data(ui::RecordsModel::badgeRole) == u"sent back"_s; });
+
+        window_->currentCluster()->go(u"topic"_s, {u"orders"_s});
         waitUntil("the repaired order", [&] { return pane().records().model().rowCount() == 3; });
         QCOMPARE(newestValue(pane()), avroOrder("VND"));
         VERIFY_EMPTY(pane().records().model().record(0).headers);

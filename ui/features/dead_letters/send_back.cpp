@@ -6,6 +6,8 @@
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/features/dead_letters/repair_dialog.h"
+#include "ui/features/dead_letters/sent_back_log.h"
 
 #include <QCoreApplication>
 #include <QPlainTextEdit>
@@ -19,23 +21,23 @@ namespace {
 class SendBackDialog : public DialogFrame {
     Q_DECLARE_TR_FUNCTIONS(ui::SendBackDialog)
 public:
-    SendBackDialog(ClusterContext& cluster, api::SendBackPlan plan, QWidget* parent);
+    SendBackDialog(ClusterContext& cluster, const QString& topic, api::SendBackPlan plan, QWidget* parent);
 
-    void offerEdit(const std::function<void(const SendBackEdit&)>& edit);
     /// While records are being sent, it only stops, so that the user learns how many were.
     void reject() override;
 
 private:
     QString blockedReason() const;
+    void warnOfRepeats();
     void showPlan();
     void sendNext();
     void onResponse(const api::ResponseBody& response);
 
     ClusterContext& cluster_;
+    DeadLetterTopic source_;
     api::SendBackPlan plan_;
     QPlainTextEdit* routes_;
     QLabel* result_;
-    QPushButton* edit_ = nullptr;
     bool isConfirmed_ = false; ///< The user has typed the name that a production cluster asks for.
     bool isStopping_ = false;
 };
@@ -75,13 +77,14 @@ api::SendBackPlan planSendBack(const ClusterContext& cluster, const QString& top
     return {topic.toStdString(), std::move(records), counts, outcomes};
 }
 
-SendBackDialog::SendBackDialog(ClusterContext& cluster, api::SendBackPlan plan, QWidget* parent)
+SendBackDialog::SendBackDialog(ClusterContext& cluster, const QString& topic, api::SendBackPlan plan,
+                               QWidget* parent)
     : DialogFrame(
           tr("Send back"),
           tr("Only the dead-letter and retry headers are removed. Every consumer group of the destination "
              "receives the records again. They also stay in this topic."),
           parent),
-      cluster_(cluster), plan_(std::move(plan)) {
+      cluster_(cluster), source_(DeadLetterTopic::of(cluster, topic)), plan_(std::move(plan)) {
     setObjectName(u"sendBackDialog"_s);
     routes_ = withName(new QPlainTextEdit(this), "sendBackRoutes");
     routes_->setAccessibleName(tr("Destinations"));
@@ -110,6 +113,7 @@ SendBackDialog::SendBackDialog(ClusterContext& cluster, api::SendBackPlan plan, 
         addText(tr("This sends %n tombstone(s).", nullptr, format::plural(plan_.tombstones())),
                 style::Tone::warning);
     }
+    warnOfRepeats();
     result_ = withName(addText({}, style::Tone::ok), "sendBackResult");
 
     addRule([this] { return blockedReason(); });
@@ -125,15 +129,14 @@ SendBackDialog::SendBackDialog(ClusterContext& cluster, api::SendBackPlan plan, 
     resizeInCharacters(80, 18);
 }
 
-void SendBackDialog::offerEdit(const std::function<void(const SendBackEdit&)>& edit) {
-    if (plan_.is_done()) return;
+void SendBackDialog::warnOfRepeats() {
+    const SentBackLog& sentBack = SentBackLog::of(cluster_);
+    int repeats = 0;
+    for (const auto& [route, records] : plan_.routes())
+        for (const api::Record& record : records) repeats += sentBack.contains(source_, record);
 
-    const auto& [route, records] = *plan_.routes().begin();
-    edit_ = addSecondSubmit(tr("Edit first…"), "editFirst",
-                            [this, edit, chosen = SendBackEdit{route, records.front()}] {
-                                accept();
-                                edit(chosen);
-                            });
+    if (repeats > 0)
+        addText(tr("You have already sent %n record(s) back.", nullptr, repeats), style::Tone::warning);
 }
 
 void SendBackDialog::reject() {
@@ -170,7 +173,6 @@ void SendBackDialog::sendNext() {
     if (isStopping_) return showError(tr("Stopped."));
     if (const QString reason = blockedReason(); !reason.isEmpty()) return showError(reason);
 
-    if (edit_) edit_->hide();
     beginWork(tr("Sending…"));
 
     api::Command command = plan_.next_command();
@@ -185,12 +187,16 @@ void SendBackDialog::onResponse(const api::ResponseBody& response) {
     if (const auto* failure = response.get_if<api::Failed>()) return fail(*failure);
 
     const auto& produced = response.get<api::ProduceResponse>();
+    const auto& pending = plan_.routes().begin()->second;
+    const auto written = std::clamp<std::int64_t>(produced.done, 0, std::ssize(pending));
+    SentBackLog::of(cluster_).add(source_, {pending.begin(), pending.begin() + written});
+
     plan_.advance(produced);
     showPlan();
     if (produced.failure) return fail(*produced.failure);
     if (!plan_.is_done()) return sendNext();
 
-    // Nothing changes in the dead-letter topic, so the dialog stays to show the result.
+    // The dialog stays to show the result, and any records that were refused.
     showError({});
     submitButton()->hide();
     setEnterButton(dismissButton());
@@ -200,15 +206,25 @@ void SendBackDialog::onResponse(const api::ResponseBody& response) {
 } // namespace
 
 void promptSendBack(ClusterContext& cluster, QWidget* owner, const QString& topic,
-                    std::vector<api::Record> records, api::TransactionOutcomes outcomes,
-                    std::function<void(const SendBackEdit&)> edit) {
-    const bool offersEdit = edit && records.size() == 1;
-    auto* dialog = new SendBackDialog(cluster, planSendBack(cluster, topic, std::move(records), outcomes),
-                                      owner->window());
-    if (offersEdit) dialog->offerEdit(edit);
-
+                    std::vector<api::Record> records, api::TransactionOutcomes outcomes) {
+    auto* dialog = new SendBackDialog(
+        cluster, topic, planSendBack(cluster, topic, std::move(records), outcomes), owner->window());
     QObject::connect(owner, &QObject::destroyed, dialog, &QDialog::reject);
     openDialog(cluster, dialog);
+}
+
+bool promptRepair(ClusterContext& cluster, QWidget* owner, const QString& topic, const api::Record& record,
+                  api::TransactionOutcomes outcomes, const RecordDecoder& decoder) {
+    using Refusal = api::SendBackRoute::Refusal;
+    const api::SendBackPlan plan = planSendBack(cluster, topic, {record}, outcomes);
+    const Refusal refusal = plan.routes().begin()->first.refusal;
+    if (refusal == Refusal::no_origin || refusal == Refusal::same_topic) return false;
+
+    if (refusal == Refusal::none)
+        openDialog(cluster, new RepairDialog(cluster, topic, plan, decoder, owner->window()));
+    else
+        promptSendBack(cluster, owner, topic, {record}, outcomes);
+    return true;
 }
 
 } // namespace ui

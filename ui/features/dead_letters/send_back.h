@@ -3,25 +3,22 @@
 
 #include "analysis/send_back_plan.h"
 
-#include <functional>
-
 class QString;
 class QWidget;
 
 namespace ui {
 
 class ClusterContext;
-
-/// A dead letter without its dead-letter headers, and its destination.
-struct SendBackEdit {
-    api::SendBackRoute route;
-    api::Record record;
-};
+struct RecordDecoder;
 
 /// Opens a dialog that lists the destinations of these records of `topic`, and sends them if the user
-/// confirms. For a single record, the user may choose `edit` instead. The dialog closes with `owner`.
+/// confirms. The dialog closes with `owner`.
 void promptSendBack(ClusterContext& cluster, QWidget* owner, const QString& topic,
-                    std::vector<api::Record> records, api::TransactionOutcomes outcomes,
-                    std::function<void(const SendBackEdit&)> edit = {});
+                    std::vector<api::Record> records, api::TransactionOutcomes outcomes);
+
+/// Opens a dialog that edits a dead letter for its original topic, or that says why it cannot be sent there.
+/// Returns false, and opens nothing, if the record's headers name no other topic.
+bool promptRepair(ClusterContext& cluster, QWidget* owner, const QString& topic, const api::Record& record,
+                  api::TransactionOutcomes outcomes, const RecordDecoder& decoder);
 
 } // namespace ui

@@ -62,8 +62,9 @@ void RecordActions::refreshButtons() {
     const int count = table_.selectedCount();
     resend_->setText(count > 1 ? tr("Resend %1…").arg(format::number(count)) : tr("Edit and resend…"));
     enableUnless(resend_, sendDisabledReason(),
-                 count > 1 ? tr("Resend the selected records to this or another topic")
-                           : tr("Copy this record into the Produce panel"));
+                 count > 1
+                     ? tr("Resend the selected records to this or another topic")
+                     : tr("Edit a copy of this record. A dead letter goes back to its original topic."));
 
     const api::Record* record = detail_.record();
     const auto deadLetter = record ? api::parse_dead_letter(record->headers) : std::nullopt;

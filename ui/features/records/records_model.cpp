@@ -248,6 +248,11 @@ void RecordsModel::setFields(const QStringList& paths) {
     endInsertColumns();
 }
 
+void RecordsModel::setSentBack(std::function<bool(const api::Record&)> isSentBack) {
+    isSentBack_ = std::move(isSentBack);
+    clearTextCache();
+}
+
 void RecordsModel::showBatches(bool shown) {
     showBatches_ = shown;
     clearTextCache();
@@ -282,6 +287,7 @@ RecordsModel::Texts RecordsModel::decode(const api::Record& record) const {
     if (const auto deadLetter = api::parse_dead_letter(record.headers)) {
         texts.from = cellText(base::as_bytes(deadLetter->origin.text()));
         texts.error = cellText(base::as_bytes(deadLetter->error));
+        texts.isSentBack = isSentBack_ && isSentBack_(record);
     }
 
     RecordFieldReader reader(record, decoder_);
@@ -298,6 +304,7 @@ QString RecordsModel::mismatch(const api::Record& record, int column) const {
 
 std::pair<QString, RecordsModel::BadgeKind> RecordsModel::badge(const api::Record& record, int column) const {
     using enum api::TransactionStatus;
+    if (column == error && texts(record).isSentBack) return {tr("sent back"), okBadge};
     if (column == value && !record.control.empty())
         return {qt(record.control), record.control == "COMMIT" ? okBadge : badBadge};
     if (column == value && record.transaction_status == aborted) return {tr("aborted"), badBadge};
@@ -354,6 +361,8 @@ QString RecordsModel::toolTip(const api::Record& record, int column) const {
                                                     : tr("CreateTime: set by the producer");
         return format::absoluteTime(record.timestamp_ms, utc_) + QLatin1Char('\n') + kind;
     }
+    case error:
+        return texts(record).isSentBack ? tr("You have already sent this record back.") : QString();
     case key:
         return record.key ? QString() : tr("No key: the producer chose the partition freely.");
     case value:

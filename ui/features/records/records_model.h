@@ -58,6 +58,8 @@ public:
     void setDecoder(RecordDecoder decoder);
     /// Sets the added columns. REQUIRES: TopicViewSettings::isColumnPath() accepts them.
     void setFields(const QStringList& paths);
+    /// Marks the dead letters for which `isSentBack` holds. Call it again when its results change.
+    void setSentBack(std::function<bool(const api::Record&)> isSentBack);
     void showBatches(bool shown);
     void setUtc(bool utc);
 
@@ -105,6 +107,7 @@ private:
         QString key, value, from, error;
         QString keyMismatch, valueMismatch; ///< See mismatchText().
         QStringList fields;
+        bool isSentBack = false;
     };
     const Texts& texts(const api::Record& record) const;
     Texts decode(const api::Record& record) const;
@@ -125,6 +128,7 @@ private:
     qint64 dropped_ = 0;
     qint64 earliest_ = 0, latest_ = -1; ///< Timestamps since start().
     RecordDecoder decoder_;
+    std::function<bool(const api::Record&)> isSentBack_;
     std::vector<serde::RecordColumn> fields_;
     bool showBatches_ = false, utc_ = false, hasDeadLetters_ = false;
     mutable std::map<RecordIdentity, Texts> textCache_;

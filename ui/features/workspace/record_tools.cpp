@@ -3,6 +3,7 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/features/dead_letters/dead_letter_view.h"
 #include "ui/features/dead_letters/send_back.h"
+#include "ui/features/dead_letters/sent_back_log.h"
 #include "ui/features/produce/produce_panel.h"
 #include "ui/features/produce/send_many_dialog.h"
 #include "ui/features/records/record_detail.h"
@@ -25,13 +26,19 @@ RecordTools::RecordTools(ClusterContext& cluster, QString topic, RecordsTab& rec
     addDetailTabs();
 
     connect(&records_, &RecordsTab::producePanelNeeded, this, [this] { panel(); });
-    connect(&records_, &RecordsTab::editRequested, this,
-            [this](const api::Record& record) { showProducePanel().editRecord(record, records_.decoder()); });
+    connect(&records_, &RecordsTab::editRequested, this, [this](const api::Record& record) {
+        const api::TransactionOutcomes outcomes = outcomesKnownTo(records_.request());
+        if (!promptRepair(cluster_, &records_, topic_, record, outcomes, records_.decoder()))
+            showProducePanel().editRecord(record, records_.decoder());
+    });
     connect(&records_, &RecordsTab::resendRequested, this, [this](const std::vector<api::Record>& selected) {
         const api::TransactionOutcomes outcomes = outcomesKnownTo(records_.request());
         showDialog(cluster_, new SendManyDialog(cluster_, topic_, selected, outcomes, records_.window()));
     });
     connect(&records_, &RecordsTab::sendBackRequested, this, &RecordTools::sendBack);
+
+    connect(&SentBackLog::of(cluster_), &SentBackLog::changed, this, &RecordTools::markSentBack);
+    markSentBack();
 }
 
 void RecordTools::addDetailTabs() {
@@ -56,11 +63,12 @@ void RecordTools::addDetailTabs() {
 }
 
 void RecordTools::sendBack(const std::vector<api::Record>& records) {
-    const api::TransactionOutcomes outcomes = outcomesKnownTo(records_.request());
-    promptSendBack(cluster_, &records_, topic_, records, outcomes, [this](const SendBackEdit& edit) {
-        Draft repair = draftOfRecord(edit.record, records_.decoder());
-        repair.partition = edit.route.partition;
-        emit draftProposed(QString::fromStdString(edit.route.topic), repair);
+    promptSendBack(cluster_, &records_, topic_, records, outcomesKnownTo(records_.request()));
+}
+
+void RecordTools::markSentBack() {
+    records_.model().setSentBack([this](const api::Record& record) {
+        return SentBackLog::of(cluster_).contains(DeadLetterTopic::of(cluster_, topic_), record);
     });
 }
 

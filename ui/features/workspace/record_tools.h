@@ -26,13 +26,12 @@ public:
 signals:
     void draftChanged();
     void traceStarted();
-    /// The user wants to edit a dead letter, and then send it to `topic`.
-    void draftProposed(const QString& topic, const ui::Draft& draft);
 
 private:
     /// Creates the panel on first use.
     ProducePanel& panel();
     void addDetailTabs();
+    void markSentBack();
     void sendBack(const std::vector<api::Record>& records);
 
     ClusterContext& cluster_;

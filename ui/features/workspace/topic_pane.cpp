@@ -111,7 +111,6 @@ RecordsTab& TopicPane::records() {
 
     connect(records_, &RecordsTab::stateChanged, this, &TopicPane::changed);
     connect(tools_, &RecordTools::draftChanged, this, &TopicPane::changed);
-    connect(tools_, &RecordTools::draftProposed, this, &TopicPane::draftProposed);
     connect(tools_, &RecordTools::traceStarted, this, [this] { setKept(true); });
     return *records_;
 }

@@ -54,8 +54,6 @@ public:
 
 signals:
     void changed();
-    /// See RecordTools.
-    void draftProposed(const QString& topic, const ui::Draft& draft);
 
 private:
     enum class TopicStatus { present, missing, recreated };

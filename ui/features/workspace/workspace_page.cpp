@@ -178,10 +178,6 @@ TopicPane* WorkspacePage::addTab(TopicTabState state, TabGroup* group) {
     recent_ << pane;
 
     connect(pane, &TopicPane::changed, this, [this, pane] { onPaneChanged(pane); });
-    connect(pane, &TopicPane::draftProposed, this, [this](const QString& topic, const Draft& draft) {
-        select(tabIn(otherGroup(), topic));
-        activePane()->showProducePanel().loadDraft(draft);
-    });
     return pane;
 }
 
