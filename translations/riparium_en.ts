@@ -809,6 +809,34 @@
             <numerusform>%n AZs</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 of %2 broker online</numerusform>
+            <numerusform>%1 of %2 brokers online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 of %2 controller</numerusform>
+            <numerusform>%1 of %2 controllers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+            <numerusform>%n controllers</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterTotals</name>
@@ -1425,6 +1453,16 @@
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message numerus="yes">
         <source>%1 of %2 broker(s) done</source>
@@ -1760,6 +1798,13 @@
             <numerusform>Sent %n records back.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>You have already sent %n record(s) back.</source>
+        <translation>
+            <numerusform>You have already sent %n record back.</numerusform>
+            <numerusform>You have already sent %n records back.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::SendManyDialog</name>
@@ -1815,44 +1860,6 @@
         <translation>
             <numerusform>The minimum record size is %1 byte.</numerusform>
             <numerusform>The minimum record size is %1 bytes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-            <numerusform>%n brokers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-            <numerusform>%n controllers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 of %2 broker online</numerusform>
-            <numerusform>%1 of %2 brokers online</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 of %2 controller</numerusform>
-            <numerusform>%1 of %2 controllers</numerusform>
         </translation>
     </message>
 </context>

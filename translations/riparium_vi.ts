@@ -2925,10 +2925,6 @@ On MSK, both go into a **custom configuration**. Applying it causes a rolling re
 Trên MSK, cả hai được đặt trong một **cấu hình tùy chỉnh**. Áp dụng nó sẽ khiến các broker khởi động lại luân phiên, giống như ở đây.</translation>
     </message>
     <message>
-        <source>On **Amazon MSK → Configurations**, click **New configuration…**, paste the settings and save. Select it and click **Apply to this cluster**.</source>
-        <translation>Trong **Amazon MSK → Cấu hình**, bấm **Cấu hình mới…**, dán các thiết lập rồi lưu. Chọn cấu hình đó và bấm **Áp dụng cho cluster này**.</translation>
-    </message>
-    <message>
         <source>MSK configurations</source>
         <translation>Các cấu hình MSK</translation>
     </message>
@@ -3469,10 +3465,6 @@ MSK chỉ hỗ trợ SCRAM-SHA-512. Mỗi người dùng là một secret trong 
         <translation>Tạo secret `AmazonMSK_shop` cho người dùng `shop`, rồi liên kết nó với cluster.</translation>
     </message>
     <message>
-        <source>On **Amazon MSK → SCRAM secrets**, click **New secret…**. Then select the secret and click **Associate**.</source>
-        <translation>Trong **Amazon MSK → Secret SCRAM**, bấm **Secret mới…**. Sau đó chọn secret và bấm **Liên kết**.</translation>
-    </message>
-    <message>
         <source>Secrets</source>
         <translation>Các secret</translation>
     </message>
@@ -3753,14 +3745,6 @@ Trên MSK, hãy cấp ACL trên cluster cho quản trị viên trước, nếu k
         <translation>Đăng nhập bằng vai trò</translation>
     </message>
     <message>
-        <source>With **IAM access control**, a client signs in on port 9098 with AWS credentials, and policies decide what it may do.
-
-This lab has its own local AWS account, which the **AWS account** pages show.</source>
-        <translation>Với **kiểm soát truy cập IAM**, client đăng nhập ở cổng 9098 bằng thông tin xác thực AWS, và policy quyết định nó được làm gì.
-
-Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **Tài khoản AWS**.</translation>
-    </message>
-    <message>
         <source>The role `checkout` is allowed `kafka:*` on all resources. Can it write a record?</source>
         <translation>Vai trò `checkout` được phép `kafka:*` trên mọi tài nguyên. Nó có ghi được bản ghi không?</translation>
     </message>
@@ -3779,10 +3763,6 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     <message>
         <source>`kafka:` actions belong to the MSK API, which creates and deletes clusters. Kafka clients need `kafka-cluster:` actions.</source>
         <translation>Các action `kafka:` thuộc API của MSK, dùng để tạo và xóa cluster. Client Kafka cần các action `kafka-cluster:`.</translation>
-    </message>
-    <message>
-        <source>On **AWS account → IAM**, select `checkout`. On the **Policy** tab, delete the whole text and click **Save**.</source>
-        <translation>Trong **Tài khoản AWS → IAM**, chọn `checkout`. Ở thẻ **Chính sách**, xóa toàn bộ nội dung rồi bấm **Lưu**.</translation>
     </message>
     <message>
         <source>Policies of checkout</source>
@@ -4231,10 +4211,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
     <message>
         <source>You need `OffsetLag`, which tells which partition is behind. Set the monitoring level that has it.</source>
         <translation>Bạn cần `OffsetLag` để biết partition nào bị chậm. Hãy đặt mức giám sát có chỉ số đó.</translation>
-    </message>
-    <message>
-        <source>On **AWS account → Amazon MSK**, click **Monitoring level…** and choose the most detailed level.</source>
-        <translation>Trong **Tài khoản AWS → Amazon MSK**, bấm **Mức giám sát…** và chọn mức chi tiết nhất.</translation>
     </message>
     <message>
         <source>Monitoring level</source>
@@ -8446,6 +8422,30 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
             <numerusform>Broker %1 còn %n replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>On **Amazon MSK → Manage → Configurations**, click **New configuration…**, paste the settings and save. Select it and click **Apply to this cluster**.</source>
+        <translation>Trong **Amazon MSK → Quản lý → Cấu hình**, bấm **Cấu hình mới…**, dán các thiết lập rồi lưu. Chọn cấu hình đó và bấm **Áp dụng cho cluster này**.</translation>
+    </message>
+    <message>
+        <source>On **Amazon MSK → Manage → SCRAM secrets**, click **New secret…**. Then select the secret and click **Associate**.</source>
+        <translation>Trong **Amazon MSK → Quản lý → Secret SCRAM**, bấm **Secret mới…**. Sau đó chọn secret và bấm **Liên kết**.</translation>
+    </message>
+    <message>
+        <source>With **IAM access control**, a client signs in on port 9098 with AWS credentials, and policies decide what it may do.
+
+This lab has its own local AWS account, which the **AWS** pages show.</source>
+        <translation>Với **kiểm soát truy cập IAM**, client đăng nhập ở cổng 9098 bằng thông tin xác thực AWS, và policy quyết định nó được làm gì.
+
+Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **AWS**.</translation>
+    </message>
+    <message>
+        <source>On **AWS → IAM**, select `checkout`. On the **Policy** tab, delete the whole text and click **Save**.</source>
+        <translation>Trong **AWS → IAM**, chọn `checkout`. Ở thẻ **Chính sách**, xóa toàn bộ nội dung rồi bấm **Lưu**.</translation>
+    </message>
+    <message>
+        <source>On **AWS → Amazon MSK**, click **Monitoring level…** and choose the most detailed level.</source>
+        <translation>Trong **AWS → Amazon MSK**, bấm **Mức giám sát…** và chọn mức chi tiết nhất.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -9671,10 +9671,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::AwsAccountPage</name>
     <message>
-        <source>AWS account</source>
-        <translation>Tài khoản AWS</translation>
-    </message>
-    <message>
         <source>Accept any credentials</source>
         <translation>Chấp nhận mọi thông tin xác thực</translation>
     </message>
@@ -9731,24 +9727,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cảnh báo</translation>
     </message>
     <message>
-        <source>No warnings</source>
-        <translation>Không có cảnh báo</translation>
-    </message>
-    <message>
-        <source>Parameters without effect and IDs that exist only on AWS are listed here.</source>
-        <translation>Các tham số không có tác dụng và ID chỉ tồn tại trên AWS được liệt kê ở đây.</translation>
-    </message>
-    <message>
         <source>Enforce volume size</source>
         <translation>Áp dụng giới hạn ổ đĩa</translation>
     </message>
     <message>
         <source>A broker with a full volume refuses writes until its storage grows.</source>
         <translation>Broker có ổ đĩa đầy từ chối ghi cho đến khi được tăng dung lượng.</translation>
-    </message>
-    <message>
-        <source>Clusters</source>
-        <translation>Cluster</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -9783,16 +9767,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cluster trong cửa sổ này.</translation>
     </message>
     <message>
-        <source>Clusters in %1</source>
-        <translation>Các cluster ở %1</translation>
-    </message>
-    <message>
         <source>Set these variables for the AWS CLI and SDKs:</source>
         <translation>Đặt các biến này cho AWS CLI và SDK:</translation>
-    </message>
-    <message>
-        <source>New MSK-style cluster…</source>
-        <translation>Cluster kiểu MSK mới…</translation>
     </message>
     <message>
         <source>Placeholders</source>
@@ -9815,16 +9791,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Ngày tạo</translation>
     </message>
     <message>
-        <source>No placeholders</source>
-        <translation>Không có tài nguyên giữ chỗ</translation>
-    </message>
-    <message>
-        <source>With the setting Placeholders, resources that cannot run here are stored and listed.</source>
-        <translation>Khi bật cài đặt Tài nguyên giữ chỗ, các tài nguyên không thể chạy ở đây sẽ được lưu và liệt kê.</translation>
-    </message>
-    <message>
         <source>Not running</source>
         <translation>Không chạy</translation>
+    </message>
+    <message>
+        <source>Clusters in this region</source>
+        <translation>Các cluster trong Region này</translation>
     </message>
 </context>
 <context>
@@ -9964,21 +9936,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The rest is not shown.</source>
         <translation>Phần còn lại không được hiển thị.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::BottomPanel</name>
-    <message>
-        <source>Bottom panel</source>
-        <translation>Bảng dưới</translation>
-    </message>
-    <message>
-        <source>Collapse the panel</source>
-        <translation>Thu gọn bảng</translation>
-    </message>
-    <message>
-        <source>Expand the panel</source>
-        <translation>Mở rộng bảng</translation>
     </message>
 </context>
 <context>
@@ -11400,6 +11357,50 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect to %1</source>
         <translation>Kết nối tới %1</translation>
     </message>
+    <message>
+        <source>External cluster</source>
+        <translation>Cluster bên ngoài</translation>
+    </message>
+    <message>
+        <source>Local cluster</source>
+        <translation>Cluster cục bộ</translation>
+    </message>
+    <message>
+        <source>Attached</source>
+        <translation>Gắn vào</translation>
+    </message>
+    <message>
+        <source>Running in another process</source>
+        <translation>Đang chạy trong tiến trình khác</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 controller</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory: this process %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterTotals</name>
@@ -11616,10 +11617,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Search pages, actions, topics, groups and configuration keys</source>
         <translation>Tìm trang, thao tác, topic, group và khóa cấu hình</translation>
-    </message>
-    <message>
-        <source>Panel</source>
-        <translation>Bảng</translation>
     </message>
     <message>
         <source>Topic configuration</source>
@@ -12158,10 +12155,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPage</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>All brokers</source>
         <translation>Mọi broker</translation>
     </message>
@@ -12189,12 +12182,12 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPanes</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>Configuration of broker %1</source>
         <translation>Cấu hình của broker %1</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
     </message>
 </context>
 <context>
@@ -12226,10 +12219,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>No configurations</source>
         <translation>Chưa có cấu hình</translation>
-    </message>
-    <message>
-        <source>Select a revision first.</source>
-        <translation>Hãy chọn một bản sửa trước.</translation>
     </message>
     <message>
         <source>The cluster is %1, not ACTIVE.</source>
@@ -12322,6 +12311,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Enter a name.</source>
         <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>Bản sửa %1</translation>
     </message>
 </context>
 <context>
@@ -14293,14 +14286,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đơn giá</translation>
     </message>
     <message>
-        <source>Rates</source>
-        <translation>Đơn giá</translation>
-    </message>
-    <message>
-        <source>Select an item first.</source>
-        <translation>Hãy chọn một khoản mục trước.</translation>
-    </message>
-    <message>
         <source>Provisioned</source>
         <translation>Cấp trước</translation>
     </message>
@@ -14351,10 +14336,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Projected monthly cost over time</source>
         <translation>Chi phí tháng dự kiến theo thời gian</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>Biểu đồ</translation>
     </message>
     <message>
         <source>Loading…</source>
@@ -14425,10 +14406,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Phương án</translation>
     </message>
     <message>
-        <source>Source</source>
-        <translation>Nguồn</translation>
-    </message>
-    <message>
         <source>Monthly cost on AWS</source>
         <translation>Chi phí hằng tháng trên AWS</translation>
     </message>
@@ -14447,10 +14424,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Provisioned is cheaper than Serverless above %1 written.</source>
         <translation>Cấp trước rẻ hơn Serverless khi ghi trên %1.</translation>
-    </message>
-    <message>
-        <source>Average while running in the last hour: %1 written, %2 read, %3 replicated (free). List prices for %4 as of %5; the Rates tab has the source of each. %6</source>
-        <translation>Trung bình khi chạy trong giờ qua: ghi %1, đọc %2, sao chép %3 (miễn phí). Giá niêm yết cho %4 tính đến %5; thẻ Đơn giá ghi nguồn của từng mức giá. %6</translation>
     </message>
     <message>
         <source>US dollars per unit, from the AWS price list for your region. Leave empty to restore the list price.</source>
@@ -14479,6 +14452,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Sizes are projected from the traffic and the retention, for at most one month. Volumes hold every replica.</source>
         <translation>Dung lượng được dự tính từ lưu lượng và thời hạn giữ, tối đa một tháng. Ổ đĩa chứa mọi replica.</translation>
+    </message>
+    <message>
+        <source>Rate: %1</source>
+        <translation>Đơn giá: %1</translation>
+    </message>
+    <message>
+        <source>Average while running in the last hour: %1 written, %2 read, %3 replicated (free). List prices for %4 as of %5. %6</source>
+        <translation>Trung bình khi chạy trong giờ qua: ghi %1, đọc %2, sao chép %3 (miễn phí). Giá niêm yết cho %4 tính đến %5. %6</translation>
     </message>
 </context>
 <context>
@@ -14625,10 +14606,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::DashboardsPage</name>
-    <message>
-        <source>Dashboards</source>
-        <translation>Bảng theo dõi</translation>
-    </message>
     <message>
         <source>Last %1</source>
         <translation>%1 qua</translation>
@@ -17021,6 +16998,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>%1 cannot be compared with %2: it has values such as %3. %4</source>
         <translation>Không thể so sánh %1 với %2: trường này có các giá trị như %3. %4</translation>
     </message>
+    <message>
+        <source>expected a short regular expression such as /^R-[0-9]+$/, without lookaround or backreferences.</source>
+        <translation>cần một biểu thức chính quy ngắn như /^R-[0-9]+$/, không dùng lookaround hay tham chiếu ngược.</translation>
+    </message>
 </context>
 <context>
     <name>ui::FunctionFields</name>
@@ -17678,20 +17659,24 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::HomePanes</name>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Tổng quan</translation>
-    </message>
-    <message>
         <source>Show a topic on the canvas</source>
         <translation>Xem một topic trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17761,10 +17746,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>người dùng</translation>
     </message>
     <message>
-        <source>Select a user or a role first.</source>
-        <translation>Hãy chọn một người dùng hoặc vai trò trước.</translation>
-    </message>
-    <message>
         <source>Add a user or a role</source>
         <translation>Thêm người dùng hoặc vai trò</translation>
     </message>
@@ -17791,10 +17772,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy and close</source>
         <translation>Sao chép và đóng</translation>
-    </message>
-    <message>
-        <source>IAM</source>
-        <translation>IAM</translation>
     </message>
     <message>
         <source>IAM users and roles</source>
@@ -17888,6 +17865,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Enter a name.</source>
         <translation>Hãy nhập tên.</translation>
     </message>
+    <message>
+        <source>Filter users and roles</source>
+        <translation>Lọc người dùng và vai trò</translation>
+    </message>
 </context>
 <context>
     <name>ui::InferDialog</name>
@@ -17936,6 +17917,17 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Inspector</name>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Đóng (Esc)</translation>
     </message>
 </context>
 <context>
@@ -19484,10 +19476,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đến offset</translation>
     </message>
     <message>
-        <source>Log segments</source>
-        <translation>Segment log</translation>
-    </message>
-    <message>
         <source>Base offset</source>
         <translation>Offset gốc</translation>
     </message>
@@ -19880,10 +19868,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mở &amp;gần đây</translation>
     </message>
     <message>
-        <source>Reset &amp;layout</source>
-        <translation>Đặt lại &amp;bố cục</translation>
-    </message>
-    <message>
         <source>Open a cluster first.</source>
         <translation>Hãy mở một cluster trước.</translation>
     </message>
@@ -19908,12 +19892,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dữ &amp;liệu</translation>
     </message>
     <message>
-        <source>&amp;Page</source>
-        <translation>&amp;Trang</translation>
-    </message>
-    <message>
         <source>This cluster</source>
         <translation>Cluster này</translation>
+    </message>
+    <message>
+        <source>C&amp;hange</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -20206,6 +20190,33 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::MskExportPage</name>
+    <message>
+        <source>Tool</source>
+        <translation>Công cụ</translation>
+    </message>
+    <message>
+        <source>Save as file…</source>
+        <translation>Lưu thành tệp…</translation>
+    </message>
+    <message>
+        <source>the exported text</source>
+        <translation>văn bản đã xuất</translation>
+    </message>
+    <message>
+        <source>Start the cluster first. The export includes its topics and users.</source>
+        <translation>Hãy khởi động cluster trước. Bản xuất gồm topic và người dùng.</translation>
+    </message>
+    <message>
+        <source>Creates this cluster on AWS with its topics and users. Only Terraform also creates the ACLs. Passwords are not included.</source>
+        <translation>Tạo cluster này trên AWS cùng topic và người dùng. Chỉ Terraform mới tạo cả ACL. Không gồm mật khẩu.</translation>
+    </message>
+    <message>
+        <source>AWS would reject this cluster: %1</source>
+        <translation>AWS sẽ từ chối cluster này: %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::MskListDialog</name>
     <message>
         <source>Add an Amazon MSK cluster</source>
@@ -20323,10 +20334,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cấu hình</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>Tóm tắt</translation>
-    </message>
-    <message>
         <source>Operations</source>
         <translation>Thao tác</translation>
     </message>
@@ -20355,10 +20362,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Các bước</translation>
     </message>
     <message>
-        <source>No operations yet</source>
-        <translation>Chưa có thao tác nào</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Bỏ</translation>
     </message>
@@ -20369,26 +20372,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Key</source>
         <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>No tags</source>
-        <translation>Chưa có thẻ</translation>
-    </message>
-    <message>
-        <source>Select a tag first.</source>
-        <translation>Hãy chọn một thẻ trước.</translation>
-    </message>
-    <message>
-        <source>Tool</source>
-        <translation>Công cụ</translation>
-    </message>
-    <message>
-        <source>Save as file…</source>
-        <translation>Lưu thành tệp…</translation>
-    </message>
-    <message>
-        <source>the exported text</source>
-        <translation>văn bản đã xuất</translation>
     </message>
     <message>
         <source>plaintext</source>
@@ -20423,24 +20406,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Bắt đầu</translation>
     </message>
     <message>
-        <source>Updates through the API appear here, such as adding brokers, applying a configuration or a reboot.</source>
-        <translation>Các cập nhật qua API hiện ở đây, như thêm broker, áp dụng cấu hình hoặc khởi động lại.</translation>
-    </message>
-    <message>
-        <source>Tags are included in every export.</source>
-        <translation>Thẻ được đưa vào mọi bản xuất.</translation>
-    </message>
-    <message>
         <source>A tag with the same key is replaced.</source>
         <translation>Thẻ có cùng khóa sẽ bị thay.</translation>
     </message>
     <message>
         <source>Removed tag %1.</source>
         <translation>Đã xóa thẻ %1.</translation>
-    </message>
-    <message>
-        <source>AWS would reject this cluster: %1</source>
-        <translation>AWS sẽ từ chối cluster này: %1</translation>
     </message>
     <message>
         <source>Storage mode</source>
@@ -20507,12 +20478,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Lưu</translation>
     </message>
     <message>
-        <source>Start the cluster first. The export includes its topics and users.</source>
-        <translation>Hãy khởi động cluster trước. Bản xuất gồm topic và người dùng.</translation>
-    </message>
-    <message>
-        <source>Creates this cluster on AWS with its topics and users. Only Terraform also creates the ACLs. Passwords are not included.</source>
-        <translation>Tạo cluster này trên AWS cùng topic và người dùng. Chỉ Terraform mới tạo cả ACL. Không gồm mật khẩu.</translation>
+        <source>Manage</source>
+        <translation>Quản lý</translation>
     </message>
 </context>
 <context>
@@ -20556,6 +20523,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>A file that creates the cluster and its topics on AWS. Leaves out records and passwords. Only Terraform also creates the ACLs.</source>
         <translation>Tệp dùng để tạo cluster và các topic trên AWS. Không gồm bản ghi và mật khẩu. Chỉ Terraform mới tạo cả ACL.</translation>
+    </message>
+    <message>
+        <source>MSK configurations</source>
+        <translation>Các cấu hình MSK</translation>
+    </message>
+    <message>
+        <source>SCRAM secrets</source>
+        <translation>Secret SCRAM</translation>
+    </message>
+    <message>
+        <source>Export to Amazon MSK</source>
+        <translation>Xuất sang Amazon MSK</translation>
     </message>
 </context>
 <context>
@@ -21529,25 +21508,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PageList</name>
-    <message>
-        <source>Data</source>
-        <translation>Dữ liệu</translation>
-    </message>
-    <message>
-        <source>Pipelines</source>
-        <translation>Pipeline</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Giám sát</translation>
-    </message>
-    <message>
-        <source>Favourites</source>
-        <translation>Yêu thích</translation>
-    </message>
-</context>
-<context>
     <name>ui::PageParts</name>
     <message>
         <source>Export</source>
@@ -21573,8 +21533,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PageTabs</name>
     <message>
-        <source>Related pages</source>
-        <translation>Các trang liên quan</translation>
+        <source>Pages of the section</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -23017,10 +22977,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 </context>
 <context>
     <name>ui::PlanStatusButton</name>
-    <message>
-        <source>Show it on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
-    </message>
     <message numerus="yes">
         <source>%n planned change(s)</source>
         <translation>
@@ -23986,6 +23942,39 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
+    </message>
+    <message>
+        <source>Monitoring degraded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Không có vấn đề</translation>
+    </message>
+    <message>
+        <source>Show problems and injected faults</source>
+        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message>
         <source>Undo all</source>
@@ -24092,6 +24081,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some data cannot be read from the cluster, so problems may be missing.</source>
         <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
+    </message>
+    <message>
+        <source>Show alarms</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -24896,10 +24889,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Gửi lại các bản ghi đã chọn vào topic này hoặc topic khác</translation>
     </message>
     <message>
-        <source>Copy this record into the Produce panel</source>
-        <translation>Chép bản ghi này vào khung gửi</translation>
-    </message>
-    <message>
         <source>Send the selected records back to the topic in which they failed</source>
         <translation>Gửi trả các bản ghi đã chọn về topic nơi chúng gặp lỗi</translation>
     </message>
@@ -24938,6 +24927,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Infer a schema from these records…</source>
         <translation>Suy ra schema từ các bản ghi này…</translation>
+    </message>
+    <message>
+        <source>Edit a copy of this record. A dead letter goes back to its original topic.</source>
+        <translation>Sửa bản sao của bản ghi này. Dead letter được gửi trả về topic gốc.</translation>
     </message>
 </context>
 <context>
@@ -25464,6 +25457,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Header: %1</source>
         <translation>Header: %1</translation>
     </message>
+    <message>
+        <source>sent back</source>
+        <translation>đã gửi trả</translation>
+    </message>
+    <message>
+        <source>You have already sent this record back.</source>
+        <translation>Bạn đã gửi trả bản ghi này rồi.</translation>
+    </message>
 </context>
 <context>
     <name>ui::RecordsTab</name>
@@ -25670,6 +25671,25 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>As on MSK, a broker whose logs reach its storage size takes no writes until the storage grows (enforce_volume_size)</source>
         <translation>Như trên MSK, broker có log chạm mức dung lượng sẽ không nhận ghi cho đến khi được tăng dung lượng (enforce_volume_size)</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RepairDialog</name>
+    <message>
+        <source>Repair a dead letter</source>
+        <translation>Sửa dead letter</translation>
+    </message>
+    <message>
+        <source>It goes back to %1, without its dead-letter headers.</source>
+        <translation>Bản ghi được gửi trả về %1, không kèm các header dead letter.</translation>
+    </message>
+    <message>
+        <source>You have already sent this record back.</source>
+        <translation>Bạn đã gửi trả bản ghi này rồi.</translation>
+    </message>
+    <message>
+        <source>The record is still being sent. If you close now, it may arrive without being marked.</source>
+        <translation>Bản ghi vẫn đang được gửi. Nếu đóng bây giờ, nó có thể đến nơi mà không được đánh dấu.</translation>
     </message>
 </context>
 <context>
@@ -26429,10 +26449,6 @@ phút vừa qua</translation>
         <translation>MessageLag: số offset chưa được sao chép</translation>
     </message>
     <message>
-        <source>Select a replicator first.</source>
-        <translation>Hãy chọn một replicator trước.</translation>
-    </message>
-    <message>
         <source>A replicator needs two clusters. Create or open a second local cluster.</source>
         <translation>Replicator cần hai cluster. Hãy tạo hoặc mở cluster cục bộ thứ hai.</translation>
     </message>
@@ -26990,10 +27006,6 @@ phút vừa qua</translation>
     <message>
         <source>Could not read from S3</source>
         <translation>Không đọc được từ S3</translation>
-    </message>
-    <message>
-        <source>Select an object first.</source>
-        <translation>Hãy chọn một đối tượng trước.</translation>
     </message>
     <message>
         <source>Select a bucket first.</source>
@@ -28207,14 +28219,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>chưa liên kết</translation>
     </message>
     <message>
-        <source>Select a secret that is not associated.</source>
-        <translation>Hãy chọn một secret chưa liên kết.</translation>
-    </message>
-    <message>
-        <source>Select an associated secret.</source>
-        <translation>Hãy chọn một secret đã liên kết.</translation>
-    </message>
-    <message>
         <source>New secret</source>
         <translation>Secret mới</translation>
     </message>
@@ -28257,6 +28261,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Enter a user name.</source>
         <translation>Hãy nhập tên người dùng.</translation>
+    </message>
+    <message>
+        <source>Associated with this cluster.</source>
+        <translation>Đã liên kết với cluster này.</translation>
+    </message>
+    <message>
+        <source>Its user cannot log in until you associate it with this cluster.</source>
+        <translation>Người dùng của secret chỉ đăng nhập được sau khi bạn liên kết nó với cluster này.</translation>
     </message>
 </context>
 <context>
@@ -28386,6 +28398,41 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SectionList</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Bảo mật</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Test and learn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>ui::SecurityList</name>
     <message>
         <source>Select a row first.</source>
@@ -28402,10 +28449,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 </context>
 <context>
     <name>ui::SecurityPage</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
     <message>
         <source>Listeners</source>
         <translation>Listener</translation>
@@ -28638,10 +28681,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         </translation>
     </message>
     <message>
-        <source>Edit first…</source>
-        <translation>Sửa trước…</translation>
-    </message>
-    <message>
         <source>None of the records can be sent back.</source>
         <translation>Không thể gửi trả bản ghi nào.</translation>
     </message>
@@ -28680,6 +28719,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Sending to %1 failed: %2</source>
         <translation>Gửi đến %1 thất bại: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have already sent %n record(s) back.</source>
+        <translation>
+            <numerusform>Bạn đã gửi trả %n bản ghi trước đó.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -29018,13 +29063,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show all settings</source>
         <translation>Hiện mọi thiết lập</translation>
-    </message>
-</context>
-<context>
-    <name>ui::Sidebar</name>
-    <message>
-        <source>Pages of the cluster</source>
-        <translation>Các trang của cluster</translation>
     </message>
 </context>
 <context>
@@ -30054,103 +30092,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The template determines this.</source>
         <translation>Mục này do mẫu quyết định.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message>
-        <source>Attached</source>
-        <translation>Gắn vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 local time</source>
-        <translation>%1 giờ địa phương</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>this process %1, %2 core</source>
-        <translation>tiến trình này %1, %2 lõi</translation>
-    </message>
-    <message>
-        <source>%1 in ALARM</source>
-        <translation>%1 đang ALARM</translation>
-    </message>
-    <message>
-        <source>Local cluster</source>
-        <translation>Cluster cục bộ</translation>
-    </message>
-    <message>
-        <source>Running in another process</source>
-        <translation>Đang chạy trong tiến trình khác</translation>
-    </message>
-    <message>
-        <source>Show problems and injected faults</source>
-        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
-    </message>
-    <message>
-        <source>monitoring is degraded</source>
-        <translation>giám sát bị suy giảm</translation>
-    </message>
-    <message>
-        <source>A fault is active</source>
-        <translation>Đang có sự cố</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>Không có vấn đề</translation>
-    </message>
-    <message>
-        <source>External cluster</source>
-        <translation>Cluster bên ngoài</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>metadata read %1</source>
-        <translation>metadata được đọc %1</translation>
-    </message>
-    <message>
-        <source>Show internal</source>
-        <translation>Hiện mục nội bộ</translation>
-    </message>
-    <message>
-        <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
-        <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 trên %2 controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Applications: %1</source>
-        <translation>Ứng dụng: %1</translation>
     </message>
 </context>
 <context>
@@ -31188,10 +31129,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TimelinePanes</name>
     <message>
-        <source>Timeline</source>
-        <translation>Dòng thời gian</translation>
-    </message>
-    <message>
         <source>Set log levels…</source>
         <translation>Đặt mức log…</translation>
     </message>
@@ -31199,28 +31136,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Configure log delivery…</source>
         <translation>Cấu hình chuyển log…</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopBar</name>
     <message>
         <source>Go to…  Ctrl+K</source>
         <translation>Đi tới…  Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Back (Alt+Left)</source>
-        <translation>Lùi (Alt+Trái)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Lùi</translation>
-    </message>
-    <message>
-        <source>Forward (Alt+Right)</source>
-        <translation>Tới (Alt+Phải)</translation>
-    </message>
-    <message>
-        <source>Forward</source>
-        <translation>Tới</translation>
     </message>
     <message>
         <source>Go to a page, a topic or an action</source>
@@ -31235,44 +31160,32 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đang dừng…</translation>
     </message>
     <message>
-        <source>Stop every broker cleanly</source>
-        <translation>Dừng gọn mọi broker</translation>
-    </message>
-    <message>
         <source>Start every broker (Ctrl+R)</source>
         <translation>Khởi động mọi broker (Ctrl+R)</translation>
-    </message>
-    <message>
-        <source>What if…</source>
-        <translation>Giả sử…</translation>
-    </message>
-    <message>
-        <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cluster trước.</translation>
-    </message>
-    <message>
-        <source>Stop cluster…</source>
-        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Start cluster</source>
         <translation>Khởi động cluster</translation>
     </message>
     <message>
-        <source>Client config…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Client configuration: bootstrap servers and example settings</source>
         <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
     </message>
     <message>
-        <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Predict the effect of an AZ or node failure (Ctrl+Shift+W)</source>
-        <translation>Dự đoán tác động khi một AZ hoặc node hỏng (Ctrl+Shift+W)</translation>
+        <source>Copied %1</source>
+        <translation>Đã sao chép %1</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -32629,10 +32542,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Client</translation>
     </message>
     <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Log</translation>
     </message>
@@ -32651,6 +32560,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add chart…</source>
         <translation>Thêm biểu đồ…</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
     </message>
 </context>
 <context>
@@ -32962,10 +32875,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chuyển tới vùng kế tiếp</translation>
     </message>
     <message>
-        <source>Toggle the bottom panel</source>
-        <translation>Mở hoặc thu gọn bảng dưới</translation>
-    </message>
-    <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
@@ -32976,10 +32885,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
         <translation>Bản sao của tệp cluster, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
-    </message>
-    <message>
-        <source>Next related page</source>
-        <translation>Trang liên quan tiếp theo</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -33021,16 +32926,24 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
         <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
     </message>
+    <message>
+        <source>Go to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::WirePage</name>
     <message>
         <source>Fault rule…</source>
         <translation>Quy tắc lỗi…</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Client</source>
