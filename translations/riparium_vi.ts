@@ -25691,6 +25691,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The record is still being sent. If you close now, it may arrive without being marked.</source>
         <translation>Bản ghi vẫn đang được gửi. Nếu đóng bây giờ, nó có thể đến nơi mà không được đánh dấu.</translation>
     </message>
+    <message>
+        <source>It failed with: %1</source>
+        <translation>Lỗi đã gặp: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReplaceBrokerDialog</name>

@@ -199,6 +199,7 @@ class WorkspaceEndToEndTest : public QObject {
         const QModelIndex error = pane().records().model().index(0, ui::RecordsModel::error);
         waitUntil("the mark", [&] { return error.data(ui::RecordsModel::badgeRole) == u"sent back"_s; });
 
+        QApplication::setActiveWindow(window_.get());
         window_->currentCluster()->go(u"topic"_s, {u"orders"_s});
         waitUntil("the repaired order", [&] { return pane().records().model().rowCount() == 3; });
         QCOMPARE(newestValue(pane()), avroOrder("VND"));
@@ -222,7 +223,7 @@ class WorkspaceEndToEndTest : public QObject {
         QVERIFY(editor()->isVisible());
 
         const ui::WorkspaceLayout after = workspace().tabLayout();
-        QCOMPARE(after.left.tabs.at(0).topic, u"orders.DLT"_s);
+        QCOMPARE(after.left.tabs.at(1).topic, u"orders.DLT"_s);
         QCOMPARE(after.right.tabs.at(0).topic, u"invoices"_s);
         QCOMPARE(after.right.tabs.at(0).records.tail, ui::TailState::live);
     }

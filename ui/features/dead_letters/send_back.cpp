@@ -1,5 +1,6 @@
 #include "ui/features/dead_letters/send_back.h"
 
+#include "analysis/dead_letter.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/confirm_deletion.h"
@@ -220,10 +221,17 @@ bool promptRepair(ClusterContext& cluster, QWidget* owner, const QString& topic,
     const Refusal refusal = plan.routes().begin()->first.refusal;
     if (refusal == Refusal::no_origin || refusal == Refusal::same_topic) return false;
 
-    if (refusal == Refusal::none)
-        openDialog(cluster, new RepairDialog(cluster, topic, plan, decoder, owner->window()));
-    else
+    if (refusal != Refusal::none) {
         promptSendBack(cluster, owner, topic, {record}, outcomes);
+        return true;
+    }
+
+    // The dialog covers the Error tab, so it repeats what is to be repaired.
+    auto* dialog = new RepairDialog(cluster, topic, plan, decoder, owner->window());
+    const std::string error = api::parse_dead_letter(record.headers).value().error;
+    if (!error.empty())
+        dialog->addText(RepairDialog::tr("It failed with: %1").arg(cellText(base::as_bytes(error))));
+    openDialog(cluster, dialog);
     return true;
 }
 
