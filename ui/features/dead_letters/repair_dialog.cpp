@@ -55,9 +55,10 @@ RepairDialog::RepairDialog(ClusterContext& cluster, const QString& topic, const 
 }
 
 void RepairDialog::reject() {
-    if (panel_->isSending() && !std::exchange(hasWarned_, true))
+    if (panel_->isSending() && !std::exchange(hasWarned_, true)) {
         return showError(
             tr("The record is still being sent. If you close now, it may arrive without being marked."));
+    }
 
     panel_->loadDraft({});
     DialogFrame::reject();
