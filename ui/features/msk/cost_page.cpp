@@ -118,19 +118,20 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
                       {[](double dollars) { return u'$' + format::number(std::llround(dollars)); }}, this);
     chart_->setMinimumHeight(14 * fontMetrics().height());
     noteLabel_ = makeNote({}, this);
+    inspector_ = new Inspector(this);
 
     auto* area = new QScrollArea(this);
     QVBoxLayout* cards = beginScrolling(area);
-    for (QWidget* part : QWidgetList{makeComparison(), noteLabel_, bill_}) cards->addWidget(part);
+    for (QWidget* part : QWidgetList{makeComparison(), noteLabel_, withInspector(bill_, inspector_)})
+        cards->addWidget(part);
     cards->addWidget(chart_, 1);
 
-    inspector_ = new Inspector(this);
     QPushButton* edit = makeButton(tr("Set rate…"), "setRate", this, [this] { editRate(selectedItem()); });
     inspector_->addActions({edit});
 
     QVBoxLayout* column = beginPage(this, {brokerType_, replication_, followerFetching_}, {});
     column->addWidget(&banner());
-    column->addWidget(withInspector(area, inspector_), 1);
+    column->addWidget(area, 1);
 
     connect(bill_, &TableCard::selectionChanged, this, &CostPage::showSelected);
     connect(&bill_->table(), &DataTable::rowActivated, edit, &QPushButton::click);
