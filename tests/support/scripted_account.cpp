@@ -132,6 +132,8 @@ constexpr const char* account_responses_json = R"({
     },
     "GetMetricStatistics": {"Datapoints": [{"Maximum": 1204}]},
     "ExportCluster": {"text": "Resources:\n  Cluster:\n    Type: AWS::MSK::Cluster\n"},
+    "ListScramSecrets": {},
+    "ListSecrets": {},
     "ListIdentities": {
         "identities": [{"name": "billing", "kind": "User", "arn": "billing", "policies": {"kafka": "{}"}}]
     },

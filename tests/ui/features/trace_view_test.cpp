@@ -15,6 +15,8 @@
 
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QSettings>
+#include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
 
@@ -33,7 +35,14 @@ api::Record deadLetterFrom(const std::string& topic, std::int64_t offset) {
 
 class TraceViewTest : public QObject {
     Q_OBJECT
+    QTemporaryDir settings_;
+
 private slots:
+    void initTestCase() {
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, settings_.path());
+    }
+
     void traces_the_record_once_shown_and_opens_a_step() {
         rig::Context it;
         ui::TraceView view(*it.cluster, nullptr);
