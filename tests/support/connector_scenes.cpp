@@ -5,6 +5,7 @@
 #include "ui/features/connectors/connector_editor.h"
 
 #include <QAbstractButton>
+#include <QStackedWidget>
 #include <QTabWidget>
 
 using namespace Qt::StringLiterals;
@@ -12,10 +13,11 @@ using namespace Qt::StringLiterals;
 namespace support {
 namespace {
 
+/// `path` starts with the page. If it is empty, Kafka Connect is off.
 ui::ClusterContext& connectScene(WindowFixture& f, const QStringList& path, const char* button = nullptr) {
     ui::ClusterContext& cluster = f.openRunning();
     if (!path.isEmpty()) f.session().add_sample_connectors();
-    cluster.go(u"connectors"_s, path);
+    cluster.go(path.value(0, u"connectors"_s), path.mid(1));
     settle(f);
     if (button) f.find<QAbstractButton>(button)->click();
     settle(f);
@@ -24,7 +26,7 @@ ui::ClusterContext& connectScene(WindowFixture& f, const QStringList& path, cons
 
 void connectorTabScene(WindowFixture& f, int tab) {
     connectScene(f, {u"connectors"_s, u"to-data-lake"_s, u"lake"_s});
-    f.find<QTabWidget>("connectorTabs")->setCurrentIndex(tab);
+    f.find<QStackedWidget>("connectorViews")->setCurrentIndex(tab);
 }
 
 void connectorEditorScene(WindowFixture& f, std::size_t sample, int tab) {
@@ -48,19 +50,20 @@ void connectUnavailableScene(WindowFixture& f, const char* problem) {
 std::vector<Scene> connectorScenes() {
     using F = WindowFixture;
     return {
-        {"connectors", [](F& f) { connectScene(f, {u"connectors"_s}); }},
+        {"connectors", [](F& f) { connectScene(f, {u"connectors"_s, u"to-opensearch"_s}); }},
         {"connectors-tasks", [](F& f) { connectorTabScene(f, 1); }},
         {"connectors-offsets", [](F& f) { connectorTabScene(f, 3); }},
         {"connectors-dead-letters", [](F& f) { connectorTabScene(f, 5); }},
-        {"connectors-plugins", [](F& f) { connectScene(f, {u"plugins"_s}); }},
-        {"connectors-workers", [](F& f) { connectScene(f, {u"workers"_s}); }},
+        {"connectors-plugins", [](F& f) { connectScene(f, {u"connect-plugins"_s}); }},
+        {"connectors-workers", [](F& f) { connectScene(f, {u"connect-workers"_s}); }},
         {"connectors-off", [](F& f) { connectScene(f, {}); }},
         {"connectors-not-installed", [](F& f) { connectUnavailableScene(f, ""); }},
         {"connectors-no-java",
          [](F& f) { connectUnavailableScene(f, "Java was not found. Install Java 17 or later."); }},
-        {"dialog-connector-install", [](F& f) { connectScene(f, {}, "enableConnect"); }},
-        {"dialog-connector-plugin", [](F& f) { connectScene(f, {u"plugins"_s}, "addPlugin"); }},
-        {"dialog-connector-skip", [](F& f) { connectScene(f, {u"connectors"_s}, "skipRecord"); }},
+        {"dialog-connector-install", [](F& f) { connectScene(f, {}, "connectNextStep"); }},
+        {"dialog-connector-plugin", [](F& f) { connectScene(f, {u"connect-plugins"_s}, "addPlugin"); }},
+        {"dialog-connector-skip",
+         [](F& f) { connectScene(f, {u"connectors"_s, u"to-opensearch"_s}, "skipRecord"); }},
         {"dialog-connector-new", [](F& f) { connectScene(f, {u"connectors"_s}, "createConnector"); }},
         {"dialog-connector-chosen",
          [](F& f) {

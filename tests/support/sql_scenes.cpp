@@ -6,7 +6,7 @@
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QPlainTextEdit>
-#include <QTabWidget>
+#include <QStackedWidget>
 
 using namespace Qt::StringLiterals;
 
@@ -44,7 +44,7 @@ void sqlResultScene(WindowFixture& f, int tab) {
     }
 
     runSqlSceneQuery(f);
-    f.find<QTabWidget>("sqlOutputTabs")->setCurrentIndex(tab);
+    f.find<QStackedWidget>("sqlOutputViews")->setCurrentIndex(tab);
 }
 
 void sqlNoOutputScene(WindowFixture& f) {
@@ -79,6 +79,7 @@ std::vector<Scene> sqlScenes() {
         {"sql-chart", [](F& f) { sqlResultScene(f, 1); }},
         {"sql-diagnostics", [](F& f) { sqlScene(f, {u"query"_s, u"CTAS_REVENUE_2"_s}); }},
         {"sql-no-output", sqlNoOutputScene},
+        {"sql-servers", [](F& f) { sqlScene(f).go(u"sql-servers"_s); }},
         {"sql-error", sqlErrorScene},
         {"sql-not-installed", [](F& f) { sqlStateScene(f, {.download_bytes = 118'000'000}); }},
         {"sql-failed",

@@ -370,6 +370,8 @@ private slots:
         call(u"firehose:CreateDeliveryStream"_s, creation);
 
         window_->currentCluster()->go(u"pipelines"_s);
+        QVERIFY(soon([&] { return seen<ui::TableCard>(u"pipelines"_s)->count() > 0; }));
+        seen<ui::TableCard>(u"pipelines"_s)->table().selectRow(0);
         QVERIFY(press(u"editPipeline"_s));
         QVERIFY(soon([&] { return seen<QLineEdit>(u"prefix"_s); }));
         seen<QLineEdit>(u"prefix"_s)->setText(u"raw/"_s);

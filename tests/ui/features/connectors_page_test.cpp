@@ -6,6 +6,7 @@
 #include "support/test_program.h"
 #include "ui/context.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_editor.h"
@@ -19,6 +20,7 @@
 #include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QSpinBox>
+#include <QStackedWidget>
 #include <QTest>
 #include <algorithm>
 
@@ -30,12 +32,22 @@ struct ConnectorsFixture : rig::PageFixture {
     explicit ConnectorsFixture(bool samples = true, const api::Context* context = nullptr)
         : PageFixture(context) {
         if (samples) script.add_sample_connectors();
-        go({});
+        go(samples ? QStringList{u"to-opensearch"_s} : QStringList());
     }
     void go(const QStringList& path) {
         cluster.go(u"connectors"_s, path);
         settle();
     }
+    void goTo(const QString& page) {
+        cluster.go(page);
+        settle();
+    }
+
+    void showOffsets() {
+        find<QStackedWidget>("connectorViews")->setCurrentIndex(3);
+        settle();
+    }
+
     void chooseLastInMenu(const char* button) {
         click(button);
         auto* menu = find<QPushButton>(button)->findChild<QMenu*>();
@@ -64,23 +76,26 @@ private slots:
         ConnectorsFixture f(false);
         QVERIFY(f.says("Kafka Connect is off"));
 
-        f.click("enableConnect");
+        QVERIFY(!f.isShown("connectMenu"));
+        QVERIFY(!f.isShown("createConnector"));
+        f.click("Enable Kafka Connect");
         QVERIFY(f.says("Apache-2.0"));
         VERIFY_STARTS_WITH(f.find<QLabel>("pluginSize")->text(), u"37");
         QCOMPARE(f.script.count<api::InstallPlugin>() + f.script.count<api::EnableConnect>(), 0);
 
         f.click("confirmInstall");
         QVERIFY(f.says("No connectors"));
-        QVERIFY(f.says("Connect 240"));
 
-        f.go({u"workers"_s});
+        f.goTo(u"connect-workers"_s);
         f.find<QSpinBox>("workerCount")->setValue(2);
         f.click("scaleWorkers");
         QCOMPARE(f.column("workers", 3), u"Running|Running"_s);
 
-        f.go({u"plugins"_s});
+        f.goTo(u"connect-plugins"_s);
         QCOMPARE(f.column("plugins", 4), u"Riparium|MySQL 9.6|Only loaded and validated"_s);
 
+        f.find<ui::TableCard>("plugins")->table().selectRow(0);
+        f.settle();
         f.click("removePlugin");
         QVERIFY(f.says("also removes all plugins"));
         f.click("Remove plugin");
@@ -88,13 +103,25 @@ private slots:
         f.enter("pluginFilter", u"BINLOG"_s);
         QCOMPARE(f.column("plugins", 0), u"Debezium for MySQL"_s);
 
-        f.go({u"connectors"_s});
+        f.go({});
         QVERIFY(f.says("Kafka Connect is not installed"));
 
         f.cluster.run(u"connector.addPlugin"_s);
         f.enter("pluginSource", u" org.example:sink:1 "_s);
         QCOMPARE(f.find<QLabel>("dialogError")->text(), u"org.example:sink:1 was not found."_s);
     }
+    void a_closed_inspector_stays_closed_and_the_menu_disables_connect() {
+        ConnectorsFixture f;
+        f.find<ui::Inspector>("connectorDetail")->dismiss();
+        f.script.publish_connect();
+        f.settle();
+        QVERIFY(!f.isShown("connectorDetail"));
+        VERIFY_EMPTY(f.cluster.navigator().current().path);
+
+        f.chooseLastInMenu("connectMenu");
+        QCOMPARE(f.script.connect.workers, 0);
+    }
+
     void an_installation_shows_its_progress_and_ends_with_its_dialog() {
         rig::Context it;
         QWidget owner;
@@ -267,7 +294,7 @@ private slots:
     }
     void a_source_keeps_its_hidden_password_and_takes_json_offsets() {
         ConnectorsFixture f;
-        f.go({u"connectors"_s, u"shop-cdc"_s});
+        f.go({u"shop-cdc"_s});
 
         f.click("editConnector");
         f.enter("database.password", u"x"_s);
@@ -275,7 +302,7 @@ private slots:
         f.click("saveConnector");
         QCOMPARE(f.last<api::PutConnector>().config["database.password"], api::masked_secret);
 
-        f.showTab("connectorTabs", 3);
+        f.showOffsets();
         f.find<ui::TableCard>("connectorOffsets")->table().selectRow(0);
         f.settle();
 
@@ -294,7 +321,7 @@ private slots:
                                                         {u"connectorConfiguration"_s, config}};
         f.account->failures[u"PauseConnector"_s] = u"The connector is UPDATING."_s;
 
-        f.go({u"connectors"_s, u"to-data-lake"_s, u"lake"_s});
+        f.go({u"to-data-lake"_s, u"lake"_s});
         f.click("pauseConnector");
         QVERIFY(f.says("The connector is UPDATING."));
 
@@ -320,15 +347,15 @@ private slots:
         for (const char* name : {"createConnector", "editConnector", "pauseConnector", "restartConnector",
                                  "skipRecord", "addDeadLetterQueue"})
             QVERIFY2(f.isShown(name) && !f.find<QWidget>(name)->isEnabled(), name);
-        QVERIFY(!f.isShown("enableConnect"));
-        QVERIFY(!f.find<QWidget>("addPlugin"));
+        QVERIFY(!f.window().registry().action(u"connector.enable"_s)->appliesTo(&f.cluster));
+        QVERIFY(!f.window().registry().pane(u"connect-plugins"_s)->appliesTo(f.cluster));
 
         f.cluster.bridge().submit(api::SetSafety{.read_only = false, .production = true});
-        f.go({u"connectors"_s, u"to-data-lake"_s, u"lake"_s});
+        f.go({u"to-data-lake"_s, u"lake"_s});
         f.click("pauseConnector");
         QCOMPARE(f.column("connectorList", 1), u"Running|Paused|Failed"_s);
 
-        f.showTab("connectorTabs", 3);
+        f.showOffsets();
         f.click("resetConnectorOffsets");
         QVERIFY(f.isShown("typedName"));
     }

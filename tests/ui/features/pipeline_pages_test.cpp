@@ -4,9 +4,9 @@
 #include "support/test_program.h"
 #include "tables.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/detail_pane.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/components/component_monitor.h"
+#include "ui/features/pipelines/pipeline_detail.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 #include "ui/features/pipelines/pipeline_requests.h"
 #include "ui/shell/window_inspector.h"
@@ -275,7 +275,7 @@ private slots:
         f.go(u"pipelines"_s, {u"arn:mapping"_s});
         QCOMPARE(f.column("pipelines", 3), u"Running|Failing"_s);
 
-        const auto* detail = f.window().findChild<ui::DetailPane*>();
+        const auto* detail = f.window().findChild<ui::PipelineDetail*>();
         QCOMPARE(detail->accessibleName(), u"billing"_s);
         QCOMPARE(detail->findChild<ui::StatusPill*>()->text(), u"Failing"_s);
     }
@@ -388,7 +388,7 @@ private slots:
         f.dialog()->close();
         QCOMPARE(f.calls("CancelComponentInstall"), 1);
     }
-    void a_component_that_the_cluster_runs_shows_the_same_memory_as_the_status_bar() {
+    void a_component_that_the_cluster_runs_shows_its_memory() {
         PipelineWindow f;
         f.setEmulator("{'name': 'sql', 'state': 'INSTALLED'}");
 
@@ -400,7 +400,6 @@ private slots:
         support::settle(f);
         QCOMPARE(f.column("components", 3), u"Running"_s);
         QCOMPARE(f.column("components", 5), ui::format::bytes(109'000'000));
-        QVERIFY(f.shows(u"SQL "_s + f.column("components", 5)));
     }
 
     void components_are_managed_without_a_cluster() {
@@ -422,7 +421,7 @@ private slots:
 
         f.window().currentCluster()->run(u"preferences.components"_s);
         support::settle(f);
-        QTRY_VERIFY(f.shows(u"MiB, 0.5 core"_s) && f.shows(u"aws-emulator 84"_s));
+        QTRY_COMPARE(f.column("components", 5), ui::format::bytes(88'080'384));
 
         f.press("changeUpstream");
         f.find<QLineEdit>("upstreamUrl")->setText(u"http://localhost:4566"_s);

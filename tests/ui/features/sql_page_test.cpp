@@ -3,6 +3,7 @@
 #include "features/sql/api/sql_row.h"
 #include "support/test_program.h"
 #include "ui/core/editors/copy_field.h"
+#include "ui/core/widgets/table_card.h"
 #include "ui/features/page_fixture.h"
 #include "ui/features/sql/sql_editor.h"
 #include "ui/features/sql/sql_history.h"
@@ -16,6 +17,7 @@
 #include <QFileDialog>
 #include <QProgressBar>
 #include <QSpinBox>
+#include <QStackedWidget>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -122,8 +124,13 @@ private slots:
         f.settle();
 
         QVERIFY(f.says("Out of memory"));
+
+        f.click("Show servers");
+        f.find<ui::TableCard>("sqlServers")->table().selectRow(0);
+        f.settle();
         VERIFY_CONTAINS(f.find<QPlainTextEdit>("sqlLog")->toPlainText(), u"INFO");
 
+        f.go({});
         f.click("Try again");
         QCOMPARE(f.last<api::EnableSql>().servers, 2);
 
@@ -194,7 +201,10 @@ private slots:
         QCOMPARE(f.last<api::ExecuteSql>().properties.at("auto.offset.reset"), "latest");
         QVERIFY(f.says("Earlier records: 7."));
 
-        f.find<QTabWidget>("sqlOutputTabs")->currentWidget()->findChild<QPushButton*>(u"sqlRerun"_s)->click();
+        f.find<QStackedWidget>("sqlOutputViews")
+            ->currentWidget()
+            ->findChild<QPushButton*>(u"sqlRerun"_s)
+            ->click();
         f.settle();
         QCOMPARE(f.last<api::ExecuteSql>().properties.at("auto.offset.reset"), "earliest");
         QCOMPARE(f.find<QComboBox>("sqlStart")->currentIndex(), 0);
@@ -327,7 +337,7 @@ private slots:
     }
     void servers_can_be_added_and_turned_off() {
         SqlFixture f;
-        f.go({u"servers"_s});
+        QVERIFY(f.choose("sqlMenu", u"Servers"_s));
 
         f.find<QSpinBox>("sqlServerCount")->setValue(3);
         ++f.script.sql.row.memory_bytes; // An update must not reset the typed number.
@@ -337,9 +347,10 @@ private slots:
         f.click("sqlScale");
         QCOMPARE(f.script.sql.row.servers, 3);
 
-        f.click("enableSql");
+        f.cluster.run(u"sql.enable"_s);
+        f.settle();
         QVERIFY(f.says("SQL is off"));
-        QVERIFY(!f.isShown("sqlScale"));
+        QVERIFY(!f.isShown("sqlMenu"));
     }
     void export_writes_a_private_file() {
         SqlFixture f;

@@ -27,7 +27,8 @@ CauseTab::CauseTab(ClusterContext& cluster, QWidget* parent) : QScrollArea(paren
     editKey_ = makeLinkButton({}, "editFailedKey", this, [this] {
         ConnectorEditor::edit(cluster_, this, connector_, qt(failure_.config_key));
     });
-    column->addLayout(lineOf({openRecord_, addQueue_, skip_, editKey_}, {}));
+    for (QPushButton* fix : {openRecord_, addQueue_, skip_, editKey_})
+        column->addWidget(fix, 0, Qt::AlignLeft);
 
     auto* box = new QFrame(this);
     box->setProperty("card", u"code"_s);

@@ -31,15 +31,15 @@ bool canResume(const api::ConnectorStatus& connector) {
 } // namespace
 
 ConnectorDetail::ConnectorDetail(ClusterContext& cluster, QWidget* parent)
-    : DetailPane(parent), cluster_(cluster) {
+    : Inspector(parent), cluster_(cluster) {
     setObjectName(u"connectorDetail"_s);
     body()->setSpacing(4);
-    buildHeader();
+    buildActions();
     body()->addWidget(banner_ = new Banner(this));
-    buildTabs();
+    buildViews();
 }
 
-void ConnectorDetail::buildHeader() {
+void ConnectorDetail::buildActions() {
     edit_ = makeButton(tr("Edit…"), "editConnector", this,
                        [this] { ConnectorEditor::edit(cluster_, this, connector_); });
 
@@ -55,13 +55,16 @@ void ConnectorDetail::buildHeader() {
                 new MenuButton(tr("More"), "connectorMenu", this, [this](QMenu& menu) { fillMenu(menu); })});
 }
 
-void ConnectorDetail::buildTabs() {
-    body()->addWidget(tabs_ = makeTabs("connectorTabs", this), 1);
-    tabs_->addTab(cause_ = new CauseTab(cluster_, this), tr("Cause"));
+void ConnectorDetail::buildViews() {
+    views_ = new ViewStack("connectorViews", this);
+    body()->addWidget(views_->choice(), 0, Qt::AlignLeft);
+    body()->addWidget(views_, 1);
 
-    const auto addTab = [this](const QString& title) {
+    views_->addView(cause_ = new CauseTab(cluster_, this), tr("Cause"));
+
+    const auto addView = [this](const QString& title) {
         auto* tab = new QWidget(this);
-        tabs_->addTab(tab, title);
+        views_->addView(tab, title);
         return beginTab(tab);
     };
 
@@ -73,19 +76,20 @@ void ConnectorDetail::buildTabs() {
                             {ConnectorTaskColumn::az, u"AZ"_s},
                             {ConnectorTaskColumn::records, tr("Records"), true}},
                            this);
+    tasks_->table().setOptionalColumns({ConnectorTaskColumn::az, ConnectorTaskColumn::worker});
     tasks_->empty().setCompact();
     tasks_->empty().set(u"plug"_s, tr("No tasks"), {}, {});
 
-    QVBoxLayout* tasks = addTab(tr("Tasks"));
+    QVBoxLayout* tasks = addView(tr("Tasks"));
     tasks->addWidget(notices_ = makeNote("connectorNotices", style::Tone::muted, this));
     tasks->addWidget(tasks_, 1);
 
     config_ = new CodeEdit(CodeEdit::Mode::view, tr("Configuration"), this);
-    addTab(tr("Configuration"))->addWidget(config_);
+    addView(tr("Configuration"))->addWidget(config_);
 
-    tabs_->addTab(offsets_ = new OffsetsTab(cluster_, *banner_, this), tr("Offsets"));
-    tabs_->addTab(log_ = new WorkerLogView(cluster_, this), tr("Log"));
-    tabs_->addTab(deadLetters_ = new DeadLetterTab(cluster_, this), tr("Dead letter queue"));
+    views_->addView(offsets_ = new OffsetsTab(cluster_, *banner_, this), tr("Offsets"));
+    views_->addView(log_ = new WorkerLogView(cluster_, this), tr("Log"));
+    views_->addView(deadLetters_ = new DeadLetterTab(cluster_, this), tr("Dead letter queue"));
 
     connect(cause_, &CauseTab::skipRequested, offsets_, &OffsetsTab::skipFailedRecord);
     connect(offsets_, &OffsetsTab::altered, this, &ConnectorDetail::changed);
@@ -98,7 +102,8 @@ void ConnectorDetail::setConnector(const api::ConnectorStatus& connector) {
     if (isOther) banner_->hide();
 
     setHeading(qt(connector.ref.name), connectorSummary(connector));
-    setStatus(displayName(connector.health), stateColors(connector.health));
+    const bool isHealthy = connector.health == api::ConnectorHealth::running;
+    setStatus(isHealthy ? QString() : displayName(connector.health), stateColors(connector.health));
 
     cause_->setConnector(connector);
     showTasks();
@@ -107,16 +112,11 @@ void ConnectorDetail::setConnector(const api::ConnectorStatus& connector) {
     log_->setSource(connector.ref.group, connector.ref.name);
     deadLetters_->setConnector(connector);
 
-    const auto offer = [this](QWidget* tab, bool offered) {
-        if (tabs_->isTabVisible(tabs_->indexOf(tab)) == offered) return;
-        if (tabs_->currentWidget() == tab) tabs_->setCurrentWidget(tasks_->parentWidget());
-        tabs_->setTabVisible(tabs_->indexOf(tab), offered);
-    };
-    offer(cause_, connector.failure.has_value());
-    offer(log_, !cluster_.isExternal());
-    offer(deadLetters_, connector.type == api::ConnectorType::sink);
+    views_->setOffered(cause_, connector.failure.has_value());
+    views_->setOffered(log_, !cluster_.isExternal());
+    views_->setOffered(deadLetters_, connector.type == api::ConnectorType::sink);
 
-    if (showsCause) tabs_->setCurrentWidget(cause_);
+    if (showsCause) views_->setCurrentWidget(cause_);
     updateButtons();
 }
 
@@ -130,6 +130,7 @@ void ConnectorDetail::showTasks() {
         Line line(task.id);
         line[ConnectorTaskColumn::task] = idCell(task.id);
         line[ConnectorTaskColumn::health] = pillCell(displayName(task.health), stateColors(task.health));
+        if (task.health == api::ConnectorHealth::running) line[ConnectorTaskColumn::health].pill = nullptr;
         line[ConnectorTaskColumn::reportedState] = {qt(task.state)};
         line[ConnectorTaskColumn::worker] = {qt(task.worker)};
         line[ConnectorTaskColumn::az] = {qt(task.az)};
@@ -145,7 +146,6 @@ void ConnectorDetail::updateButtons() {
     const QString reason = connectorChangeDisabledReason(cluster_);
     const bool failed = connector_.health == api::ConnectorHealth::failed;
     pause_->setText(canResume(connector_) ? tr("Resume") : tr("Pause"));
-    style::setKind(restart_, failed ? "primary"_L1 : ""_L1);
     enableUnless(edit_, reason, tr("Edit the configuration"));
     enableUnless(pause_, reason);
     enableUnless(restart_, reason,

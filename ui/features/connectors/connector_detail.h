@@ -1,9 +1,11 @@
 #pragma once
-// One connector with its actions, and tabs for the cause of a failure, tasks, configuration, offsets, log and
-// dead letter queue. The Connectors and Data flow pages embed it. UI thread.
+// One connector with its actions, and views of the cause of a failure, tasks, configuration, offsets, log and
+// dead letter queue. UI thread.
 
 #include "features/kafka_connect/api/connector_commands.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
+#include "ui/core/widgets/view_stack.h"
 
 namespace ui {
 
@@ -13,7 +15,7 @@ class OffsetsTab;
 class CodeEdit;
 class WorkerLogView;
 
-class ConnectorDetail : public DetailPane {
+class ConnectorDetail : public Inspector {
     Q_OBJECT
 public:
     ConnectorDetail(ClusterContext& cluster, QWidget* parent);
@@ -26,8 +28,8 @@ signals:
 
 private:
     using Action = api::ControlConnector::Action;
-    void buildHeader();
-    void buildTabs();
+    void buildActions();
+    void buildViews();
     void showTasks();
     void updateButtons();
     void fillMenu(QMenu& menu);
@@ -38,7 +40,7 @@ private:
     QLabel* notices_;
     QPushButton *edit_, *pause_, *restart_;
     Banner* banner_;
-    QTabWidget* tabs_;
+    ViewStack* views_;
     CauseTab* cause_;
     TableCard* tasks_;
     CodeEdit* config_;

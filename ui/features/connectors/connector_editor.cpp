@@ -252,8 +252,7 @@ void ConnectorEditor::onSaved(const QString& failure) {
     if (!failure.isEmpty()) return showError(failure);
     accept();
     if (draft_->isNew()) {
-        cluster_.navigator().open(
-            {cluster_.key(), u"connectors"_s, {u"connectors"_s, qt(draft_->ref().name)}});
+        cluster_.navigator().open({cluster_.key(), u"connectors"_s, {qt(draft_->ref().name)}});
     }
 }
 

@@ -139,7 +139,7 @@ FlowStage connectorStage(const api::ConnectorStatus& connector) {
         .health = flowHealthOf(connector.health),
         .problem = connector.failure ? qt(connector.failure->cause) : QString(),
         .page = u"connectors"_s,
-        .path = {u"connectors"_s, name, qt(connector.ref.group)}};
+        .path = {name, qt(connector.ref.group)}};
     if (connector.type == api::ConnectorType::unknown) stage.node.caption = DataFlow::tr("Connector");
 
     for (const std::string& topic : connector.topics) (isSource ? stage.writes : stage.reads) << qt(topic);

@@ -1,17 +1,18 @@
 #pragma once
-// The Connectors page. Its paths are {"connectors", name, worker group}, {"plugins"} and {"workers"}. An
-// external cluster has only the first. UI thread.
+// The Connectors page: a table with the selected connector in the inspector. Without connectors, it shows the
+// state of Kafka Connect and the next step. Its path is {name, worker group}. UI thread.
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/pane_registry.h"
+#include "ui/core/panes/poller.h"
 #include "ui/core/panes/service_settings.h"
+#include "ui/features/connectors/connector_detail.h"
 
 #include <QCheckBox>
 
 namespace ui {
-
-class ConnectorsTab;
 
 void addConnectorPanes(PaneRegistry& registry);
 ServiceSettings kafkaConnectSettings();
@@ -22,19 +23,37 @@ public:
     ConnectorsPage(ClusterContext& cluster, QWidget* parent);
     void open(const QStringList& path) override;
 
+    /// Enables or disables Kafka Connect.
+    void toggle();
+
 private:
+    QWidget* buildList();
+    void fillMoreMenu(QMenu& menu);
+
+    bool isOff() const;
     /// Asks to install the worker first if it is missing.
     void enable();
-    void saveLocation();
-    void refresh();
+
+    void onClusterChanged();
+    void onSelectionChanged();
+    void showConnectors();
+    void showSelected();
+    void showState();
+    void showEmptyState();
 
     ClusterContext& cluster_;
+    api::ConnectRow row_;
+    std::vector<api::ConnectorStatus> connectors_;
+    std::optional<api::ConnectorRef> wanted_; ///< Selected as soon as it is listed.
     bool navigating_ = false;
-    FeatureSwitch* switch_;
-    QPushButton* create_;
-    Banner* banner_;
-    QTabWidget* tabs_;
-    ConnectorsTab* connectors_;
+
+    Poller* poller_;
+    QLineEdit* filter_;
+    QPushButton *more_, *create_;
+    Banner *banner_, *problem_;
+    TableCard* table_;
+    EmptyState* empty_;
+    ConnectorDetail* detail_;
 };
 
 } // namespace ui

@@ -85,6 +85,7 @@ DeadLetterTab::DeadLetterTab(ClusterContext& cluster, QWidget* parent) : QWidget
                             {DeadLetterColumn::value, tr("Value")},
                             {DeadLetterColumn::error, tr("Error")}},
                            this);
+    table_->table().setOptionalColumns({DeadLetterColumn::time, DeadLetterColumn::value});
     table_->empty().setCompact();
     beginTab(this, lineOf({summary_}, {openTopic_}))->addWidget(table_, 1);
 

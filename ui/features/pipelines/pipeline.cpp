@@ -30,7 +30,7 @@ LineCell pipelineState(const PipelineStatus& pipeline) {
     if (!pipeline.problem.empty())
         return pillCell(PipelineText::tr("Failing"), colors.bad, tip + u'\n' + qt(pipeline.problem));
     if (pipeline.state == "Enabled" || pipeline.state == "ACTIVE")
-        return pillCell(PipelineText::tr("Running"), colors.ok, tip);
+        return {.text = PipelineText::tr("Running"), .toolTip = tip};
     return pillCell(PipelineText::tr("Updating"), colors.info, tip);
 }
 

@@ -21,8 +21,7 @@ enum class PipelinePropertyColumn { property, value };
 } // namespace
 
 PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
-    : DetailPane(parent), cluster_(cluster) {
-    body()->setSpacing(4);
+    : Inspector(parent), cluster_(cluster) {
     for (QLabel** label : {&problem_, &fix_, &buffer_}) {
         body()->addWidget(*label = makeNote({}, this, style::Text::body, style::Tone::normal));
         (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -33,7 +32,10 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     style::styleLabel(problem_, style::Text::strong, style::Tone::bad);
     style::setTone(buffer_, style::Tone::muted);
 
-    body()->addWidget(tabs_ = makeTabs("pipelineTabs", this), 1);
+    auto* views = new ViewStack("pipelineViews", this);
+    buildButtons();
+    body()->addLayout(lineOf({views->choice()}, {showObject_, inspect_}));
+    body()->addWidget(views, 1);
     batches_ = new TableCard(u"pipelineBatches"_s, tr("Batches"),
                              {{PipelineBatchColumn::time, tr("Time")},
                               {PipelineBatchColumn::records, tr("Records"), true},
@@ -46,6 +48,8 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     batches_->empty().set(u"clock"_s, tr("No batches yet"),
                           tr("Produce records to the topic to see them here."), {});
     batches_->empty().setCompact();
+    batches_->table().setOptionalColumns({PipelineBatchColumn::size, PipelineBatchColumn::duration,
+                                          PipelineBatchColumn::offsets, PipelineBatchColumn::attempts});
 
     properties_ = new TableCard(
         u"pipelineProperties"_s, tr("Properties"),
@@ -53,10 +57,9 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
         this);
     batches_->table().setTextElideMode(Qt::ElideMiddle); // The offsets follow the topic's name.
 
-    tabs_->addTab(batches_, tr("Batches"));
-    tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
-    tabs_->addTab(properties_, tr("Properties"));
-    tabs_->setCornerWidget(buildButtons());
+    views->addView(batches_, tr("Batches"));
+    views->addView(log_ = new LogTextView(tr("Log"), this), tr("Log"));
+    views->addView(properties_, tr("Properties"));
 
     connect(batches_, &TableCard::selectionChanged, this, &PipelineDetail::updateButtons);
     connect(&batches_->table(), &DataTable::rowActivated, this, [this] {
@@ -65,12 +68,12 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     });
 }
 
-QWidget* PipelineDetail::buildButtons() {
-    editFunction_ = makeLinkButton(tr("Edit function…"), "editFunction", this, [this] {
+void PipelineDetail::buildButtons() {
+    editFunction_ = makeButton(tr("Edit function…"), "editFunction", this, [this] {
         openLocalFunctionDialog(cluster_, PipelineMonitor::of(cluster_).clusterArn(), pipelineName(pipeline_),
                                 window());
     });
-    inspect_ = makeLinkButton(tr("Inspect and replay…"), "inspectBatch", this, [this] {
+    inspect_ = makeButton(tr("Inspect and replay…"), "inspectBatch", this, [this] {
         if (const pipelines::BatchSummary* batch = selectedBatch())
             openBatchDialog(cluster_, pipeline_, *batch, window());
     });
@@ -78,14 +81,10 @@ QWidget* PipelineDetail::buildButtons() {
         if (const pipelines::BatchSummary* batch = selectedBatch())
             cluster_.go(u"s3"_s, {qt(batch->bucket), qt(batch->key)});
     });
-    browse_ = makeLinkButton(tr("Browse bucket"), "browseBucket", this,
-                             [this] { cluster_.go(u"s3"_s, s3PathOf(pipeline_)); });
+    browse_ = makeButton(tr("Browse bucket"), "browseBucket", this,
+                         [this] { cluster_.go(u"s3"_s, s3PathOf(pipeline_)); });
 
-    auto* buttons = new QWidget(this);
-    QHBoxLayout* line = lineOf({}, {editFunction_, browse_, showObject_, inspect_});
-    line->setContentsMargins(0, 0, 0, 0);
-    buttons->setLayout(line);
-    return buttons;
+    addActions({editFunction_, browse_});
 }
 
 void PipelineDetail::setPipeline(const PipelineStatus& pipeline) {
@@ -105,7 +104,7 @@ void PipelineDetail::setPipeline(const PipelineStatus& pipeline) {
                pipeline.is_mapping() ? tr("Lambda function, invoked from %1").arg(topics)
                                      : tr("Firehose stream from %1 to %2").arg(topics, qt(pipeline.target)));
     const LineCell state = pipelineState(pipeline);
-    setStatus(state.text, *state.pill);
+    state.pill ? setStatus(state.text, *state.pill) : setStatus({}, style::colors().neutral);
 
     setOptionalText(problem_, qt(pipeline.problem));
     setOptionalText(fix_, qt(pipeline.fix));

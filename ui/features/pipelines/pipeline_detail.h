@@ -3,20 +3,22 @@
 #pragma once
 
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
+#include "ui/core/widgets/view_stack.h"
 #include "ui/features/pipelines/pipeline.h"
 
 namespace ui {
 
 class LogTextView;
 
-class PipelineDetail : public DetailPane {
+class PipelineDetail : public Inspector {
     Q_OBJECT
 public:
     PipelineDetail(ClusterContext& cluster, QWidget* parent);
     void setPipeline(const PipelineStatus& pipeline);
 
 private:
-    QWidget* buildButtons();
+    void buildButtons();
     void showBatches();
     void showProperties();
     void updateButtons();
@@ -27,7 +29,6 @@ private:
     ClusterContext& cluster_;
     PipelineStatus pipeline_;
     QLabel *problem_, *fix_, *buffer_;
-    QTabWidget* tabs_;
     TableCard *batches_, *properties_;
     LogTextView* log_;
     QPushButton *inspect_, *showObject_, *browse_, *editFunction_;

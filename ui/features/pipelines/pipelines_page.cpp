@@ -100,10 +100,13 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
                            {PipelineColumn::delivered, tr("Delivered"), true},
                            {PipelineColumn::failed, tr("Failed"), true}},
                           this);
+    list_->table().setOptionalColumns(
+        {PipelineColumn::topic, PipelineColumn::type, PipelineColumn::delivered, PipelineColumn::failed});
+
     detail_ = new PipelineDetail(cluster, this);
     detail_->addActions(
         {edit_, toggle_, makeButton(tr("Delete…"), "deletePipeline", this, [this] { confirmDelete(); })});
-    column->addWidget(makeSplitter(Qt::Vertical, list_, 1, detail_, 2), 1);
+    column->addWidget(withInspector(list_, detail_, InspectorWidth::wide), 1);
 
     monitor_.setPage(this);
     connect(&monitor_, &PipelineMonitor::changed, this, [this] {
@@ -111,8 +114,7 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     });
     connect(list_, &TableCard::selectionChanged, this, &PipelinesPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
-    connect(&list_->empty(), &EmptyState::triggered, createMapping_, &QPushButton::click);
-    connect(&list_->empty(), &EmptyState::secondTriggered, createStream_, &QPushButton::click);
+    connect(detail_, &Inspector::closed, list_, &TableCard::clearSelection);
 }
 
 void PipelinesPage::open(const QStringList& path) {
@@ -131,7 +133,6 @@ void PipelinesPage::showList() {
     }
     list_->set(std::move(lines));
     if (listedArns_.contains(wantedArn_)) list_->select(std::exchange(wantedArn_, {}));
-    if (list_->key().isEmpty()) list_->select(listedArns_.value(0));
 
     const QString unavailable = monitor_.unavailableReason();
     const bool isLoading = unavailable.isEmpty() && monitor_.clusterArn().isEmpty();
@@ -143,11 +144,9 @@ void PipelinesPage::showList() {
     } else if (!unavailable.isEmpty()) {
         list_->empty().set(u"info"_s, tr("Pipelines are not available"), unavailable, {});
     } else {
-        list_->empty().set(u"send"_s, tr("No pipelines"),
-                           tr("An event source mapping invokes a Lambda function, a local command or a local "
-                              "URL with a topic's records. A Firehose stream writes them to S3. Pipelines "
-                              "that you create with the AWS CLI or Terraform also appear here."),
-                           tr("Create mapping…"), tr("Create stream…"));
+        list_->empty().offer(u"send"_s, tr("No pipelines"),
+                             tr("A mapping invokes a Lambda function with a topic's records, and a Firehose "
+                                "stream writes them to S3."));
     }
     showSelected();
 }

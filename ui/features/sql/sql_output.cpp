@@ -23,17 +23,18 @@ QString sqlMessageParagraph(const QString& text) {
 
 SqlOutput::SqlOutput(ClusterContext& cluster, SqlRunner& runner, QWidget* parent)
     : Card(parent), cluster_(cluster), runner_(runner), model_(new SqlResultModel(this)) {
-    body()->setContentsMargins(14, 6, 14, 8);
-    body()->addWidget(tabs_ = makeTabs("sqlOutputTabs", this), 1);
-    body()->addLayout(buildFooter());
+    body()->setContentsMargins(8, 8, 8, 8);
+    views_ = new ViewStack("sqlOutputViews", this);
+    body()->addLayout(buildHeader());
+    body()->addWidget(views_, 1);
 
-    tabs_->addTab(resultTab_ = new QStackedWidget(this), tr("Result"));
-    resultTab_->addWidget(placeholder_ = new SqlDiagnosticsView(this));
-    resultTab_->addWidget(table_ = new SqlResultTable(*model_, this));
+    views_->addView(resultView_ = new QStackedWidget(this), tr("Result"));
+    resultView_->addWidget(placeholder_ = new SqlDiagnosticsView(this));
+    resultView_->addWidget(table_ = new SqlResultTable(*model_, this));
 
-    tabs_->addTab(new SqlChart(*model_, this), tr("Chart"));
-    tabs_->addTab(diagnostics_ = new SqlDiagnosticsView(this), tr("Diagnostics"));
-    tabs_->addTab(messages_ = new LogTextView(tr("Messages"), this), tr("Messages"));
+    views_->addView(new SqlChart(*model_, this), tr("Chart"));
+    views_->addView(diagnostics_ = new SqlDiagnosticsView(this), tr("Diagnostics"));
+    views_->addView(messages_ = new LogTextView(tr("Messages"), this), tr("Messages"));
     messages_->setObjectName(u"sqlMessages"_s);
     messages_->setMaximumBlockCount(2000);
 
@@ -55,7 +56,7 @@ SqlOutput::SqlOutput(ClusterContext& cluster, SqlRunner& runner, QWidget* parent
     refresh();
 }
 
-QLayout* SqlOutput::buildFooter() {
+QLayout* SqlOutput::buildHeader() {
     status_ = makeSummary(this);
     pause_ = makeButton({}, "sqlPause", this, [this] {
         runner_.rows().setPaused(!runner_.rows().isPaused());
@@ -68,7 +69,7 @@ QLayout* SqlOutput::buildFooter() {
                        [this] { saveAs(this, u"result.jsonl"_s, model_->jsonLines(), true); });
     });
 
-    return lineOf({status_}, {pause_, export_});
+    return lineOf({views_->choice(), status_}, {pause_, export_});
 }
 
 Poller* SqlOutput::pollDiagnostics(SqlDiagnosticsView* view, const QString& id) {
@@ -104,7 +105,7 @@ void SqlOutput::diagnose(const QString& queryId) {
 
 void SqlOutput::showDiagnostics(const QString& queryId) {
     diagnose(queryId);
-    tabs_->setCurrentWidget(diagnostics_);
+    views_->setCurrentWidget(diagnostics_);
 }
 
 void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
@@ -123,12 +124,12 @@ void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlRes
     if (result.cursor || !result.columns.empty()) {
         startResult(statement, result);
     } else if (!runner_.rows().isOpen()) {
-        tabs_->setCurrentWidget(messages_);
+        views_->setCurrentWidget(messages_);
     } else {
         confirmation_ =
             u"✓ "_s + qt(result.message.empty() ? statement.text : result.message).left(200).simplified();
     }
-    if (qt(statement.text).startsWith("EXPLAIN"_L1, Qt::CaseInsensitive)) tabs_->setCurrentWidget(messages_);
+    if (qt(statement.text).startsWith("EXPLAIN"_L1, Qt::CaseInsensitive)) views_->setCurrentWidget(messages_);
     if (!result.cursor && !result.query_id.empty()) diagnose(qt(result.query_id));
     refresh();
 }
@@ -139,7 +140,7 @@ void SqlOutput::startResult(const api::SqlStatement& statement, const api::SqlRe
 
     table_->start(result.columns);
     table_->append(result.rows);
-    tabs_->setCurrentWidget(resultTab_);
+    views_->setCurrentWidget(resultView_);
     placeholder_->showNote(result.cursor ? tr("Waiting for rows") : tr("No rows"), {});
 
     if (api::sql_statement_kind(statement.text) != api::SqlStatementKind::push_query) return;
@@ -181,7 +182,7 @@ void SqlOutput::refresh() {
     status_->setText(parts.join(u" · "_s));
     status_->setToolTip(qt(statement_.text).left(1000));
 
-    resultTab_->setCurrentIndex(shown > 0 ? 1 : 0);
+    resultView_->setCurrentIndex(shown > 0 ? 1 : 0);
     pause_->setText(rows.isPaused() ? tr("Resume") : tr("Pause"));
     pause_->setVisible(rows.isOpen());
     enableUnless(export_, shown > 0 ? QString() : tr("No rows"));

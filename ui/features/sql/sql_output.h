@@ -4,6 +4,7 @@
 
 #include "ui/core/panes/poller.h"
 #include "ui/core/widgets/card.h"
+#include "ui/core/widgets/view_stack.h"
 #include "ui/features/components/log_view.h"
 #include "ui/features/sql/sql_diagnostics_view.h"
 #include "ui/features/sql/sql_result_table.h"
@@ -21,7 +22,7 @@ public:
     void showDiagnostics(const QString& queryId);
 
 private:
-    QLayout* buildFooter();
+    QLayout* buildHeader();
     /// Polls the diagnostics of the query `id` for `view`. REQUIRES: `id` is a member.
     Poller* pollDiagnostics(SqlDiagnosticsView* view, const QString& id);
     void diagnose(const QString& queryId);
@@ -36,8 +37,8 @@ private:
     api::SqlStatement statement_; ///< The statement whose rows are shown.
     QString pushQueryId_, diagnosedId_, endMessage_;
     QString confirmation_; ///< The result of the last statement, if a push query keeps it from being shown.
-    QTabWidget* tabs_;
-    QStackedWidget* resultTab_;
+    ViewStack* views_;
+    QStackedWidget* resultView_;
     SqlResultTable* table_;
     SqlDiagnosticsView *placeholder_, *diagnostics_; ///< The first replaces the table while it is empty.
     Poller *placeholderPoller_, *diagnosticsPoller_;

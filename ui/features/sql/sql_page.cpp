@@ -6,10 +6,13 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/page_command.h"
 #include "ui/features/sql/sql_flow.h"
-#include "ui/features/sql/sql_servers_view.h"
+#include "ui/features/sql/sql_servers_page.h"
 #include "ui/features/sql/sql_workspace.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <algorithm>
 
 namespace ui {
@@ -83,22 +86,26 @@ void addSqlPanes(PaneRegistry& registry) {
     };
     registry.add(std::move(query));
 
-    registry.add(pageAction(u"sql.enable"_s, SqlPage::tr("Enable or disable SQL"), {},
-                            {u"sql"_s, {}, u"enableSql"_s}));
-    registry.add(
-        pageAction(u"sql.servers"_s, SqlPage::tr("Show SQL servers"), {}, {u"sql"_s, {u"servers"_s}, {}}));
+    ActionInfo toggle =
+        pageCommand(u"sql.enable"_s, SqlPage::tr("Enable or disable SQL"), {}, u"sql"_s, &SqlPage::toggle);
+    toggle.disabledReason = sqlScaleDisabledReason;
+    registry.add(std::move(toggle));
+
+    registry.add(PaneInfo{.id = u"sql-servers"_s,
+                          .title = SqlPage::tr("SQL servers"),
+                          .help = "sql.md#use-the-sql-page",
+                          .area = PaneArea::child_page,
+                          .parent = u"sql"_s,
+                          .icon = u"sql"_s,
+                          .create = makePage<SqlServersPage>,
+                          .keywords = u"scale servers"_s,
+                          .data = {}});
 }
 
 SqlPage::SqlPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    tabs_ = new QTabBar(this);
-    tabs_->addTab(tr("Editor"));
-    tabs_->addTab(tr("Servers"));
-
-    switch_ = new FeatureSwitch(tr("Enable SQL"), "enableSql", tr("REST API URL"), this);
-    connect(switch_, &FeatureSwitch::requested, this,
-            [this](bool on) { on ? enable() : submitOrShowError(cluster_, api::EnableSql{0}, banner_); });
-
-    QVBoxLayout* column = beginPage(this, {switch_}, {tabs_});
+    workspace_ = new SqlWorkspace(cluster, this);
+    more_ = new MenuButton(tr("More"), "sqlMenu", this, [this](QMenu& menu) { fillMoreMenu(menu); });
+    QVBoxLayout* column = beginPage(this, {workspace_->toolbar()}, {more_});
     column->addWidget(banner_ = new Banner(this));
 
     column->addWidget(progress_ = new QProgressBar(this));
@@ -109,17 +116,14 @@ SqlPage::SqlPage(ClusterContext& cluster, QWidget* parent) : Page(parent), clust
     auto* card = new Card(this);
     card->body()->addWidget(state_ = new EmptyState(card));
     column->addWidget(card, 1);
-    column->addWidget(workspace_ = new SqlWorkspace(cluster, this), 1);
-    column->addWidget(servers_ = new SqlServersView(cluster, *banner_, this), 2);
+    column->addWidget(workspace_, 1);
 
-    connect(tabs_, &QTabBar::currentChanged, this, &SqlPage::refresh);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SqlPage::refresh);
     refresh();
 }
 
 void SqlPage::open(const QStringList& path) {
     if (path.isEmpty()) return;
-    tabs_->setCurrentIndex(path.front() == "servers"_L1 ? 1 : 0);
     workspace_->open(path);
     // Back, Forward and a restored session must not write the topic's statements again.
     QTimer::singleShot(0, this, [this, opened = Location{cluster_.key(), u"sql"_s, path}] {
@@ -131,23 +135,15 @@ void SqlPage::open(const QStringList& path) {
 void SqlPage::refresh() {
     const SqlState state = cluster_.isRunning() ? row().state : SqlState::off;
     const bool running = state == SqlState::running;
-    const bool hasServers = row().managed && (running || state == SqlState::starting);
-    const bool showsServers =
-        hasServers ? tabs_->currentIndex() == 1 : row().managed && state == SqlState::failed;
-
-    tabs_->setVisible(hasServers);
-    switch_->setState(row().servers > 0 || !row().managed, running ? qt(row().url) : QString());
-    enableUnless(switch_->toggle(),
-                 row().managed ? readOnlyReason(cluster_) : tr("This connection uses its own ksqlDB server."),
-                 tr("Streams, tables and queries are kept while SQL is off"));
+    workspace_->toolbar()->setVisible(running);
+    more_->setVisible(running || (row().managed && row().servers > 0));
 
     progress_->setVisible(row().state == SqlState::installing);
     progress_->setValue(qRound(row().install_fraction * 100));
 
     if (!running) explainState();
     state_->parentWidget()->setVisible(!running);
-    servers_->setVisible(showsServers);
-    workspace_->setVisible(running && !showsServers);
+    workspace_->setVisible(running);
     setFocusProxy(workspace_->isHidden() ? nullptr : workspace_);
 }
 
@@ -175,8 +171,10 @@ void SqlPage::explainState() {
                "an existing ksqlDB server instead."),
             tr("Edit connection…"), editConnection);
     }
-    if (row().state == SqlState::failed)
-        return state_->offer(icon, tr("SQL is unavailable"), problem, tr("Try again"), [this] { enable(); });
+    if (row().state == SqlState::failed) {
+        state_->offer(icon, tr("SQL is unavailable"), problem, tr("Try again"), [this] { enable(); });
+        return state_->offerSecond(tr("Show servers"), [this] { cluster_.go(u"sql-servers"_s); });
+    }
 
     QString about = tr("Filter, join and aggregate topics with SQL that is compatible with ksqlDB.");
     if (cluster_.isExternal()) {
@@ -184,12 +182,31 @@ void SqlPage::explainState() {
             u' ' + tr("The server runs on this computer, and creates its internal topics in the cluster.");
     }
     if (row().download_bytes == 0 && row().state == SqlState::off)
-        return switch_->showOff(*state_, icon, tr("SQL is off"), about);
+        return state_->offer(icon, tr("SQL is off"), about, tr("Enable SQL"), [this] { enable(); });
 
     about += u"\n\n"_s + tr("Riparium downloads Kafka Streams and other open-source libraries (%1) into your "
                             "cache folder and verifies their checksums. It needs Java 17 or later.")
                              .arg(format::bytes(row().download_bytes));
     state_->offer(icon, tr("SQL is not installed"), about, tr("Download and install"), [this] { install(); });
+}
+
+void SqlPage::fillMoreMenu(QMenu& menu) {
+    if (const QString url = qt(row().url); !url.isEmpty())
+        menu.addAction(tr("Copy REST API URL"), this, [url] { QGuiApplication::clipboard()->setText(url); });
+    if (!row().managed) return;
+
+    menu.addAction(tr("Servers"), this, [this] { cluster_.go(u"sql-servers"_s); });
+    menu.addSeparator();
+
+    const QString reason = sqlScaleDisabledReason(&cluster_);
+    QAction* disable = menu.addAction(tr("Disable SQL"), this, &SqlPage::toggle);
+    disable->setEnabled(reason.isEmpty());
+    disable->setToolTip(reason.isEmpty() ? tr("Streams, tables and queries are kept while SQL is off")
+                                         : reason);
+}
+
+void SqlPage::toggle() {
+    row().servers == 0 ? enable() : submitOrShowError(cluster_, api::EnableSql{0}, banner_);
 }
 
 void SqlPage::enable() {

@@ -1,5 +1,5 @@
 #pragma once
-// The SQL page. Its paths are {"source", name}, {"query", ID}, {"servers"}, and {"topic", name}, which writes
+// The SQL page. Its paths are {"source", name}, {"query", ID}, and {"topic", name}, which writes
 // a query for that topic. UI thread.
 
 #include "features/sql/api/sql_row.h"
@@ -10,7 +10,6 @@
 
 #include <QCheckBox>
 #include <QProgressBar>
-#include <QTabBar>
 
 namespace ui {
 
@@ -25,7 +24,11 @@ public:
     SqlPage(ClusterContext& cluster, QWidget* parent);
     void open(const QStringList& path) override;
 
+    /// Enables or disables SQL.
+    void toggle();
+
 private:
+    void fillMoreMenu(QMenu& menu);
     const api::SqlRow& row() const { return cluster_.bridge().cluster().features.get<api::SqlRow>(); }
     void refresh();
     /// Says why statements cannot run, and offers the next step.
@@ -35,13 +38,11 @@ private:
 
     ClusterContext& cluster_;
     bool installCancelled_ = false;
-    QTabBar* tabs_;
-    FeatureSwitch* switch_;
+    QPushButton* more_;
     Banner* banner_;
     EmptyState* state_;
     QProgressBar* progress_;
     SqlWorkspace* workspace_;
-    QWidget* servers_;
 };
 
 } // namespace ui

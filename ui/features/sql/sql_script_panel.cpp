@@ -4,7 +4,6 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/widgets/wrap_layout.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/sql/sql_statements.h"
 
@@ -24,8 +23,10 @@ SqlScriptPanel::SqlScriptPanel(ClusterContext& cluster, SqlRunner& runner,
         return api::complete_sql(script, offset, catalog, topics);
     };
 
+    toolbar_ = new QWidget(this);
+    toolbar_->setLayout(buildToolbar());
+
     QVBoxLayout* column = beginColumn(this, 6);
-    column->addLayout(buildToolbar());
     column->addWidget(editor_ = new SqlEditor(complete, this), 1);
     column->addWidget(banner_ = new Banner(this));
 
@@ -79,11 +80,9 @@ QLayout* SqlScriptPanel::buildToolbar() {
     auto* script =
         new MenuButton(tr("Script"), "sqlScript", this, [this](QMenu& menu) { fillScriptMenu(&menu); });
 
-    auto* toolbar = new WrapLayout;
-    toolbar->alignRowsLeft();
-    for (QWidget* control : QWidgetList{run_, runAll_, stop_, start_, recent, script})
-        toolbar->addWidget(control);
-    return toolbar;
+    QLayout* row = lineOf({run_, runAll_, stop_, start_, recent, script}, {});
+    row->setContentsMargins(0, 0, 0, 0);
+    return row;
 }
 
 void SqlScriptPanel::refresh() {

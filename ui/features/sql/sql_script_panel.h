@@ -19,6 +19,8 @@ public:
                    QWidget* parent);
     ~SqlScriptPanel() override;
     SqlEditor& editor() { return *editor_; }
+    /// The owner adds it to a layout.
+    QWidget* toolbar() { return toolbar_; }
     Banner& banner() { return *banner_; }
     /// Runs the statements without asking for confirmation.
     void run(const std::vector<api::SqlStatement>& statements);
@@ -40,6 +42,7 @@ private:
     QStringList warnings_; ///< Of the statements that were started together.
     SqlEditor* editor_;
     Banner* banner_;
+    QWidget* toolbar_;
     QPushButton *run_ = nullptr, *runAll_ = nullptr, *stop_ = nullptr;
     Choice* start_ = nullptr;
 };

@@ -58,6 +58,10 @@ QWidget* SqlWorkspace::buildCatalog() {
     return card;
 }
 
+QWidget* SqlWorkspace::toolbar() {
+    return script_->toolbar();
+}
+
 void SqlWorkspace::open(const QStringList& path) {
     if (path.size() < 2) return;
     if (path[0] == "topic"_L1) {

@@ -21,6 +21,9 @@ public:
     /// Takes the paths of SqlPage. A topic waits until a server has responded.
     void open(const QStringList& path);
 
+    /// The page adds it to its row of controls.
+    QWidget* toolbar();
+
 private:
     QWidget* buildCatalog();
     void onCatalog(const api::ResponseBody& response);

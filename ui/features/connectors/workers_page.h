@@ -4,22 +4,24 @@
 
 #include "features/kafka_connect/api/worker_commands.h"
 #include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page.h"
 #include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/core/widgets/table_card.h"
 
 #include <QSpinBox>
 
 namespace ui {
 
-class WorkersTab : public QWidget {
+class WorkersPage : public Page {
     Q_OBJECT
 public:
-    /// `banner` shows errors.
-    WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent);
+    WorkersPage(ClusterContext& cluster, QWidget* parent);
 
 private:
     void showGroups(const std::vector<api::WorkerGroupStatus>& groups);
     void showSize();
+    Inspector* buildInspector();
 
     ClusterContext& cluster_;
     int savedSize_ = -1;

@@ -4,23 +4,30 @@
 
 #include "features/sql/api/sql_commands.h"
 #include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page.h"
 #include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/components/log_view.h"
 
 namespace ui {
 
-class SqlServersView : public QWidget {
+/// Why the number of servers cannot be changed, or an empty string.
+QString sqlScaleDisabledReason(const ClusterContext* cluster);
+
+class SqlServersPage : public Page {
     Q_OBJECT
 public:
-    SqlServersView(ClusterContext& cluster, Banner& banner, QWidget* parent);
+    SqlServersPage(ClusterContext& cluster, QWidget* parent);
 
 private:
-    void showServers(const api::ResponseBody& response);
+    void showServers();
     void showLog();
+    QWidget* buildList();
 
     std::vector<api::SqlServerStatus> servers_;
     TableCard* table_;
+    Inspector* inspector_;
     LogTextView* log_;
 };
 

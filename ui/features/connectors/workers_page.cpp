@@ -1,4 +1,4 @@
-#include "ui/features/connectors/workers_tab.h"
+#include "ui/features/connectors/workers_page.h"
 
 #include "features/kafka_connect/api/connect_row.h"
 #include "ui/core/panes/page_parts.h"
@@ -22,17 +22,17 @@ struct WorkerRowKey {
 QString workerStateName(api::WorkerStatus::State state) {
     switch (state) {
     case api::WorkerStatus::State::starting:
-        return WorkersTab::tr("Starting");
+        return WorkersPage::tr("Starting");
     case api::WorkerStatus::State::running:
-        return WorkersTab::tr("Running");
+        return WorkersPage::tr("Running");
     case api::WorkerStatus::State::backing_off:
-        return WorkersTab::tr("Restarting");
+        return WorkersPage::tr("Restarting");
     case api::WorkerStatus::State::az_down:
-        return WorkersTab::tr("AZ down");
+        return WorkersPage::tr("AZ down");
     case api::WorkerStatus::State::stopping:
         break;
     }
-    return WorkersTab::tr("Stopping");
+    return WorkersPage::tr("Stopping");
 }
 
 Line workerLine(const api::WorkerGroupStatus& group, std::size_t index) {
@@ -42,15 +42,12 @@ Line workerLine(const api::WorkerGroupStatus& group, std::size_t index) {
         it.state == api::WorkerStatus::State::backing_off || it.state == api::WorkerStatus::State::az_down;
 
     Line line(RowKey::of(WorkerRowKey{group.name, index}));
-    line[WorkerColumn::group] = {group.name.empty() ? WorkersTab::tr("Default") : qt(group.name),
+    line[WorkerColumn::group] = {group.name.empty() ? WorkersPage::tr("Default") : qt(group.name),
                                  qt(group.name), qt(group.connector_arn)};
     line[WorkerColumn::worker] = {qt(it.id), {}, qt(it.url)};
     line[WorkerColumn::az] = {qt(it.az)};
-    line[WorkerColumn::state] = pillCell(workerStateName(it.state),
-                                         isDown                                          ? c.bad
-                                         : it.state == api::WorkerStatus::State::running ? c.ok
-                                                                                         : c.info,
-                                         qt(it.problem));
+    line[WorkerColumn::state] = pillCell(workerStateName(it.state), isDown ? c.bad : c.info, qt(it.problem));
+    if (it.state == api::WorkerStatus::State::running) line[WorkerColumn::state].pill = nullptr;
     line[WorkerColumn::memory] = {format::bytes(it.memory_bytes), qint64{it.memory_bytes}};
     line[WorkerColumn::cpu] = {format::percent(it.cpu_cores), it.cpu_cores};
     line[WorkerColumn::restarts] = countCell(it.restarts);
@@ -60,8 +57,7 @@ Line workerLine(const api::WorkerGroupStatus& group, std::size_t index) {
 
 } // namespace
 
-WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
-    : QWidget(parent), cluster_(cluster) {
+WorkersPage::WorkersPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     size_ = new QSpinBox(this);
     size_->setObjectName(u"workerCount"_s);
     size_->setAccessibleName(tr("Workers in the default group"));
@@ -70,13 +66,16 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     auto* poller = new Poller(cluster, *this, []() -> api::Command { return api::ListWorkerGroups{}; });
     poller->pollWhileStopped();
 
-    scale_ = makeButton(tr("Apply"), "scaleWorkers", this, [this, &banner, poller] {
-        submitOrShowError(cluster_, api::EnableConnect{size_->value()}, &banner,
-                          [poller] { poller->poll(); });
+    auto* banner = new Banner(this);
+    scale_ = makeButton(tr("Apply"), "scaleWorkers", this, [this, banner, poller] {
+        submitOrShowError(cluster_, api::EnableConnect{size_->value()}, banner, [poller] { poller->poll(); });
     });
 
+    // A worker that cannot start has no row to select.
+    QPushButton* showLog = makeButton(tr("Show log"), "showWorkerLog", this, {});
     QVBoxLayout* column =
-        beginTab(this, lineOf({new QLabel(size_->accessibleName(), this), size_, scale_}, {}));
+        beginPage(this, {new QLabel(size_->accessibleName(), this), size_, scale_}, {showLog});
+    column->addWidget(banner);
     column->addWidget(problems_ = makeNote("workerProblems", style::Tone::bad, this));
 
     table_ = new TableCard(u"workers"_s, tr("Workers"),
@@ -89,22 +88,20 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
                             {WorkerColumn::restarts, tr("Restarts"), true},
                             {WorkerColumn::pid, u"PID"_s, true}},
                            this);
-    column->addWidget(table_, 2);
+    table_->table().setOptionalColumns({WorkerColumn::pid, WorkerColumn::cpu, WorkerColumn::restarts,
+                                        WorkerColumn::memory, WorkerColumn::az});
 
-    auto* log = new WorkerLogView(cluster, this);
-    column->addWidget(log, 3);
+    Inspector* inspector = buildInspector();
+    column->addWidget(withInspector(table_, inspector, InspectorWidth::wide), 1);
+    connect(showLog, &QPushButton::clicked, inspector, &QWidget::show);
 
-    connect(table_, &TableCard::selectionChanged, log, [this, log] {
-        const auto worker = table_->key().as<WorkerRowKey>();
-        log->setSource(worker ? worker->group : std::string(), {});
-    });
     connect(poller, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* listed = response.get_if<api::WorkerGroupsResponse>()) showGroups(listed->groups);
     });
     connect(poller, &Poller::failed, this,
             [this, poller] { showGroups({{.problem = poller->failure().toStdString()}}); });
-    connect(size_, &QSpinBox::valueChanged, this, &WorkersTab::showSize);
-    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &WorkersTab::showSize);
+    connect(size_, &QSpinBox::valueChanged, this, &WorkersPage::showSize);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &WorkersPage::showSize);
 
     table_->empty().set(u"plug"_s, tr("No workers"),
                         tr("A worker is a Java process that runs the tasks of connectors."), {});
@@ -112,7 +109,22 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     showSize();
 }
 
-void WorkersTab::showGroups(const std::vector<api::WorkerGroupStatus>& groups) {
+Inspector* WorkersPage::buildInspector() {
+    auto* inspector = new Inspector(this);
+    auto* log = new WorkerLogView(cluster_, inspector);
+    inspector->setHeading(tr("Worker log"));
+    inspector->body()->addWidget(log, 1);
+
+    connect(inspector, &Inspector::closed, table_, &TableCard::clearSelection);
+    connect(table_, &TableCard::selectionChanged, log, [this, inspector, log] {
+        const auto worker = table_->key().as<WorkerRowKey>();
+        log->setSource(worker ? worker->group : std::string(), {});
+        inspector->setVisible(worker.has_value());
+    });
+    return inspector;
+}
+
+void WorkersPage::showGroups(const std::vector<api::WorkerGroupStatus>& groups) {
     std::vector<Line> lines;
     QStringList problems;
     for (const api::WorkerGroupStatus& group : groups) {
@@ -125,14 +137,13 @@ void WorkersTab::showGroups(const std::vector<api::WorkerGroupStatus>& groups) {
     }
 
     table_->set(std::move(lines));
-    table_->ensureSelection();
 
     problems.removeAll(QString());
     problems.removeDuplicates();
     setOptionalText(problems_, problems.mid(0, 3).join(u'\n'));
 }
 
-void WorkersTab::showSize() {
+void WorkersPage::showSize() {
     const int saved = cluster_.layout().features.count(api::connect_workers_setting);
     if (std::exchange(savedSize_, saved) != saved) size_->setValue(saved);
     enableUnless(scale_, size_->value() == saved ? tr("Change the number first.") : QString());

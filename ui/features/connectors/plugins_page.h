@@ -3,15 +3,16 @@
 // thread.
 
 #include "features/kafka_connect/api/worker_commands.h"
+#include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
 
 namespace ui {
 
-class PluginsTab : public QWidget {
+class PluginsPage : public Page {
     Q_OBJECT
 public:
-    /// `banner` shows errors.
-    PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent);
+    PluginsPage(ClusterContext& cluster, QWidget* parent);
 
 private:
     void buildDetail();
@@ -23,12 +24,12 @@ private:
     void confirmRemove();
 
     ClusterContext& cluster_;
-    Banner& banner_;
+    Banner* banner_;
     std::vector<api::PluginPackage> packages_;
     Poller* poller_;
     QLineEdit* filter_;
     TableCard* table_;
-    DetailPane* detail_;
+    Inspector* detail_;
     QLabel *summary_, *facts_;
     QPushButton *install_, *remove_, *create_;
 };

@@ -1,4 +1,4 @@
-#include "ui/features/connectors/plugins_tab.h"
+#include "ui/features/connectors/plugins_page.h"
 
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/widgets/layouts.h"
@@ -25,29 +25,27 @@ QString pluginPublisher(api::PluginPackage::Origin origin) {
     case api::PluginPackage::Origin::riparium:
         return u"Riparium"_s;
     case api::PluginPackage::Origin::vendor:
-        return PluginsTab::tr("Third party");
+        return PluginsPage::tr("Third party");
     case api::PluginPackage::Origin::user:
         break;
     }
-    return PluginsTab::tr("Added by you");
+    return PluginsPage::tr("Added by you");
 }
 
 Line pluginLine(const api::PluginPackage& it, int position) {
     using State = api::PluginPackage::State;
     const style::Colors& c = style::colors();
-    const QString state = it.state == State::installed ? PluginsTab::tr("Installed")
+    const QString state = it.state == State::installed ? PluginsPage::tr("Installed")
                           : it.state == State::installing
-                              ? PluginsTab::tr("Installing: %1").arg(format::percent(it.fraction))
-                              : PluginsTab::tr("Not installed");
+                              ? PluginsPage::tr("Installing: %1").arg(format::percent(it.fraction))
+                              : PluginsPage::tr("Not installed");
     const QString tested = it.origin == api::PluginPackage::Origin::user ? QString(format::none)
-                           : it.tested_with.empty() ? PluginsTab::tr("Only loaded and validated")
+                           : it.tested_with.empty() ? PluginsPage::tr("Only loaded and validated")
                                                     : qt(it.tested_with);
 
     Line line(qt(it.name));
     line[PluginColumn::plugin] = {qt(it.title), position};
-    line[PluginColumn::state] = pillCell(state, it.state == State::installed    ? c.ok
-                                                : it.state == State::installing ? c.info
-                                                                                : c.neutral);
+    line[PluginColumn::state] = it.state == State::installing ? pillCell(state, c.info) : LineCell{state};
     line[PluginColumn::version] = {qt(it.version)};
     line[PluginColumn::publisher] = {pluginPublisher(it.origin)};
     line[PluginColumn::testedWith] = {tested, {}, tested};
@@ -56,8 +54,8 @@ Line pluginLine(const api::PluginPackage& it, int position) {
 
 } // namespace
 
-PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
-    : QWidget(parent), cluster_(cluster), banner_(banner) {
+PluginsPage::PluginsPage(ClusterContext& cluster, QWidget* parent)
+    : Page(parent), cluster_(cluster), banner_(new Banner(this)) {
     filter_ = new FilterEdit(tr("Filter plugins"), this);
     filter_->setObjectName(u"pluginFilter"_s);
     QPushButton* add =
@@ -70,14 +68,16 @@ PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
                             {PluginColumn::publisher, tr("Publisher")},
                             {PluginColumn::testedWith, tr("Tested with")}},
                            this);
+    table_->table().setOptionalColumns({PluginColumn::testedWith, PluginColumn::publisher});
     buildDetail();
 
-    QVBoxLayout* column = beginTab(this, filterBar(filter_, {}, {add}));
-    column->addWidget(table_, 1);
-    column->addWidget(detail_);
+    QVBoxLayout* column = beginPage(this, {filter_}, {add});
+    column->addWidget(banner_);
+    column->addWidget(withInspector(table_, detail_), 1);
 
-    connect(filter_, &QLineEdit::textChanged, this, &PluginsTab::showPackages);
-    connect(table_, &TableCard::selectionChanged, this, &PluginsTab::showSelected);
+    connect(detail_, &Inspector::closed, table_, &TableCard::clearSelection);
+    connect(filter_, &QLineEdit::textChanged, this, &PluginsPage::showPackages);
+    connect(table_, &TableCard::selectionChanged, this, &PluginsPage::showSelected);
     connect(&table_->table(), &DataTable::rowActivated, this, [this] {
         for (QPushButton* button : {install_, create_})
             if (button->isVisible()) return button->click();
@@ -90,8 +90,8 @@ PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     showPackages();
 }
 
-void PluginsTab::buildDetail() {
-    detail_ = new DetailPane(this);
+void PluginsPage::buildDetail() {
+    detail_ = new Inspector(this);
 
     remove_ = makeButton(tr("Remove…"), "removePlugin", this, [this] { confirmRemove(); });
     install_ = makePrimaryButton(tr("Install…"), "installPlugin", this, [this] { install(selected()); });
@@ -103,15 +103,16 @@ void PluginsTab::buildDetail() {
 
     detail_->body()->addWidget(summary_ = makeNote("pluginSummary", style::Tone::normal, this));
     detail_->body()->addWidget(facts_ = makeNote("pluginFacts", style::Tone::muted, this));
+    detail_->body()->addStretch();
 }
 
-api::PluginPackage PluginsTab::selected() const {
+api::PluginPackage PluginsPage::selected() const {
     const auto found =
         std::ranges::find(packages_, table_->key().name().toStdString(), &api::PluginPackage::name);
     return found == packages_.end() ? api::PluginPackage() : *found;
 }
 
-void PluginsTab::showPackages() {
+void PluginsPage::showPackages() {
     std::vector<Line> lines;
     for (const api::PluginPackage& it : packages_) {
         if (qt(it.name + ' ' + it.title + ' ' + it.summary).contains(filter_->text(), Qt::CaseInsensitive))
@@ -121,11 +122,10 @@ void PluginsTab::showPackages() {
 
     if (!showPending(table_->empty(), *poller_, tr("Could not load the plugins")))
         table_->empty().offer(u"search"_s, tr("No plugin matches the filter"));
-    table_->ensureSelection();
     showSelected();
 }
 
-void PluginsTab::showSelected() {
+void PluginsPage::showSelected() {
     const api::PluginPackage it = selected();
     const bool installed = it.state == api::PluginPackage::State::installed;
 
@@ -139,7 +139,7 @@ void PluginsTab::showSelected() {
     if (!it.licence.empty()) facts << tr("Licence: %1").arg(qt(it.licence));
     if (!it.tested_with.empty()) facts << tr("Tested with") + u": "_s + qt(it.tested_with);
     if (!installed) facts << tr("Download: %1").arg(format::bytes(it.download_bytes));
-    setOptionalText(facts_, facts.join(u" · "_s));
+    setOptionalText(facts_, facts.join(u'\n'));
 
     install_->setVisible(it.state == api::PluginPackage::State::not_installed);
     const bool comesWithWorker =
@@ -149,11 +149,11 @@ void PluginsTab::showSelected() {
     enableUnless(create_, connectorCreateDisabledReason(cluster_));
 }
 
-void PluginsTab::install(const api::PluginPackage& package) {
+void PluginsPage::install(const api::PluginPackage& package) {
     promptPluginInstall(cluster_, this, package, [this] { poller_->poll(); });
 }
 
-void PluginsTab::confirmRemove() {
+void PluginsPage::confirmRemove() {
     const api::PluginPackage it = selected();
     confirmDeletion(
         cluster_, this,
@@ -165,7 +165,7 @@ void PluginsTab::confirmRemove() {
                   "They keep their configuration and offsets."),
          tr("Remove plugin")},
         [this, name = it.name] {
-            submitOrShowError(cluster_, api::RemovePlugin{name}, &banner_, [this] { poller_->poll(); });
+            submitOrShowError(cluster_, api::RemovePlugin{name}, banner_, [this] { poller_->poll(); });
         });
 }
 
