@@ -27,7 +27,7 @@ api::SeriesResponse sine_wave_series(const api::ReadSeries& query, std::int64_t 
         for (int i = 0; i <= query.span_s / query.step_s; ++i) {
             const double value = heights[static_cast<int>(metric.unit)] *
                                  (0.6 + n * 0.2 + 0.1 * std::sin(i / 19.0 + n) + 0.03 * std::sin(i / 1.7));
-            line.values.push_back(n == 1 && i / 20 == 9                 ? std::nan("")
+            line.values.push_back(n == 1 && i * query.step_s / 20 == 9  ? std::nan("")
                                   : metric.unit == metrics::Unit::count ? std::round(value)
                                                                         : value);
         }
@@ -146,11 +146,6 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
 
     if (const auto* logs = command.get_if<api::ReadLogs>()) {
         api::LogsResponse result{{}, 12};
-        if (logs->category == "fault") {
-            result.events.push_back(
-                {0, {now_ms() - 200'000, base::log::Level::warn, "fault", {}, "of an earlier run"}});
-        }
-        if (logs->category == "fault" || logs->category == "alarm") return result;
         for (int n = 1; n <= 12 && logs->after < 0; ++n) {
             result.events.push_back(
                 {n,

@@ -13,6 +13,7 @@
 
 #include <QElapsedTimer>
 #include <QRegularExpression>
+#include <QSettings>
 #include <QTableView>
 #include <cmath>
 #include <deque>
@@ -114,7 +115,10 @@ class NumbersTest : public QObject {
     }
 
 private slots:
-    void initTestCase() { reference_.emplace(isFull_); }
+    void initTestCase() {
+        reference_.emplace(isFull_);
+        QSettings().setValue("dashboards/span"_L1, 60); // One value for each second.
+    }
     void cleanupTestCase() { reference_.reset(); }
 
     void data_flow_shows_the_rates_that_the_clients_count() {
@@ -199,14 +203,12 @@ private slots:
             reference_->cluster().go(u"dataflow"_s);
             QTRY_COMPARE(edge(group, topicOf(group)).lag.value_or(-1), lagOf(group));
 
-            for (const QString& page : {u"home"_s, u"dashboards"_s}) {
-                reference_->cluster().go(page);
-                const auto isCharted = [&] {
-                    const auto values = chartedLag(group, 0);
-                    return !values.empty() && std::llround(values.back()) == lagOf(group);
-                };
-                if (group == slowGroup_) QTRY_VERIFY(isCharted());
-            }
+            reference_->cluster().go(u"dashboards"_s, {u"details"_s});
+            const auto isCharted = [&] {
+                const auto values = chartedLag(group, 0);
+                return !values.empty() && std::llround(values.back()) == lagOf(group);
+            };
+            if (group == slowGroup_) QTRY_VERIFY(isCharted());
         }
     }
 
@@ -236,7 +238,7 @@ private slots:
         };
         const QString expected = u"lag %1 of %2"_s.arg(lagOf(slowGroup_)).arg(acknowledged(orders_));
         QTRY_COMPARE(figures(), expected);
-        reference_->cluster().go(u"dashboards"_s);
+        reference_->cluster().go(u"dashboards"_s, {u"details"_s});
         const qint64 start = QDateTime::currentSecsSinceEpoch() + 1;
         QTRY_VERIFY(!chartedLag(slowGroup_, start).empty());
 

@@ -1,17 +1,13 @@
 #include "ui/core/widgets/chart_overlays.h"
 
 #include "ui/core/style/colors.h"
-#include "ui/core/style/format.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 
 namespace ui {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -21,62 +17,31 @@ struct ChartOverlays {
 
 constexpr int seriesSampleWidth = 18, seriesValueGap = 6;
 
-const style::StateColors& chartEventColors(const ChartEvent& event) {
-    const style::Colors& c = style::colors();
-    const style::StateColors* bySeverity[] = {&c.neutral, &c.ok, &c.warning, &c.bad};
-    return *bySeverity[static_cast<int>(event.severity)];
-}
-
 } // namespace
 
-int ChartEventGroup::count() const {
-    int total = 0;
-    for (const ChartEvent& event : events) total += 1 + event.more;
-    return total;
+double highestWithoutOutliers(std::vector<double> values) {
+    constexpr std::size_t valuesPerOutlier = 6;
+    constexpr std::size_t maxOutliers = 5;
+    constexpr double leastJump = 4;
+
+    std::erase_if(values, [](double value) { return !std::isfinite(value); });
+    if (values.empty()) return 0;
+    std::ranges::sort(values, std::greater());
+
+    // A line at zero has no detail to lose.
+    const double usual = values[std::min(maxOutliers, values.size() / valuesPerOutlier)];
+    if (usual <= 0) return values.front();
+
+    return *std::ranges::find_if(values, [usual](double value) { return value <= leastJump * usual; });
 }
 
-QStringList ChartEventGroup::lines(int limit) const {
-    QStringList all;
-    for (const ChartEvent& event : events) {
-        if (all.size() == limit) break;
-        all << format::clockTime(qRound64(event.time * 1000)).chopped(4) + u"  "_s + event.message;
-    }
+QPen chartSeriesPen(int colour) {
+    constexpr Qt::PenStyle dashes[] = {Qt::SolidLine, Qt::DashLine, Qt::DotLine};
+    constexpr double width = 1.8;
+    if (colour == totalSeriesColour) return {style::colors().textMuted, width};
 
-    const int others = count() - static_cast<int>(all.size());
-    if (others > 0) all << ChartOverlays::tr("and %n more event(s)", nullptr, others);
-    return all;
-}
-
-std::vector<ChartEventGroup> mergeChartEvents(const std::vector<ChartEvent>& events, double seconds) {
-    std::map<double, std::vector<ChartEvent>> byStart;
-    for (const ChartEvent& event : events)
-        byStart[std::floor(event.time / seconds) * seconds].push_back(event);
-
-    std::vector<ChartEventGroup> groups;
-    for (auto& [start, members] : byStart) {
-        std::ranges::sort(members, [](const ChartEvent& a, const ChartEvent& b) {
-            return a.severity != b.severity ? a.severity > b.severity : a.time < b.time;
-        });
-        groups.push_back({start, start + seconds, std::move(members)});
-    }
-    return groups;
-}
-
-QColor chartEventColor(const ChartEvent& event) {
-    return chartEventColors(event).shape;
-}
-
-void drawChartEventGroup(QPainter& painter, const QRectF& box, const ChartEventGroup& group) {
-    const style::StateColors& colors = chartEventColors(group.events.front());
-    const bool isFailure = group.events.front().severity == ChartEvent::Severity::bad;
-
-    painter.setPen(isFailure ? QPen(colors.shape) : QPen(Qt::NoPen));
-    painter.setBrush(colors.tint);
-    painter.drawRoundedRect(box, 4, 4);
-    painter.setBrush(Qt::NoBrush);
-
-    painter.setPen(colors.text);
-    painter.drawText(box, Qt::AlignCenter, group.count() > 99 ? u"99+"_s : QString::number(group.count()));
+    return {style::seriesColor(colour), width, dashes[colour / style::seriesColorCount % 3], Qt::FlatCap,
+            Qt::BevelJoin};
 }
 
 int seriesRowWidth(const QFontMetrics& metrics, const QString& name, const QString& value) {
@@ -113,7 +78,7 @@ void drawCursorReadout(QPainter& painter, const QRect& room, int x, const Cursor
     rowWidth = std::clamp(rowWidth, 1, std::max(1, widest));
 
     const auto count = static_cast<int>(readout.rows.size());
-    QStringList footer = readout.events;
+    QStringList footer = readout.notes;
     const int maxRows =
         std::max(1, (room.height() - 2 * padding) / line - 2 - static_cast<int>(footer.size()));
     const int maxColumns = std::max(1, (widest + gap) / (rowWidth + gap));
@@ -124,7 +89,7 @@ void drawCursorReadout(QPainter& painter, const QRect& room, int x, const Cursor
 
     int width = columns * (rowWidth + gap) - gap;
     for (const QString& text : std::as_const(footer))
-        width = std::max(width, std::min(metrics.horizontalAdvance(text) + 2, widest * 3 / 5));
+        width = std::max(width, std::min(metrics.horizontalAdvance(text) + 2, widest * 4 / 5));
 
     QRect box(0, room.top(), width + 2 * padding,
               (1 + rows + static_cast<int>(footer.size())) * line + 2 * padding);

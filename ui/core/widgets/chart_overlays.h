@@ -1,4 +1,5 @@
-// What a TimeChart shows beside its lines: merged events, and the values at the cursor. UI thread.
+// What a TimeChart shows beside its lines: faults, the top of its axis, and the values at the cursor. UI
+// thread.
 #pragma once
 
 #include <QPainter>
@@ -7,30 +8,20 @@
 
 namespace ui {
 
-struct ChartEvent {
-    enum class Severity { plain, good, warning, bad };
-
-    double time = 0; ///< Seconds since the epoch.
-    Severity severity = Severity::plain;
-    QString message;
-    int more = 0; ///< Further events of this kind in the same second.
+/// A time in which a fault was active, in milliseconds since 1970.
+struct ChartFault {
+    qint64 fromMs = 0;
+    qint64 untilMs = 0;
+    QString text; ///< "AZ b was cut off for 50 s"
 };
 
-/// The events from `from` up to `until`, which share one marker.
-struct ChartEventGroup {
-    double from = 0, until = 0;
-    std::vector<ChartEvent> events; ///< The most severe first, and then the oldest. Never empty.
+/// Returns the highest value that is not an outlier, or 0 if there is none. Outliers are the few values that
+/// are so far above all others that they would flatten the chart. NaN is ignored.
+double highestWithoutOutliers(std::vector<double> values);
 
-    int count() const;
-    /// At most `limit` events, and a line that counts the others.
-    QStringList lines(int limit) const;
-};
-
-/// Groups start at multiples of `seconds`, so that they keep their events while the chart scrolls.
-std::vector<ChartEventGroup> mergeChartEvents(const std::vector<ChartEvent>& events, double seconds);
-QColor chartEventColor(const ChartEvent& event);
-/// Draws the number of events in the color of the worst.
-void drawChartEventGroup(QPainter& painter, const QRectF& box, const ChartEventGroup& group);
+/// The `colour` of a line that stands for the whole cluster.
+inline constexpr int totalSeriesColour = 1000;
+QPen chartSeriesPen(int colour);
 
 struct CursorReadout {
     struct Row {
@@ -40,7 +31,7 @@ struct CursorReadout {
 
     QString time;
     std::vector<Row> rows;
-    QStringList events;
+    QStringList notes;
 };
 
 /// Draws a box within `room`, beside the cursor at `x`. It uses several columns if one is too short, and

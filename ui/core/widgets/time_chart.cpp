@@ -2,6 +2,7 @@
 
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
+#include "ui/core/style/tabular.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/painting.h"
 
@@ -15,6 +16,8 @@
 #include <QToolTip>
 #include <QValueAxis>
 
+#include <QAccessibleWidget>
+#include <QScopedValueRollback>
 #include <cmath>
 
 namespace ui {
@@ -66,24 +69,39 @@ double roundedAxisMaximum(double value, bool binary) {
     return 10 * power;
 }
 
-QPen chartSeriesPen(int colour) {
-    constexpr Qt::PenStyle dashes[] = {Qt::SolidLine, Qt::DashLine, Qt::DotLine};
-    return {style::seriesColor(colour), 1.5, dashes[colour / style::seriesColorCount % 3], Qt::FlatCap,
-            Qt::BevelJoin};
-}
-
 QFontMetrics captionMetrics() {
     return QFontMetrics(style::font(style::Text::caption));
 }
 
-int eventMarkerWidth() {
-    return captionMetrics().horizontalAdvance(u"99+"_s) + 6;
-}
+/// Its value is the current one, or those at the crosshair.
+class AccessibleTimeChart : public QAccessibleWidget {
+public:
+    explicit AccessibleTimeChart(TimeChart* chart) : QAccessibleWidget(chart, QAccessible::Chart) {}
+
+    static QAccessibleInterface* create(const QString&, QObject* target) {
+        auto* chart = qobject_cast<TimeChart*>(target);
+        return chart ? new AccessibleTimeChart(chart) : nullptr;
+    }
+
+    QString text(QAccessible::Text kind) const override {
+        if (kind != QAccessible::Value) return QAccessibleWidget::text(kind);
+
+        const auto* chart = static_cast<const TimeChart*>(widget());
+        if (!chart->crosshair() && !chart->value().isEmpty()) return chart->value();
+        if (chart->content().timeseries.empty()) return {};
+
+        const CursorReadout readout = chart->readout();
+        QStringList parts{readout.time};
+        for (const CursorReadout::Row& row : readout.rows) parts << row.name + u' ' + row.value;
+        return (parts + readout.notes).join(u", "_s);
+    }
+};
 
 } // namespace
 
 TimeChart::TimeChart(const QString& title, Scale scale, QWidget* parent)
     : QWidget(parent), title_(title), scale_(std::move(scale)) {
+    QAccessible::installFactory(&AccessibleTimeChart::create); // Qt ignores a repeated call.
     setAccessibleName(title);
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
@@ -94,7 +112,7 @@ TimeChart::TimeChart(const QString& title, Scale scale, QWidget* parent)
 TimeChart::~TimeChart() = default;
 
 QSize TimeChart::minimumSizeHint() const {
-    return {fontMetrics().averageCharWidth() * 24, fontMetrics().height() * 15};
+    return {fontMetrics().averageCharWidth() * 24, fontMetrics().height() * 13};
 }
 
 void TimeChart::setContent(Content content) {
@@ -117,16 +135,19 @@ void TimeChart::setContent(Content content) {
             legendEntryWidth_, legendGap + seriesRowWidth(captionMetrics(), series.name, u"888 MB/s"_s));
     }
 
+    redraw();
+    if (const auto outlier = peak()) descriptions << tr("Peak %1").arg(scale_.text(*outlier));
     if (!content_.caption.isEmpty()) descriptions << content_.caption;
     setAccessibleDescription(descriptions.isEmpty() ? content_.emptyReason : descriptions.join(u", "_s));
-    redraw();
 
     // The lines have scrolled under a pointer that rests.
     if (pointerX_ && leadsCrosshair_ && !content_.timeseries.empty()) moveCrosshair(timeAt(*pointerX_));
 }
 
-void TimeChart::setNote(const QString& note) {
-    if (std::exchange(note_, note) != note) update();
+void TimeChart::setValue(const QString& value) {
+    const QString before = std::exchange(value_, value);
+    if (before.isEmpty() != value.isEmpty()) return redraw();
+    if (before != value) update(valueRow());
 }
 
 void TimeChart::setThreshold(double value) {
@@ -145,30 +166,31 @@ void TimeChart::moveCrosshair(std::optional<qint64> time) {
 }
 
 void TimeChart::isolate(const QString& series) {
-    isolatedSeries_ = series;
+    const bool isKnown = std::ranges::count(content_.timeseries, series, &TimeSeries::name) > 0;
+    isolatedSeries_ = isKnown ? series : QString();
     redraw();
 }
 
 void TimeChart::redraw() {
-    const double secondsPerPixel =
-        static_cast<double>(until() - content_.from) / std::max(1.0, plot().width());
-    eventGroups_ = mergeChartEvents(content_.events, (eventMarkerWidth() + 3) * secondsPerPixel);
+    highest_.clear();
+    for (const TimeSeries& series : content_.timeseries) {
+        if (!isDrawn(series)) continue;
 
-    // The newest group joins the one before it until there is room for its own marker.
-    if (eventGroups_.size() > 1) {
-        const ChartEventGroup& newest = eventGroups_.back();
-        ChartEventGroup& previous = eventGroups_[eventGroups_.size() - 2];
-
-        if (eventMarker(previous).intersects(eventMarker(newest))) {
-            previous.until = newest.until;
-            previous.events.insert(previous.events.end(), newest.events.begin(), newest.events.end());
-            std::ranges::stable_sort(previous.events, std::greater(), &ChartEvent::severity);
-            eventGroups_.pop_back();
-        }
+        highest_.resize(series.values.size(), -HUGE_VAL);
+        for (std::size_t i = 0; i < highest_.size(); ++i)
+            if (std::isfinite(series.values[i])) highest_[i] = std::max(highest_[i], series.values[i]);
     }
+
+    const double needed = std::max({scale_.least, threshold_.value_or(0), highestWithoutOutliers(highest_)});
+    axisTop_ = roundedAxisMaximum(needed, scale_.binary);
 
     background_ = {};
     update();
+}
+
+std::optional<double> TimeChart::peak() const {
+    const double highest = highest_.empty() ? 0 : std::ranges::max(highest_);
+    return highest > axisTop_ ? std::optional(highest) : std::nullopt;
 }
 
 // ---- geometry
@@ -182,12 +204,16 @@ int TimeChart::legendColumns() const {
 }
 
 int TimeChart::legendRows() const {
+    if (!content_.hasLegend) return 0;
+
     const int wanted = (static_cast<int>(content_.timeseries.size()) + legendColumns() - 1) / legendColumns();
     const int allowed = std::max(2, height() / 6 / captionMetrics().height());
     return std::min(wanted, allowed);
 }
 
 std::size_t TimeChart::legendSize() const {
+    if (!content_.hasLegend) return 0;
+
     const int cells = legendRows() * legendColumns();
     // The last cell counts the series that do not fit.
     return std::ssize(content_.timeseries) <= cells ? content_.timeseries.size()
@@ -196,9 +222,9 @@ std::size_t TimeChart::legendSize() const {
 
 QRectF TimeChart::plot() const {
     const QFontMetrics small = captionMetrics();
-    const int linesBelow = 1 + legendRows() + (content_.caption.isEmpty() ? 0 : 1);
-    return QRectF(rect()).adjusted(chartInset + small.horizontalAdvance(u"888 MB/s "_s),
-                                   titleBar().height() + small.height() + 6, -chartInset,
+    const int linesBelow = 1 + legendRows();
+    return QRectF(rect()).adjusted(chartInset + small.horizontalAdvance(u"888 MB/s"_s),
+                                   valueRow().bottom() + small.height() + 2, -chartInset,
                                    -linesBelow * (small.height() + 2) - chartInset);
 }
 
@@ -214,18 +240,15 @@ QRect TimeChart::legendOf(std::size_t series) const {
     return series < legendSize() ? legendCell(series) : QRect();
 }
 
-QRectF TimeChart::eventMarker(const ChartEventGroup& group) const {
-    QRectF box(xOf(group.from) + 1.5, titleBar().height() + 0.5, eventMarkerWidth(),
-               captionMetrics().height());
-    // The newest group can reach beyond the card.
-    box.moveRight(std::min(box.right(), width() - 2.5));
-    return box;
+QRect TimeChart::valueRow() const {
+    const int figure = value_.isEmpty() ? 0 : QFontMetrics(style::font(style::Text::display)).height();
+    const int caption = content_.caption.isEmpty() ? 0 : captionMetrics().height();
+    return {chartInset, titleBar().height(), width() - 2 * chartInset, std::max(figure, caption)};
 }
 
-const ChartEventGroup* TimeChart::eventGroupAt(double time) const {
-    for (const ChartEventGroup& group : eventGroups_)
-        if (time >= group.from && time < group.until) return &group;
-    return nullptr;
+double TimeChart::yOf(double value) const {
+    const QRectF area = plot();
+    return area.bottom() - area.height() * std::min(value / axisTop_, 1.0);
 }
 
 qint64 TimeChart::until() const {
@@ -271,14 +294,22 @@ CursorReadout TimeChart::readout() const {
     for (const TimeSeries* series : drawn)
         result.rows.push_back({chartSeriesPen(series->colour), series->name, valueOf(*series)});
 
-    const ChartEventGroup* group = leadsCrosshair_ ? eventGroupAt(static_cast<double>(time)) : nullptr;
-    if (group) result.events = group->lines(2);
+    result.notes = content_.notes;
+    const auto fault = std::ranges::find_if(content_.faults, [&](const ChartFault& it) {
+        return it.fromMs < (time + content_.step) * 1000 && it.untilMs >= time * 1000;
+    });
+    if (fault != content_.faults.end()) result.notes << fault->text;
     return result;
 }
 
 // ---- drawing
 
 void TimeChart::draw(QPainter& painter) {
+    // An exported picture lacks the dashboard's legend.
+    const bool hasNamedLines =
+        !content_.timeseries.empty() && content_.timeseries[0].colour != totalSeriesColour;
+    const QScopedValueRollback ownLegend(content_.hasLegend, hasNamedLines);
+
     drawBackground(painter);
     drawOverlay(painter);
 }
@@ -311,51 +342,75 @@ void TimeChart::drawBackground(QPainter& painter) {
                                 Qt::AlignCenter | Qt::TextWordWrap, content_.emptyReason);
     }
 
-    double top = std::max(scale_.least, threshold_.value_or(0));
-    for (const TimeSeries& series : content_.timeseries) {
-        for (const double value : series.values)
-            if (isDrawn(series) && std::isfinite(value)) top = std::max(top, value);
-    }
-    top = roundedAxisMaximum(top, scale_.binary);
-    axisTop_ = top;
-
-    const QRectF area = plot();
-    // Quarters of 2, 6 or 10 would label an axis of counts with fractions.
-    const bool hasQuarters = area.height() > 10 * captionMetrics().height() && std::fmod(top, 4) == 0;
-    const int intervals = hasQuarters ? 4 : 2;
-    for (int i = 0; i <= intervals; ++i) {
-        const double share = static_cast<double>(i) / intervals;
-        const double y = area.bottom() - share * area.height();
-
-        painter.setPen(share > 0 ? c.lineSoft : c.line);
-        painter.drawLine(QLineF(area.left(), y, area.right(), y));
-        painter.setPen(c.textMuted);
-        painter.drawText(QRectF(0, y - 20, area.left() - 6, 40), Qt::AlignRight | Qt::AlignVCenter,
-                         share > 0 ? scale_.text(top * share) : u"0"_s);
-    }
-
+    drawFaults(painter);
+    drawValueAxis(painter);
     drawTimeAxis(painter);
 
     if (threshold_) {
-        const double y = area.bottom() - area.height() * *threshold_ / top;
+        const double y = yOf(*threshold_);
         painter.setPen(QPen(c.bad.shape, 1, Qt::DashLine));
-        painter.drawLine(QLineF(area.left(), y, area.right(), y));
+        painter.drawLine(QLineF(plot().left(), y, plot().right(), y));
     }
 
     painter.setRenderHint(QPainter::Antialiasing);
-    drawEvents(painter);
-    drawSeries(painter, top);
+    drawSeries(painter);
+    drawOutliers(painter);
 }
 
-void TimeChart::drawEvents(QPainter& painter) const {
+void TimeChart::drawValueAxis(QPainter& painter) const {
+    const style::Colors& c = style::colors();
     const QRectF area = plot();
-    for (const ChartEventGroup& group : eventGroups_) {
-        drawChartEventGroup(painter, eventMarker(group), group);
 
-        // A tick shows the exact time of the worst event.
-        const ChartEvent& worst = group.events.front();
-        const double x = std::min(xOf(worst.time), area.right());
-        painter.fillRect(QRectF(x - 1, area.top() - 5, 2, 5), chartEventColor(worst));
+    for (const double value : {0.0, axisTop_ / 2, axisTop_}) {
+        const double y = yOf(value);
+        painter.setPen(value > 0 ? c.lineSoft : c.line);
+        painter.drawLine(QLineF(area.left(), y, area.right(), y));
+
+        painter.setPen(c.textMuted);
+        painter.drawText(QRectF(0, y - 20, area.left() - 6, 40), Qt::AlignRight | Qt::AlignVCenter,
+                         value > 0 ? scale_.text(value) : u"0"_s);
+    }
+}
+
+void TimeChart::drawFaults(QPainter& painter) const {
+    constexpr double leastWidth = 3;
+    const QRectF area = plot();
+
+    for (const ChartFault& fault : content_.faults) {
+        // A step is drawn at its start, so the shade begins with the first step that the fault affects.
+        const qint64 from = fault.fromMs / 1000 / content_.step * content_.step;
+        const double left = std::min(xOf(static_cast<double>(from)), area.right() - leastWidth);
+        const double right = std::max(xOf(static_cast<double>(fault.untilMs) / 1000), left + leastWidth);
+
+        const QRectF shade(left, area.top(), right - left, area.height());
+        painter.fillRect(shade & area, style::colors().bad.tint);
+    }
+}
+
+/// Each value above the axis gets a triangle, and the highest also its figure.
+void TimeChart::drawOutliers(QPainter& painter) const {
+    const std::optional<double> outlier = peak();
+    if (!outlier) return;
+
+    const auto xOfStep = [this](qint64 step) {
+        return xOf(static_cast<double>(content_.from + step * content_.step));
+    };
+    const double base = plot().top() - 3;
+    const double peakX = xOfStep(std::ranges::max_element(highest_) - highest_.begin());
+
+    const QString text = scale_.text(*outlier);
+    QRectF label(peakX + 7, 0, captionMetrics().horizontalAdvance(text) + 2, captionMetrics().height());
+    label.moveBottom(base + 3);
+    if (label.right() > width() - 4) label.moveRight(peakX - 7);
+    painter.setPen(style::colors().text);
+    painter.drawText(label, Qt::AlignCenter, text);
+
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(style::colors().text);
+    for (qint64 step = 0; const double value : highest_) {
+        const double x = xOfStep(step++);
+        const QPolygonF triangle({QPointF(x - 4, base), QPointF(x + 4, base), QPointF(x, base - 7)});
+        if (value > axisTop_ && !label.intersects(triangle.boundingRect())) painter.drawPolygon(triangle);
     }
 }
 
@@ -384,7 +439,7 @@ void TimeChart::drawTimeAxis(QPainter& painter) const {
     }
 }
 
-void TimeChart::drawSeries(QPainter& painter, double top) {
+void TimeChart::drawSeries(QPainter& painter) {
     if (!library_) library_ = std::make_unique<Library>();
 
     constexpr double edge = 2; // Keeps a line at 0 from being clipped.
@@ -410,7 +465,8 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
             if (i < count && std::isfinite(series.values[i])) {
                 const QPointF next(area.left() + area.width() * static_cast<double>(i) /
                                                      static_cast<double>(std::max<std::size_t>(1, count - 1)),
-                                   area.bottom() - area.height() * series.values[i] / top);
+                                   area.bottom() -
+                                       area.height() * std::min(series.values[i] / axisTop_, 1.0));
 
                 const auto level = [&](qsizetype back) {
                     return std::fabs(piece.end()[-back].y() - next.y()) < 0.25;
@@ -467,9 +523,6 @@ void TimeChart::drawLegend(QPainter& painter) const {
         painter.drawText(legendCell(named), Qt::AlignVCenter,
                          tr("%1 more").arg(content_.timeseries.size() - named));
     }
-
-    const QRect foot = rect().adjusted(chartInset, 0, -2 * chartInset, -7);
-    painter.drawText(foot, Qt::AlignBottom, small.elidedText(content_.caption, Qt::ElideRight, foot.width()));
 }
 
 void TimeChart::drawCrosshair(QPainter& painter) const {
@@ -488,35 +541,46 @@ void TimeChart::drawCrosshair(QPainter& painter) const {
         const double value = valueAtCrosshair(series);
         if (!isDrawn(series) || !std::isfinite(value)) continue;
 
-        painter.setBrush(style::seriesColor(series.colour));
-        painter.drawEllipse(QPointF(x + 0.5, area.bottom() - area.height() * value / axisTop_), 3.5, 3.5);
+        painter.setBrush(chartSeriesPen(series.colour).color());
+        painter.drawEllipse(QPointF(x + 0.5, yOf(value)), 3.5, 3.5);
     }
 
     // In the other charts, a complete legend already has all values.
-    if (leadsCrosshair_ || legendSize() < content_.timeseries.size())
-        drawCursorReadout(painter, rect().adjusted(4, qRound(area.top()), -4, -4), qRound(x), readout());
+    if (!leadsCrosshair_ && legendSize() == content_.timeseries.size()) return;
+
+    CursorReadout values = readout();
+    if (!leadsCrosshair_) values.notes.clear();
+    const int top = std::min(qRound(area.top()), std::max(4, height() - 9 * captionMetrics().height()));
+    drawCursorReadout(painter, rect().adjusted(4, top, -4, -4), qRound(x), values);
+}
+
+void TimeChart::drawHeading(QPainter& painter) const {
+    const style::Colors& c = style::colors();
+    const QRect head = titleBar().adjusted(chartInset, chartInset / 2, -chartInset - reservedWidth_, 0);
+    painter.setFont(style::font(style::Text::body));
+    painter.setPen(c.textMuted);
+    painter.drawText(head, Qt::AlignVCenter,
+                     painter.fontMetrics().elidedText(title_, Qt::ElideRight, head.width()));
+    if (content_.timeseries.empty()) return;
+
+    painter.setFont(style::font(style::Text::display));
+    painter.setPen(c.text);
+    style::drawTabular(painter, valueRow(), Qt::AlignLeft, value_);
+
+    const int valueWidth = qRound(style::tabularWidth(painter.font(), value_));
+    const QRect rest = valueRow().adjusted(valueWidth + chartInset, 0, 0, 0);
+    painter.setFont(style::font(style::Text::caption));
+    painter.setPen(c.textMuted);
+    painter.drawText(rest, Qt::AlignRight | Qt::AlignVCenter,
+                     captionMetrics().elidedText(content_.caption, Qt::ElideRight, rest.width()));
 }
 
 void TimeChart::drawOverlay(QPainter& painter) const {
-    const style::Colors& c = style::colors();
-    const QRect head = titleBar().adjusted(chartInset, chartInset / 2, -chartInset - reservedWidth_, 0);
+    drawHeading(painter);
+    if (content_.timeseries.empty()) return;
 
-    painter.setFont(style::font(style::Text::strong));
-    painter.setPen(c.text);
-    painter.drawText(head, Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(title_, Qt::ElideRight, head.width()));
-    const int freeWidth = head.width() - painter.fontMetrics().horizontalAdvance(title_) - chartInset;
-
-    const bool hasCrosshair =
-        crosshair_ && !content_.timeseries.empty() && *crosshair_ >= content_.from && *crosshair_ <= until();
-    const QString note = hasCrosshair ? readout().time : note_;
-    painter.setFont(style::font(style::Text::caption));
-    painter.setPen(c.textMuted);
-    if (captionMetrics().horizontalAdvance(note) <= freeWidth)
-        painter.drawText(head, Qt::AlignRight | Qt::AlignVCenter, note);
-
-    drawLegend(painter);
-    if (hasCrosshair) drawCrosshair(painter);
+    if (content_.hasLegend) drawLegend(painter);
+    if (crosshair_ && *crosshair_ >= content_.from && *crosshair_ <= until()) drawCrosshair(painter);
 }
 
 // ---- input
@@ -553,6 +617,10 @@ void TimeChart::keyPressEvent(QKeyEvent* event) {
         pointerX_.reset();
         moveCrosshair(
             std::clamp(crosshair_.value_or(until()) + steps * content_.step, content_.from, until()));
+
+        QAccessibleValueChangeEvent moved(
+            this, QAccessible::queryAccessibleInterface(this)->text(QAccessible::Value));
+        QAccessible::updateAccessibility(&moved);
     } else if (key == Qt::Key_Escape) {
         moveCrosshair({});
     } else if (key == Qt::Key_Space) {
@@ -565,19 +633,11 @@ void TimeChart::keyPressEvent(QKeyEvent* event) {
 }
 
 QString TimeChart::toolTipAt(const QPoint& at) const {
-    if (content_.timeseries.empty() || titleBar().contains(at)) return toolTip();
-    if (at.y() > plot().bottom() + 4) {
-        const QString help = tr("Click a name to isolate its series (Space). Drag over the chart to zoom.");
-        return content_.caption.isEmpty() ? help : QString(content_.caption + u'\n' + help);
-    }
+    if (content_.timeseries.empty() || at.y() <= valueRow().bottom())
+        return QString(toolTip() + u'\n' + content_.caption).trimmed();
+    if (at.y() <= plot().bottom() + 4) return {};
 
-    // The messages contain names that clients have chosen.
-    for (const ChartEventGroup& group : eventGroups_) {
-        if (eventMarker(group).contains(at)) {
-            return u"<p style='white-space:pre'>%1</p>"_s.arg(group.lines(16).join(u'\n').toHtmlEscaped());
-        }
-    }
-    return {};
+    return tr("Click a name to isolate its series (Space). Drag over the chart to zoom.");
 }
 
 bool TimeChart::event(QEvent* event) {

@@ -1,4 +1,4 @@
-// A time series chart with a title, axes, a legend, a lane of events and a crosshair. The chart library is
+// A time series chart with a title, its current value, shaded faults and a crosshair. The chart library is
 // private to the .cpp. The series are rendered to a cached pixmap once per change, and the crosshair is drawn
 // over it. Times are seconds since the epoch. UI thread.
 #pragma once
@@ -26,10 +26,12 @@ public:
         qint64 from = 0;
         int step = 1;
         std::vector<TimeSeries> timeseries; ///< All have the same length, a few hundred points.
-        std::vector<ChartEvent> events;
+        std::vector<ChartFault> faults;
         int more = 0; ///< The number of omitted series.
         QString emptyReason;
-        QString caption; ///< Says how the series were aggregated, and what they include or omit.
+        QString caption;   ///< Says what the series include or omit.
+        QStringList notes; ///< Say how the values were aggregated. They appear at the crosshair.
+        bool hasLegend = true;
     };
     struct Scale {
         std::function<QString(double)> text;
@@ -43,14 +45,17 @@ public:
     void setContent(Content content);
     const Content& content() const { return content_; }
     const QString& title() const { return title_; }
-    /// Shown beside the title if it fits.
-    void setNote(const QString& note);
+    /// The large figure below the title. Without one, the plot gets its space.
+    void setValue(const QString& value);
+    const QString& value() const { return value_; }
     /// Draws a dashed line. The axis always includes it.
     void setThreshold(double value);
     void setCrosshair(std::optional<qint64> time);
     std::optional<qint64> crosshair() const { return crosshair_; }
     /// The name of the only series drawn; empty if all are drawn.
     const QString& isolated() const { return isolatedSeries_; }
+    /// A name that the chart does not have shows all series.
+    void isolate(const QString& series);
     /// The legend entry's rectangle, where a click isolates the series. Empty if the entry does not fit.
     QRect legendOf(std::size_t series) const;
     /// The area of the lines, and that of the title.
@@ -58,8 +63,8 @@ public:
     QRect titleBar() const;
     /// Keeps this many pixels free at the right of the title.
     void reserveInTitleBar(int pixels) { reservedWidth_ = pixels; }
-    /// The events as they are merged at the present width.
-    const std::vector<ChartEventGroup>& eventGroups() const { return eventGroups_; }
+    /// The highest value, if it is an outlier above the axis.
+    std::optional<double> peak() const;
     /// Every drawn series at the crosshair, the highest first.
     CursorReadout readout() const;
     /// Draws the whole chart without the pixmap cache, for export.
@@ -83,11 +88,13 @@ private:
     struct Library;
     void redraw();
     void moveCrosshair(std::optional<qint64> time);
-    void isolate(const QString& series);
     void drawBackground(QPainter& painter);
     void drawTimeAxis(QPainter& painter) const;
-    void drawSeries(QPainter& painter, double top);
-    void drawEvents(QPainter& painter) const;
+    void drawSeries(QPainter& painter);
+    void drawValueAxis(QPainter& painter) const;
+    void drawFaults(QPainter& painter) const;
+    void drawOutliers(QPainter& painter) const;
+    void drawHeading(QPainter& painter) const;
     void drawLegend(QPainter& painter) const;
     void drawCrosshair(QPainter& painter) const;
     void drawOverlay(QPainter& painter) const;
@@ -98,8 +105,7 @@ private:
         return isolatedSeries_.isEmpty() || series.name == isolatedSeries_;
     }
     double valueAtCrosshair(const TimeSeries& series) const;
-    const ChartEventGroup* eventGroupAt(double time) const;
-    QRectF eventMarker(const ChartEventGroup& group) const;
+    QRect valueRow() const;
     int legendColumns() const;
     int legendRows() const;
     /// The number of series that the legend has room for.
@@ -107,19 +113,20 @@ private:
     QRect legendCell(std::size_t index) const;
     qint64 until() const;
     double xOf(double time) const;
+    double yOf(double value) const;
     qint64 timeAt(double x) const;
 
-    QString title_, note_, isolatedSeries_;
+    QString title_, value_, isolatedSeries_;
     Scale scale_;
     Content content_;
     int legendEntryWidth_ = 1; ///< The width of a legend entry.
     std::optional<qint64> crosshair_, dragStartTime_;
     std::optional<double> threshold_;
     int reservedWidth_ = 0;
-    double axisTop_ = 1;             ///< The value at the top of the plot, as last drawn.
+    double axisTop_ = 1;             ///< The value at the top of the plot.
     bool leadsCrosshair_ = false;    ///< The user moves the shared crosshair in this chart.
     std::optional<double> pointerX_; ///< Set while the pointer holds the crosshair.
-    std::vector<ChartEventGroup> eventGroups_;
+    std::vector<double> highest_;    ///< For each step, of the drawn series. -infinity in a gap.
     QPixmap background_;
     std::unique_ptr<Library> library_;
 };

@@ -50,38 +50,15 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
     recommendedButton_ = makeButton(tr("Add defaults"), "recommendedAlarms", this,
                                     [this] { submit(api::AddRecommendedAlarms{}); });
     recommendedButton_->setToolTip(tr("Restore the alarms that Amazon MSK recommends"));
-    editButton_ = makeButton(tr("Edit…"), "editAlarm", this, [this] {
-        if (selected()) edit(*selected());
-    });
-    removeButton_ = makeButton(tr("Remove"), "removeAlarm", this, [this] { remove(); });
-
     QPushButton* add = makeButton(tr("Add alarm…"), "addAlarm", this, [this] {
         edit({.what = {"SumOffsetLag", api::Dimension::group}, .threshold = 1000});
     });
     style::setKind(add, "primary"_L1);
 
-    QVBoxLayout* column = beginPage(this, {}, {recommendedButton_, editButton_, removeButton_, add});
-    if (cluster.isExternal()) {
-        auto* note = makeNote(
-            tr("Alarms of an external cluster are evaluated only while it is open in Riparium."), this);
-        column->addWidget(note);
-    }
+    QVBoxLayout* column = beginPage(this, {headline_ = new Headline(this)}, {recommendedButton_, add});
 
     column->addWidget(banner_ = new Banner(this));
-    column->addWidget(list_ = new TableCard(u"alarms"_s, tr("Alarms"),
-                                            {{AlarmColumn::state, tr("State")},
-                                             {AlarmColumn::alarm, tr("Alarm")},
-                                             {AlarmColumn::condition, tr("Condition")},
-                                             {AlarmColumn::latest, tr("Latest")},
-                                             {AlarmColumn::since, tr("Since")},
-                                             {AlarmColumn::actions, tr("Actions")}},
-                                            this),
-                      3);
-
-    connect(&list_->table(), &DataTable::rowActivated, editButton_, &QPushButton::click);
-    connect(&list_->table(), &DataTable::deleteRequested, removeButton_, &QPushButton::click);
-    connect(&list_->empty(), &EmptyState::triggered, add, &QPushButton::click);
-    connect(list_, &TableCard::selectionChanged, this, &AlarmsPage::onSelectionChanged);
+    column->addWidget(buildList(), 1);
 
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::MonitoringResponse>()) monitoring_ = *result;
@@ -96,7 +73,55 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
     refresh();
 }
 
+QWidget* AlarmsPage::buildList() {
+    list_ = new TableCard(u"alarms"_s, tr("Alarms"),
+                          {{AlarmColumn::state, tr("State")},
+                           {AlarmColumn::alarm, tr("Alarm")},
+                           {AlarmColumn::condition, tr("Condition")},
+                           {AlarmColumn::latest, tr("Latest")},
+                           {AlarmColumn::since, tr("Since")},
+                           {AlarmColumn::actions, tr("Actions")}},
+                          this);
+    list_->table().setOptionalColumns(
+        {AlarmColumn::since, AlarmColumn::condition, AlarmColumn::actions, AlarmColumn::latest});
+
+    const auto editSelected = [this] {
+        if (selected()) edit(*selected());
+    };
+    inspector_ = new Inspector(this);
+    inspector_->addActions({makeButton(tr("Edit…"), "editAlarm", this, editSelected),
+                            makeButton(tr("Remove"), "removeAlarm", this, [this] { remove(); })});
+
+    connect(&list_->table(), &DataTable::rowActivated, this, editSelected);
+    connect(&list_->table(), &DataTable::deleteRequested, this, &AlarmsPage::remove);
+    connect(list_, &TableCard::selectionChanged, this, &AlarmsPage::onSelectionChanged);
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
+    return withInspector(list_, inspector_, InspectorWidth::wide);
+}
+
+void AlarmsPage::showHeadline() {
+    const auto countOf = [this](api::AlarmState state) {
+        return static_cast<int>(std::ranges::count(monitoring_.alarms, state, &api::AlarmStatus::state));
+    };
+    const int firing = countOf(api::AlarmState::alarm);
+    const int unknown = countOf(api::AlarmState::insufficient_data);
+
+    QStringList sentences;
+    if (unknown > 0) sentences << tr("There is not enough data for %n alarm(s).", nullptr, unknown);
+    if (cluster_.isExternal())
+        sentences << tr("Alarms of an external cluster are evaluated only while it is open in Riparium.");
+
+    QString word;
+    if (firing > 0)
+        word = tr("%n firing", nullptr, firing);
+    else if (countOf(api::AlarmState::ok) > 0)
+        word = tr("None firing");
+    headline_->set(word, firing > 0 ? style::Tone::bad : style::Tone::normal, sentences.join(u' '));
+}
+
 void AlarmsPage::refresh() {
+    showHeadline();
+
     const style::Colors& c = style::colors();
     std::vector<Line> lines;
     for (std::size_t i = 0; i < monitoring_.alarms.size(); ++i) {
@@ -121,7 +146,7 @@ void AlarmsPage::refresh() {
                                     {},
                                     false,
                                     it.state == api::AlarmState::alarm ? &c.bad
-                                    : it.state == api::AlarmState::ok  ? &c.ok
+                                    : it.state == api::AlarmState::ok  ? nullptr
                                                                        : &c.neutral};
         line[AlarmColumn::alarm] = {qt(alarm.name), {}, qt(alarm.name)};
         line[AlarmColumn::condition] = {conditionText(alarm), {}, conditionText(alarm)};
@@ -137,8 +162,7 @@ void AlarmsPage::refresh() {
 
     if (!showPending(list_->empty(), *poller_, tr("Could not load alarms"))) {
         list_->empty().set(u"warning"_s, tr("No alarms"),
-                           tr("An alarm watches a metric and notifies you when it crosses a threshold."),
-                           tr("Add alarm…"));
+                           tr("An alarm watches a metric and notifies you when it crosses a threshold."), {});
     }
     recommendedButton_->setVisible(
         poller_->hasResponse() &&
@@ -156,17 +180,17 @@ const api::Alarm* AlarmsPage::selected() const {
 
 void AlarmsPage::onSelectionChanged() {
     const api::Alarm alarm = selected() ? *selected() : api::Alarm();
-    for (QPushButton* button : {editButton_, removeButton_})
-        enableUnless(button, selected() ? QString() : tr("Select an alarm first."));
-
+    inspector_->setVisible(selected() != nullptr);
     if (std::exchange(chartedAlarm_, alarm) == alarm) return;
     charts_->setBrokerView(BrokerView::all); // Any broker can breach the threshold, from above or below.
     charts_->clear();
     if (!selected()) return;
 
-    TimeChart* chart = charts_->add({conditionText(alarm).toStdString(), alarm.what, alarm.statistic}, this);
+    inspector_->setHeading(qt(alarm.name), conditionText(alarm));
+    TimeChart* chart = charts_->add({{}, alarm.what, alarm.statistic}, inspector_);
+    chart->setValue({}); // The threshold applies to each series, and not to their sum.
     chart->setThreshold(alarm.threshold);
-    static_cast<QVBoxLayout*>(layout())->addWidget(chart, 2);
+    inspector_->body()->addWidget(chart, 1);
 }
 
 void AlarmsPage::edit(const api::Alarm& alarm) {

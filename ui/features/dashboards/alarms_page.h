@@ -3,6 +3,8 @@
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/headline.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/features/dashboards/chart_set.h"
 
 namespace ui {
@@ -13,7 +15,9 @@ public:
     explicit AlarmsPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
+    QWidget* buildList();
     void refresh();
+    void showHeadline();
     void onSelectionChanged();
     void edit(const api::Alarm& alarm);
     void remove();
@@ -25,9 +29,11 @@ private:
     ChartSet* charts_;
     api::MonitoringResponse monitoring_;
     api::Alarm chartedAlarm_;
-    QPushButton *editButton_, *removeButton_, *recommendedButton_;
+    QPushButton* recommendedButton_;
+    Headline* headline_;
     Banner* banner_;
     TableCard* list_;
+    Inspector* inspector_;
 };
 
 } // namespace ui

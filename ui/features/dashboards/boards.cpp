@@ -64,10 +64,32 @@ struct BuiltInCharts {
 constexpr auto peakOfStep = api::Statistic::maximum;
 constexpr auto builtInLayoutPrefix = "dashboards/layouts/"_L1;
 
+metrics::Dashboard clusterDashboard(bool isPolled) {
+    using enum api::Dimension;
+    BuiltInCharts charts(u"cluster"_s, {});
+
+    if (isPolled) {
+        charts.add(Boards::tr("Bytes in, estimated"), "BytesInPerSec", broker);
+        charts.add(Boards::tr("Records in"), "MessagesInPerSec", broker);
+        charts.add(Boards::tr("Brokers online"), "ActiveBrokerCount", none, api::Statistic::minimum);
+    } else {
+        charts.add(Boards::tr("Bytes in"), "BytesInPerSec", broker);
+        charts.add(Boards::tr("Bytes out"), "BytesOutPerSec", broker);
+        charts.add(Boards::tr("Produce latency, p99"), "ProduceTotalTimeMsP99", none, peakOfStep);
+    }
+
+    charts.add(Boards::tr("Largest consumer lag"), "EstimatedMaxTimeLag", none, peakOfStep);
+    charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", none, peakOfStep);
+    charts.add(Boards::tr("Fullest disk"), "KafkaDataLogsDiskUsed", none, peakOfStep);
+    return charts.board;
+}
+
 } // namespace
 
 metrics::Dashboard standardDashboard(const QString& kind, const QString& subject) {
     using enum api::Dimension;
+    if (kind == "cluster"_L1) return clusterDashboard(false);
+
     BuiltInCharts charts(kind, subject);
     const api::Selection& only = charts.only;
 
@@ -76,8 +98,8 @@ metrics::Dashboard standardDashboard(const QString& kind, const QString& subject
     charts.add(Boards::tr("Bytes in"), "BytesInPerSec", traffic);
     charts.add(Boards::tr("Bytes out"), "BytesOutPerSec", traffic);
     charts.add(Boards::tr("Records in"), "MessagesInPerSec", only.topic.empty() ? topic : broker);
-    charts.add(Boards::tr("Produce time, p99"), "ProduceTotalTimeMsP99", broker, peakOfStep);
-    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", lag);
+    charts.add(Boards::tr("Produce latency, p99"), "ProduceTotalTimeMsP99", broker, peakOfStep);
+    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", lag, peakOfStep);
     charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", broker, peakOfStep);
     charts.add(Boards::tr("Offline partitions"), "OfflinePartitionsCount", none, peakOfStep);
     charts.add(Boards::tr("Leaders"), "LeaderCount", broker);
@@ -86,29 +108,30 @@ metrics::Dashboard standardDashboard(const QString& kind, const QString& subject
     charts.add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
     charts.add(Boards::tr("Client connections"), "ClientConnectionCount", broker);
 
-    if (kind == "cluster"_L1) return charts.board;
+    if (kind == "details"_L1) return charts.board;
     charts.add(Boards::tr("Requests"), "RequestsPerSec", broker);
     charts.add(Boards::tr("Size on disk"), "LogSizeBytes", traffic);
-    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", lag);
+    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", lag, peakOfStep);
 
     if (only.group.empty()) return charts.board;
-    charts.add(Boards::tr("Lag per partition"), "OffsetLag", partition);
-    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", lag);
+    charts.add(Boards::tr("Lag per partition"), "OffsetLag", partition, peakOfStep);
+    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", lag, peakOfStep);
     return charts.board;
 }
 
 metrics::Dashboard polledDashboard(const QString& kind, const QString& subject) {
     using enum api::Dimension;
+    if (kind == "cluster"_L1) return clusterDashboard(true);
     if (kind == "group"_L1) return standardDashboard(kind, subject);
 
     BuiltInCharts charts(kind, subject);
-    const bool isCluster = kind == "cluster"_L1;
+    const bool isCluster = kind == "details"_L1;
 
     charts.add(Boards::tr("Records in"), "MessagesInPerSec", broker);
     if (isCluster) charts.add(Boards::tr("Records in by topic"), "MessagesInPerSec", topic);
     charts.add(Boards::tr("Bytes in, estimated"), "BytesInPerSec", broker);
-    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", group);
-    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", group);
+    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", group, peakOfStep);
+    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", group, peakOfStep);
     charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", broker, peakOfStep);
     charts.add(Boards::tr("Partitions under min ISR"), "UnderMinIsrPartitionCount", broker, peakOfStep);
     charts.add(Boards::tr("Offline partitions"), "OfflinePartitionsCount", none, peakOfStep);
@@ -118,7 +141,7 @@ metrics::Dashboard polledDashboard(const QString& kind, const QString& subject) 
     charts.add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
     charts.add(Boards::tr("Size on disk"), "LogSizeBytes", broker);
     if (isCluster) charts.add(Boards::tr("Size on disk by topic"), "LogSizeBytes", topic);
-    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", group);
+    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", group, peakOfStep);
     return charts.board;
 }
 

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <set>
 
 namespace ui {
@@ -66,7 +67,7 @@ bool countsInternalTopics(const api::Selection& what) {
 QString chartCaption(const api::Selection& what, const api::SeriesResponse& response, bool isExternal) {
     const metrics::Aggregation how = metrics::find_metric(what.metric)->fold();
     QStringList parts;
-    if (response.timeseries.back().az) parts << azAggregationText(how);
+
     if (const auto unsampled = static_cast<int>(response.unsampled_brokers.size()))
         parts << ChartContent::tr("Incomplete: samples of %n broker(s) are missing", nullptr, unsampled);
 
@@ -83,7 +84,73 @@ QString chartCaption(const api::Selection& what, const api::SeriesResponse& resp
     return parts.join(u" · "_s);
 }
 
+QStringList chartNotes(const api::ReadSeries& request, const api::SeriesResponse& response) {
+    const metrics::Metric& metric = *metrics::find_metric(request.what.metric);
+    QStringList notes;
+
+    if (response.step_s > 1) {
+        notes << ChartContent::tr("%1 over %2")
+                     .arg(statisticLabels().value(static_cast<int>(request.statistic)),
+                          format::durationMs(qint64{1000} * response.step_s));
+    }
+    if (response.timeseries.back().az) notes << azAggregationText(metric.fold());
+    if (request.what.by != api::Dimension::none) return notes;
+
+    const bool isOfAllBrokers = metric.has(api::Dimension::broker) && request.what.broker == 0;
+    if (isOfAllBrokers && metric.fold() == metrics::Aggregation::largest)
+        notes << ChartContent::tr("Highest broker");
+    if (metric.has(api::Dimension::group) && request.what.group.empty())
+        notes << ChartContent::tr("Includes internal groups");
+    return notes;
+}
+
+/// One value for each step in which any series has one.
+std::vector<double> foldedChartSteps(metrics::Aggregation how, const std::vector<api::TimeSeries>& lines) {
+    std::vector<double> totals;
+    for (const api::TimeSeries& line : lines) {
+        totals.resize(line.values.size(), std::nan(""));
+        for (std::size_t i = 0; i < totals.size(); ++i) {
+            const double value = line.values[i];
+            if (!std::isnan(value))
+                totals[i] = std::isnan(totals[i]) ? value : metrics::fold(how, totals[i], value);
+        }
+    }
+
+    std::erase_if(totals, [](double total) { return std::isnan(total); });
+    return totals;
+}
+
 } // namespace
+
+int chartStep(int span) {
+    constexpr int maxPoints = 90;
+    for (const int step : {1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 3600, 7200, 21'600})
+        if (span / step <= maxPoints) return step;
+    return 43'200;
+}
+
+api::ReadSeries currentValueRequest(api::ReadSeries ofChart) {
+    ofChart.span_s = 4; // With both ends, these are five samples.
+    ofChart.step_s = 1;
+    ofChart.statistic = api::Statistic::average;
+    ofChart.limit = api::ReadSeries::max_limit;
+    return ofChart;
+}
+
+QString currentValueText(const metrics::Metric& metric, const api::SeriesResponse& response,
+                         bool isExternal) {
+    const std::vector<double> totals = foldedChartSteps(metric.fold(), response.timeseries);
+    if (totals.empty()) return format::none;
+
+    const bool isRate =
+        metric.unit == metrics::Unit::per_second || metric.unit == metrics::Unit::bytes_per_second;
+    const double average = std::reduce(totals.begin(), totals.end()) / static_cast<double>(totals.size());
+    const QString text = metricText(metric.unit, isRate ? average : totals.back());
+
+    // A local broker without samples is down. An external one may only have failed to report.
+    const bool lacksSeries = response.more > 0 || (isExternal && !response.unsampled_brokers.empty());
+    return lacksSeries && metric.fold() == metrics::Aggregation::sum ? QString(u"≥ "_s + text) : text;
+}
 
 bool hasManyBrokers(const api::RowStore& rows) {
     return rows.brokers.size() > maxReadableLines;
@@ -100,13 +167,12 @@ bool canChartAzs(const api::RowStore& rows) {
 }
 
 void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowStore& rows) {
-    if (request.what.by != api::Dimension::broker || request.what.broker != 0 || !hasManyBrokers(rows))
-        return;
+    if (request.what.by != api::Dimension::broker || request.what.broker != 0) return;
 
     if (view == BrokerView::azs && canChartAzs(rows)) {
         for (const auto& [key, broker] : rows.brokers)
             request.az_of_broker[metrics::broker_dimension(key.id)] = api::known_az(rows, broker.az);
-    } else {
+    } else if (hasManyBrokers(rows)) {
         request.limit = view == BrokerView::all ? api::ReadSeries::max_limit : topBrokerCount;
     }
 }
@@ -115,10 +181,12 @@ TimeChart::Content chartContent(const api::ReadSeries& request, const api::Serie
                                 const api::RowStore& rows) {
     TimeChart::Content content{.from = response.from_s, .step = response.step_s, .more = response.more};
     content.caption = chartCaption(request.what, response, rows.cluster.external.has_value());
+    content.notes = chartNotes(request, response);
+    content.hasLegend = request.what.by != api::Dimension::none;
 
     std::set<int> usedColours;
     for (const api::TimeSeries& line : response.timeseries) {
-        const int colour = preferredLineColour(line, rows);
+        const int colour = content.hasLegend ? preferredLineColour(line, rows) : totalSeriesColour;
         const bool isFree = usedColours.insert(colour).second;
         content.timeseries.push_back({chartLineName(line), isFree ? colour : -1, line.values});
     }
@@ -130,6 +198,11 @@ TimeChart::Content chartContent(const api::ReadSeries& request, const api::Serie
             return std::pair(!std::isnan(line.values.back()), metrics::series_rank(metric, line.values));
         });
     }
+
+    // The last step is still filling, so its sum would look like a drop.
+    if (request.statistic == api::Statistic::sum && response.step_s > 1)
+        for (TimeChart::TimeSeries& line : content.timeseries) line.values.back() = std::nan("");
+
     return content;
 }
 

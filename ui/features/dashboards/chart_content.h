@@ -4,11 +4,12 @@
 
 #include "api/commands/metric_commands.h"
 #include "api/rows/row_store.h"
+#include "ui/core/models/metric_text.h"
 #include "ui/core/widgets/time_chart.h"
 
 namespace ui {
 
-/// What a chart by broker shows if there are many brokers.
+/// What a chart by broker shows.
 enum class BrokerView { azs, top, all };
 inline constexpr int topBrokerCount = 5;
 
@@ -19,7 +20,16 @@ bool canChartAzs(const api::RowStore& rows);
 /// Sets the limit and the AZs of the request.
 void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowStore& rows);
 
-/// The content without events. A line that may have any colour has -1.
+/// A round step that gives a range at most 90 points. Both are in seconds.
+int chartStep(int span);
+
+/// Asks for the last seconds of all series of a chart, including those that it omits.
+api::ReadSeries currentValueRequest(api::ReadSeries ofChart);
+/// Aggregates the response into one figure: the average of a rate, or else the latest sample. A dash if it is
+/// unknown.
+QString currentValueText(const metrics::Metric& metric, const api::SeriesResponse& response, bool isExternal);
+
+/// The content without faults. A line that may have any colour has -1.
 /// REQUIRES: the response has a series.
 TimeChart::Content chartContent(const api::ReadSeries& request, const api::SeriesResponse& response,
                                 const api::RowStore& rows);

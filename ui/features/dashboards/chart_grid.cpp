@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int chartGap = 10, chartHandleSize = 22;
+constexpr int chartGap = 12, chartHandleSize = 22;
 
 } // namespace
 
@@ -63,6 +63,8 @@ public:
 
 protected:
     void paintEvent(QPaintEvent*) override {
+        if (!parentWidget()->underMouse() && !parentWidget()->hasFocus()) return;
+
         const QColor color = underMouse() ? style::colors().accent : style::colors().textFaint;
         QPainter(this).drawPixmap(3, 3, style::iconPixmap(icon_, color, 16, devicePixelRatioF()));
     }
@@ -85,6 +87,7 @@ void ChartGrid::add(TimeChart* chart, const metrics::Chart& definition) {
                     new Handle(u"menu"_s, tr("Chart menu"), chart),
                     new Handle(u"grip"_s, tr("Drag to resize (Ctrl+Shift+arrow keys)"), chart)};
     item.resizeHandle->setCursor(Qt::SizeFDiagCursor);
+    chart->setAttribute(Qt::WA_Hover); // Repaints the handles, which appear under the pointer.
     chart->reserveInTitleBar(2 * chartHandleSize);
 
     for (QWidget* part :
@@ -121,9 +124,15 @@ std::vector<TimeChart*> ChartGrid::shownCharts() const {
 
 // ---- geometry
 
+/// Six charts of the default size fill the view, unless they would be too low to read.
 QSizeF ChartGrid::cellSize() const {
+    constexpr int chartsInView = 6;
+    const metrics::ChartSize usual = fitted({});
+    const int rows = chartsInView * usual.width / metrics::ChartSize::columns * usual.height;
+    const double available = height() + chartGap - 2; // Rounding must not cause a scroll bar.
+
     return {static_cast<double>(viewport()->width() + chartGap) / metrics::ChartSize::columns,
-            2.0 * fontMetrics().height()};
+            std::max(available / rows, 0.9 * fontMetrics().height())};
 }
 
 metrics::ChartSize ChartGrid::fitted(metrics::ChartSize size) const {
@@ -131,7 +140,7 @@ metrics::ChartSize ChartGrid::fitted(metrics::ChartSize size) const {
 
     // This uses the outer width, because a scroll bar that appears must not change the layout.
     const int sideBySide =
-        std::clamp(width() / (17 * fontMetrics().height()), 1, ChartSize::columns / ChartSize::min_width);
+        std::clamp(width() / (14 * fontMetrics().height()), 1, ChartSize::columns / ChartSize::min_width);
     return {std::clamp(size.width, ChartSize::columns / sideBySide, ChartSize::columns),
             std::clamp(size.height, ChartSize::min_height, ChartSize::max_height)};
 }

@@ -3,13 +3,14 @@
 #include "base/enum_names.h"
 #include "metrics/external_metrics.h"
 #include "ui/core/bridge/data_status.h"
-#include "ui/core/bridge/history.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/models/event_text.h"
 #include "ui/core/models/metric_text.h"
+#include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
+#include "ui/features/dashboards/chart_faults.h"
 #include "ui/features/dashboards/missing_metric.h"
 
+#include <QDateTime>
 #include <QEvent>
 
 namespace ui {
@@ -20,7 +21,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A series without a colour keeps its previous one, or else gets the first free one.
+/// A series without a colour keeps its previous one, or else gets the first free one. Those of the AZs come
+/// last.
 void keepColours(TimeChart::Content& content, const TimeChart::Content& before) {
     const auto isFree = [&](int colour) {
         return std::ranges::count(content.timeseries, colour, &TimeChart::TimeSeries::colour) == 0;
@@ -32,18 +34,12 @@ void keepColours(TimeChart::Content& content, const TimeChart::Content& before) 
             line.colour = was->colour;
     }
     for (TimeChart::TimeSeries& line : content.timeseries) {
-        for (int colour = 0; line.colour < 0; ++colour)
+        for (int place = 0; line.colour < 0; ++place) {
+            constexpr int count = style::seriesColorCount;
+            const int colour = place / count * count + (place + count / 2) % count;
             if (isFree(colour)) line.colour = colour;
+        }
     }
-}
-
-ChartEvent chartEventOf(const api::Event& event) {
-    const EventSeverity meaning = severityOf(event);
-    const auto severity = meaning == EventSeverity::bad       ? ChartEvent::Severity::bad
-                          : meaning == EventSeverity::warning ? ChartEvent::Severity::warning
-                          : meaning == EventSeverity::good    ? ChartEvent::Severity::good
-                                                              : ChartEvent::Severity::plain;
-    return {static_cast<double>(event.time_ms) / 1000, severity, eventMessage(event)};
 }
 
 } // namespace
@@ -68,12 +64,14 @@ TimeChart* ChartSet::add(const metrics::Chart& chart, QWidget* parent) {
     const double least = unit == bytes                             ? 2048
                          : unit == bytes_per_second                ? 1000
                          : unit == milliseconds || unit == seconds ? 0.1
+                         : unit == percent                         ? 100
                          : unit == share                           ? 1
                                                                    : 2;
     auto* widget = new TimeChart(
         qt(chart.title.empty() ? chart.what.metric : chart.title),
         {[unit](double value) { return metricText(unit, value); }, least, unit == bytes}, parent);
 
+    widget->setValue(format::none);
     widget->setToolTip(u"%1, %2\n%3"_s.arg(
         qt(metric.name), statisticLabels().value(static_cast<int>(chart.statistic)),
         qt(cluster_.isExternal() ? metrics::external_description(metric.name) : std::string(metric.about))));
@@ -93,6 +91,9 @@ void ChartSet::clear() {
         entry.widget->hide();
         entry.widget->deleteLater();
     }
+
+    faults_.clear();
+    emit updated();
 }
 
 std::vector<TimeChart*> ChartSet::charts() const {
@@ -125,48 +126,64 @@ QString ChartSet::awsUnavailableReason(const api::Selection& what) const {
         .arg(qt(base::name_of_enum(metrics::log_level_names, level)));
 }
 
+int ChartSet::step() const {
+    return std::max(chartStep(range_.span), range_.asAws ? 60 : 1);
+}
+
 void ChartSet::poll() {
-    if (!page_.isVisible() || page_.window()->isMinimized()) return;
+    if (!page_.isVisible() || page_.window()->isMinimized() || entries_.empty()) return;
 
-    int step = 10'800;
-    for (const int round : {3600, 1800, 300, 60, 30, 10, 3, 1})
-        if (range_.span / round <= 360 && (round >= 60 || !range_.asAws)) step = round;
-
-    collectEventMarkers();
-    if (!std::exchange(marksLoaded_, true)) loadMarksFromLogs();
+    const qint64 until = range_.until == 0 ? QDateTime::currentSecsSinceEpoch() : range_.until;
+    faults_ = faultsBetween(cluster_.bridge(), (until - range_.span) * 1000, (until + 1) * 1000);
 
     pendingUpdates_.clear();
     pendingResponses_ = 0;
     ++pollSequence_;
+    for (const Entry& entry : entries_) pollChart(entry);
+    emit updated();
+}
 
-    for (const auto& [chart, widget] : entries_) {
-        if (const QString why = awsUnavailableReason(chart.what); !why.isEmpty()) {
-            widget->setContent({.emptyReason = why});
-            continue;
-        }
-
-        api::ReadSeries request{chart.what, range_.until, range_.span, step, chart.statistic};
-        request.omit_internal = !InternalItems::instance().areShown();
-        applyBrokerView(request, brokerView_, cluster_.bridge().rows());
-
-        const auto onResponse = [this, request, round = pollSequence_,
-                                 to = widget](const api::ResponseBody& response) {
-            if (round != pollSequence_) return;
-            if (--pendingResponses_ == 0 && range_.until == 0 && !pollTimer_.isActive()) {
-                pollTimer_.start(
-                    request.step_s >= 10
-                        ? 10s
-                        : std::max(pollInterval_, timeBetweenNewValues(cluster_.bridge().rows())));
-            }
-
-            pendingUpdates_.emplace_back(to, contentOf(request, response));
-            if (to->content().timeseries.empty()) showNext(); // Fill a new chart immediately.
-            nextUpdateTimer_.start(0ms);
-        };
-
-        ++pendingResponses_;
-        cluster_.bridge().submit(request, this, onResponse);
+void ChartSet::pollChart(const Entry& entry) {
+    TimeChart* widget = entry.widget;
+    if (const QString why = awsUnavailableReason(entry.chart.what); !why.isEmpty()) {
+        widget->setValue(format::none);
+        return widget->setContent({.emptyReason = why});
     }
+
+    api::ReadSeries request{entry.chart.what, range_.until, range_.span, step(), entry.chart.statistic};
+    request.omit_internal = !InternalItems::instance().areShown();
+    applyBrokerView(request, brokerView_, cluster_.bridge().rows());
+
+    const metrics::Metric* metric = metrics::find_metric(request.what.metric);
+    if (!widget->value().isEmpty()) {
+        read(currentValueRequest(request), [this, widget, metric](const api::ResponseBody& response) {
+            const auto* result = response.get_if<api::SeriesResponse>();
+            widget->setValue(result ? currentValueText(*metric, *result, cluster_.isExternal())
+                                    : QString(format::none));
+        });
+    }
+
+    read(request, [this, widget, request](const api::ResponseBody& response) {
+        pendingUpdates_.emplace_back(widget, contentOf(request, response));
+        if (widget->content().timeseries.empty()) showNext(); // Fill a new chart immediately.
+        nextUpdateTimer_.start(0ms);
+    });
+}
+
+/// Ignores the response if another poll has started. The last response schedules the next poll.
+void ChartSet::read(const api::ReadSeries& request, std::function<void(const api::ResponseBody&)> then) {
+    const auto onResponse = [this, then = std::move(then),
+                             round = pollSequence_](const api::ResponseBody& response) {
+        if (round != pollSequence_) return;
+        then(response);
+        if (--pendingResponses_ > 0 || range_.until != 0 || pollTimer_.isActive()) return;
+
+        const auto pace = std::max(pollInterval_, timeBetweenNewValues(cluster_.bridge().rows()));
+        pollTimer_.start(step() >= 60 ? 10s : pace);
+    };
+
+    ++pendingResponses_;
+    cluster_.bridge().submit(request, this, onResponse);
 }
 
 void ChartSet::showNext() {
@@ -177,15 +194,7 @@ void ChartSet::showNext() {
     keepColours(content, chart->content());
     chart->setContent(std::move(content));
 
-    const metrics::Chart& it = std::ranges::find(entries_, chart, &Entry::widget)->chart;
-    if (const qint64 step = chart->content().step; step > 1) {
-        chart->setNote(statisticLabels().value(static_cast<int>(it.statistic)) + u", "_s +
-                       format::durationMs(1000 * step));
-    } else {
-        chart->setNote(it.title.empty() ? QString() : qt(it.what.metric));
-    }
-
-    emit shown(chart);
+    emit updated();
     if (!pendingUpdates_.empty()) nextUpdateTimer_.start(20ms);
 }
 
@@ -202,65 +211,12 @@ TimeChart::Content ChartSet::contentOf(const api::ReadSeries& request,
 
     TimeChart::Content content = chartContent(request, *result, cluster_.bridge().rows());
 
-    const auto end =
-        static_cast<double>(result->from_s + result->step_s * std::ssize(result->timeseries[0].values));
-    const bool ofGroups = metrics::find_metric(what.metric)->has(api::Dimension::group);
-    for (const auto& [mark, group] : marks_) {
-        if (mark.time >= static_cast<double>(result->from_s) && mark.time <= end &&
-            (group.empty() || (ofGroups && (what.group.empty() || what.group == group))))
-            content.events.push_back(mark);
-    }
+    content.faults = faults_;
 
+    const bool hasFixedColours =
+        std::ranges::count(content.timeseries, -1, &TimeChart::TimeSeries::colour) == 0;
+    if (sharesLegend_ && hasFixedColours) content.hasLegend = false;
     return content;
-}
-
-/// Merges events of one kind within a second, because a failover produces thousands.
-void ChartSet::collectEventMarkers() {
-    const History& history = History::of(cluster_.bridge());
-    // The index in marks_, by second, kind, severity and consumer group.
-    std::map<std::tuple<qint64, std::size_t, EventSeverity, std::string>, std::size_t> merged;
-
-    for (nextEventNumber_ = std::max(nextEventNumber_, history.firstNumber());
-         nextEventNumber_ - history.firstNumber() < history.events().size(); ++nextEventNumber_) {
-        const api::Event& event = history.events()[nextEventNumber_ - history.firstNumber()];
-        if (std::holds_alternative<api::AccessRefused>(event.body) || isEventHidden(event)) continue;
-
-        const auto* rebalanced = std::get_if<api::GroupRebalanced>(&event.body);
-        const std::string group = rebalanced ? rebalanced->group : "";
-        const auto [place, isNew] = merged.try_emplace(
-            {event.time_ms / 1000, event.body.index(), severityOf(event), group}, marks_.size());
-        if (isNew)
-            marks_.emplace_back(chartEventOf(event), group);
-        else
-            ++marks_[place->second].first.more;
-    }
-
-    constexpr int most = 2000;
-    if (marks_.size() > most) marks_.erase(marks_.begin(), marks_.end() - most);
-}
-
-/// The timeline starts with this process. Earlier faults and alarms are loaded from the logs.
-void ChartSet::loadMarksFromLogs() {
-    for (const char* category : {"fault", "alarm"}) {
-        cluster_.bridge().submit(
-            api::ReadLogs{.category = category, .limit = 100}, this,
-            [this](const api::ResponseBody& response) {
-                const auto* result = response.get_if<api::LogsResponse>();
-                marksLoaded_ = result;
-                if (!result) return;
-
-                const auto& known = History::of(cluster_.bridge()).events();
-                for (const auto& [id, line] : result->events) {
-                    if (known.empty() || line.time_ms < known.front().time_ms) {
-                        marks_.push_back({{static_cast<double>(line.time_ms) / 1000,
-                                           line.level >= base::log::Level::warn ? ChartEvent::Severity::bad
-                                                                                : ChartEvent::Severity::plain,
-                                           qt(line.text)},
-                                          {}});
-                    }
-                }
-            });
-    }
 }
 
 } // namespace ui

@@ -1,4 +1,4 @@
-// A set of metric charts with a shared time range, crosshair and event markers. It polls while its page is
+// A set of metric charts with a shared time range, crosshair and shaded faults. It polls while its page is
 // visible, and updates one chart at a time to keep frames short. UI thread.
 #pragma once
 
@@ -29,10 +29,17 @@ public:
     void setRange(const Range& range);
     const Range& range() const { return range_; }
     void setBrokerView(BrokerView view);
+    BrokerView brokerView() const { return brokerView_; }
+
+    /// Leaves the lines that have the same colour in all charts to a ChartLegend.
+    void shareLegend() { sharesLegend_ = true; }
+    /// Those in the time range, as of the last poll.
+    const std::vector<ChartFault>& faults() const { return faults_; }
 
 signals:
     void spanChosen(qint64 from, qint64 until);
-    void shown(ui::TimeChart* chart);
+    /// The charts or their contents have changed.
+    void updated();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -46,8 +53,9 @@ private:
     void showNext();
     QString awsUnavailableReason(const api::Selection& what) const;
     TimeChart::Content contentOf(const api::ReadSeries& request, const api::ResponseBody& response) const;
-    void collectEventMarkers();
-    void loadMarksFromLogs();
+    void read(const api::ReadSeries& request, std::function<void(const api::ResponseBody&)> then);
+    void pollChart(const Entry& entry);
+    int step() const;
 
     ClusterContext& cluster_;
     QWidget& page_;
@@ -55,11 +63,10 @@ private:
     Range range_;
     BrokerView brokerView_ = BrokerView::azs;
     std::vector<Entry> entries_;
-    std::vector<std::pair<ChartEvent, std::string>> marks_; ///< Each with its consumer group, if any.
-    quint64 nextEventNumber_ = 0;                           ///< The number of the next event to process.
+    std::vector<ChartFault> faults_;
     std::deque<std::pair<TimeChart*, TimeChart::Content>> pendingUpdates_;
     int pollSequence_ = 0, pendingResponses_ = 0;
-    bool marksLoaded_ = false;
+    bool sharesLegend_ = false;
     QTimer pollTimer_, nextUpdateTimer_;
 };
 

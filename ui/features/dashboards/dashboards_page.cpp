@@ -8,9 +8,9 @@
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
 #include "ui/features/dashboards/chart_grid.h"
+#include "ui/features/dashboards/chart_legend.h"
 #include "ui/features/dashboards/metric_fields.h"
 
-#include <QCheckBox>
 #include <QFile>
 #include <QSettings>
 
@@ -35,14 +35,18 @@ DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), charts_(new ChartSet(cluster, *this, std::chrono::milliseconds(950))) {
     dashboardCombo_ = new Choice(tr("Dashboard"), {}, this);
     resourceCombo_ = new Choice(tr("Resource"), {}, this);
-    brokerViewCombo_ = new Choice(tr("Lines for brokers"), {}, this);
-    brokerViewCombo_->setObjectName(u"brokerView"_s);
+    buildRange();
+    legend_ = new ChartLegend(cluster, *charts_, this);
+    QPushButton* add =
+        makeButton(tr("Add chart…"), "addChart", this, [this] { editChart(dashboard_.charts.size()); });
+    auto* more = new MenuButton(tr("More"), "boardMenu", this, [this](QMenu& menu) { fillMoreMenu(menu); });
 
     QVBoxLayout* column = beginPage(
-        this, {dashboardCombo_, resourceCombo_, brokerViewCombo_},
-        {new MenuButton(tr("Manage"), "boardMenu", this, [this](QMenu& menu) { fillDashboardMenu(menu); }),
-         new MenuButton(tr("Export"), "exportMenu", this, [this](QMenu& menu) { fillExportMenu(menu); })});
-    column->addLayout(buildRange());
+        this,
+        {dashboardCombo_, resourceCombo_, timeRangeCombo_, monitoringLevelCombo_, resumeButton_, legend_},
+        {add, more});
+    controls_ = static_cast<QHBoxLayout*>(column->itemAt(0)->layout());
+    column->addLayout(legendRow_ = new QHBoxLayout);
     column->addWidget(banner_ = new Banner(this));
     prometheusNote_ = makeNote(tr("Bytes out, request times, CPU and connections need the brokers' "
                                   "Prometheus port. Edit the connection to add it."),
@@ -62,10 +66,7 @@ DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
             [this] { QSettings().setValue("dashboards/board"_L1, kind()); });
     connect(dashboardCombo_, &Choice::activated, banner_, &QWidget::hide);
     connect(resourceCombo_, &Choice::changed, this, &DashboardsPage::showDashboard);
-    connect(brokerViewCombo_, &Choice::changed, this,
-            [this] { charts_->setBrokerView(static_cast<BrokerView>(brokerViewCombo_->number())); });
-    connect(brokerViewCombo_, &Choice::activated, this,
-            [this] { QSettings().setValue("dashboards/brokers"_L1, brokerViewCombo_->number()); });
+    charts_->setBrokerView(static_cast<BrokerView>(QSettings().value("dashboards/brokers"_L1).toInt()));
 
     auto* slowly = new QTimer(this);
     connect(slowly, &QTimer::timeout, this, [this] {
@@ -76,7 +77,24 @@ DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
     applyRange();
 }
 
-QHBoxLayout* DashboardsPage::buildRange() {
+/// In a narrow page, the legend gets its own line, so that the fault's name is not cut.
+void DashboardsPage::resizeEvent(QResizeEvent* event) {
+    Page::resizeEvent(event);
+    controls_->removeWidget(legend_);
+    legendRow_->removeWidget(legend_);
+
+    if (width() < 62 * fontMetrics().height())
+        legendRow_->addWidget(legend_);
+    else
+        controls_->insertWidget(controls_->indexOf(resumeButton_) + 1, legend_, 1);
+}
+
+void DashboardsPage::setPaused(bool paused) {
+    charts_->setRange({.until = paused ? QDateTime::currentSecsSinceEpoch() - 1 : 0});
+    applyRange();
+}
+
+void DashboardsPage::buildRange() {
     Choice::Items spans, levels;
     for (const int minutes : {1, 5, 15, 60, 3 * 60, 12 * 60, 24 * 60, 7 * 24 * 60, 30 * 24 * 60})
         spans.emplaceBack(tr("Last %1").arg(format::durationMs(minutes * qint64{60'000})), minutes * 60);
@@ -86,36 +104,20 @@ QHBoxLayout* DashboardsPage::buildRange() {
     timeRangeCombo_ = new Choice(tr("Time range"), spans, this);
     timeRangeCombo_->choose(QSettings().value("dashboards/span"_L1, 300).toInt());
 
-    pauseButton_ = makeButton({}, "pause", this, [this] {
-        charts_->setRange(
-            {.until = charts_->range().until == 0 ? QDateTime::currentSecsSinceEpoch() - 1 : 0});
-        applyRange();
-    });
-
-    cloudWatchCheckBox_ = new QCheckBox(tr("CloudWatch view"), this);
-    cloudWatchCheckBox_->setToolTip(
-        tr("One value per minute, and only metrics that MSK publishes at the selected monitoring level"));
     monitoringLevelCombo_ = new Choice(tr("Monitoring level"), levels, this);
+    resumeButton_ = makeButton(tr("Back to now"), "backToNow", this, [this] { setPaused(false); });
 
-    connect(timeRangeCombo_, &Choice::changed, this, [this] {
-        charts_->setRange({});
-        applyRange();
-    });
+    connect(timeRangeCombo_, &Choice::changed, this, [this] { setPaused(false); });
     connect(monitoringLevelCombo_, &Choice::changed, this, &DashboardsPage::applyRange);
-    connect(cloudWatchCheckBox_, &QCheckBox::toggled, this, &DashboardsPage::applyRange);
 
     connect(charts_, &ChartSet::spanChosen, this, [this](qint64 from, qint64 until) {
         charts_->setRange({static_cast<int>(until - from), until, charts_->range().asAws});
-        pauseButton_->setText(tr("Back to now"));
+        resumeButton_->show();
 
         const QSignalBlocker quiet(timeRangeCombo_);
         timeRangeCombo_->setPlaceholderText(format::durationMs(1000 * (until - from)));
         timeRangeCombo_->setCurrentIndex(-1);
     });
-
-    return lineOf(
-        {timeRangeCombo_, pauseButton_, cloudWatchCheckBox_, monitoringLevelCombo_},
-        {makeButton(tr("Add chart…"), "addChart", this, [this] { editChart(dashboard_.charts.size()); })});
 }
 
 void DashboardsPage::applyRange() {
@@ -125,11 +127,11 @@ void DashboardsPage::applyRange() {
     QSettings().setValue("dashboards/span"_L1, timeRangeCombo_->number());
 
     charts_->setRange({timeRangeCombo_->number(), charts_->range().until,
-                       cloudWatchCheckBox_->isChecked()
+                       showsCloudWatchView_
                            ? std::optional(static_cast<api::MetricLevel>(monitoringLevelCombo_->number()))
                            : std::nullopt});
-    pauseButton_->setText(charts_->range().until == 0 ? tr("Pause") : tr("Back to now"));
-    monitoringLevelCombo_->setVisible(cloudWatchCheckBox_->isChecked());
+    resumeButton_->setVisible(charts_->range().until != 0);
+    monitoringLevelCombo_->setVisible(showsCloudWatchView_);
 }
 
 void DashboardsPage::open(const QStringList& path) {
@@ -143,11 +145,9 @@ void DashboardsPage::open(const QStringList& path) {
 }
 
 void DashboardsPage::fillDashboardCombo() {
-    Choice::Items items{{tr("Cluster"), u"cluster"_s},
-                        {tr("Broker"), u"broker"_s},
-                        {tr("Topic"), u"topic"_s},
-                        {tr("Group"), u"group"_s},
-                        {tr("Tiered storage"), u"tiered"_s}};
+    Choice::Items items{{tr("Cluster"), u"cluster"_s}, {tr("Cluster details"), u"details"_s},
+                        {tr("Broker"), u"broker"_s},   {tr("Topic"), u"topic"_s},
+                        {tr("Group"), u"group"_s},     {tr("Tiered storage"), u"tiered"_s}};
     for (const metrics::Dashboard& board : customDashboards())
         items.emplaceBack(qt(board.name), customDashboardPrefix + qt(board.name));
     dashboardCombo_->setItems(items);
@@ -163,19 +163,43 @@ void DashboardsPage::fillResourceCombo() {
     resourceCombo_->setVisible(resourceCombo_->count() > 0);
 }
 
-void DashboardsPage::fillBrokerViewCombo() {
+void DashboardsPage::fillBrokerViewMenu(QMenu& menu) {
     const api::RowStore& rows = cluster_.bridge().rows();
+    BrokerView shown = charts_->brokerView();
+    if (shown == BrokerView::azs && !canChartAzs(rows)) shown = BrokerView::top;
+    if (shown == BrokerView::top && !hasManyBrokers(rows)) shown = BrokerView::all;
 
-    Choice::Items items;
-    if (canChartAzs(rows)) items.emplaceBack(tr("By AZ"), static_cast<int>(BrokerView::azs));
-    items.emplaceBack(tr("Top %n broker(s)", nullptr, topBrokerCount), static_cast<int>(BrokerView::top));
-    items.emplaceBack(tr("All brokers"), static_cast<int>(BrokerView::all));
+    const auto offer = [&](const QString& title, BrokerView view) {
+        QAction* action = menu.addAction(title, this, [this, view] {
+            QSettings().setValue("dashboards/brokers"_L1, static_cast<int>(view));
+            charts_->setBrokerView(view);
+        });
+        action->setCheckable(true);
+        action->setChecked(view == shown);
+    };
 
-    if (items.size() != brokerViewCombo_->count()) {
-        brokerViewCombo_->setItems(items);
-        brokerViewCombo_->choose(QSettings().value("dashboards/brokers"_L1).toInt());
-    }
-    brokerViewCombo_->setVisible(hasManyBrokers(rows) && kind() != "broker"_L1 && kind() != "group"_L1);
+    if (canChartAzs(rows)) offer(tr("By AZ"), BrokerView::azs);
+    if (hasManyBrokers(rows)) offer(tr("Top %n broker(s)", nullptr, topBrokerCount), BrokerView::top);
+    offer(tr("All brokers"), BrokerView::all);
+}
+
+void DashboardsPage::fillMoreMenu(QMenu& menu) {
+    menu.addAction(tr("Pause"), this, [this] { setPaused(true); })->setVisible(charts_->range().until == 0);
+    fillBrokerViewMenu(*menu.addMenu(tr("Lines for brokers")));
+
+    QAction* cloudWatch = menu.addAction(tr("CloudWatch view"), this, [this] {
+        showsCloudWatchView_ = !showsCloudWatchView_;
+        applyRange();
+    });
+    cloudWatch->setCheckable(true);
+    cloudWatch->setChecked(showsCloudWatchView_);
+    cloudWatch->setToolTip(
+        tr("One value per minute, and only metrics that MSK publishes at the selected monitoring level"));
+
+    menu.addSeparator();
+    fillDashboardMenu(*menu.addMenu(tr("Manage")));
+    fillExportMenu(*menu.addMenu(tr("Export")));
+    for (QMenu* submenu : menu.findChildren<QMenu*>()) submenu->setToolTipsVisible(true);
 }
 
 bool DashboardsPage::lacksPrometheus() const {
@@ -194,7 +218,7 @@ metrics::Dashboard DashboardsPage::chosenDashboard() const {
     const QString subject = qt(resourceCombo_->text());
     if (kind() == "tiered"_L1)
         board = tieredStorageDashboard(resourceCombo_->text());
-    else if (kind() == "cluster"_L1 || resourceCombo_->count() > 0)
+    else if (kind() == "cluster"_L1 || kind() == "details"_L1 || resourceCombo_->count() > 0)
         board = lacksPrometheus() ? polledDashboard(kind(), subject) : standardDashboard(kind(), subject);
 
     restoreBuiltInLayout(layoutKey(), board);
@@ -206,8 +230,6 @@ void DashboardsPage::showDashboard() {
         const QSignalBlocker quiet(resourceCombo_);
         fillResourceCombo();
     }
-
-    fillBrokerViewCombo();
 
     const metrics::Dashboard board = chosenDashboard();
     prometheusNote_->setVisible(lacksPrometheus() && board.name.empty() && kind() != "group"_L1);

@@ -6,8 +6,6 @@
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/dashboards/chart_set.h"
 
-class QCheckBox;
-
 namespace ui {
 
 class ChartGrid;
@@ -20,8 +18,13 @@ public:
     /// Imports and shows a dashboard file, or reports the parse error.
     void importBoard(const QString& path);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
-    QHBoxLayout* buildRange();
+    void buildRange();
+    void setPaused(bool paused);
+    void fillMoreMenu(QMenu& menu);
     void fillDashboardMenu(QMenu& menu);
     void fillExportMenu(QMenu& menu);
     void fillDashboardCombo();
@@ -29,7 +32,7 @@ private:
     void showDashboard();
     metrics::Dashboard chosenDashboard() const;
     bool lacksPrometheus() const;
-    void fillBrokerViewCombo();
+    void fillBrokerViewMenu(QMenu& menu);
     /// The name under which the layout of the chosen built-in dashboard is saved.
     QString layoutKey() const;
     void saveLayout();
@@ -47,10 +50,11 @@ private:
     ChartSet* charts_;
     metrics::Dashboard dashboard_; ///< Built-in dashboards have no name.
     Choice *dashboardCombo_, *resourceCombo_, *timeRangeCombo_ = nullptr, *monitoringLevelCombo_ = nullptr;
-    QPushButton* pauseButton_ = nullptr;
-    QCheckBox* cloudWatchCheckBox_ = nullptr;
+    QPushButton* resumeButton_ = nullptr;
+    bool showsCloudWatchView_ = false;
     Banner* banner_;
-    Choice* brokerViewCombo_;
+    QWidget* legend_;
+    QHBoxLayout *controls_, *legendRow_;
     QLabel* prometheusNote_;
     ChartGrid* grid_;
     EmptyState* emptyState_;

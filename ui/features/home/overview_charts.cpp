@@ -69,7 +69,7 @@ void OverviewCharts::arrange(int columns) {
 }
 
 void OverviewCharts::setDiskForecast(const QString& text) {
-    if (!cluster_.isExternal()) diskChart_->setNote(text);
+    if (!cluster_.isExternal()) diskChart_->setToolTip(text);
 }
 
 void OverviewCharts::buildNextStep() {
