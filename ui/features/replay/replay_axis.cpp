@@ -235,8 +235,7 @@ void ReplayAxis::paintMarks(QPainter& painter) const {
         const auto followsClosely = [&](const Mark& other) {
             return other.x > mark.x && other.x < mark.x + 80;
         };
-        QString label = replayLabel(*mark.main);
-        if (mark.steps.size() > 1) label += QStringLiteral(" +%1").arg(mark.steps.size() - 1);
+        const QString label = replayLabel(*mark.main);
         labels.add(label, mark.x, std::ranges::any_of(all, followsClosely));
     }
 
