@@ -188,9 +188,9 @@ steps:
 
 
       When the AZ returns, its broker fetches what it has missed.
-    task: Choose **Faults → Undo all faults**, and watch the charts.
+    task: Choose **Faults → Undo all faults**, and watch **Under-replicated partitions** return to 0.
     hint: '**Undo** in **Problems** works too.'
-    page: dashboards
+    page: dashboards/cluster
     check:
       - {run: status, until: $.brokers_online >= 3 && $.partitions.healthy == $.partitions.total}
     compare:

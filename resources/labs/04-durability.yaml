@@ -241,7 +241,7 @@ steps:
         Broker 1 truncates its log to match the new leader. With `acks=1` those records were already acknowledged, so
         they vanish without an error. With `acks=all` they were not, so the producer sent them again.
     task: Reconnect AZ a. The lab then compares the acknowledgements with the topics.
-    hint: Choose **Faults → Undo all faults**. **Timeline** then shows the truncation.
+    hint: Choose **Faults → Undo all faults**. **Monitoring → Events** then shows the truncation.
     page: home
     check:
       - {run: status, until: $.brokers_online >= 3 && $.partitions.healthy == $.partitions.total}

@@ -64,7 +64,7 @@ steps:
       An **alarm** compares a metric with a threshold over one or more periods. MSK sends CloudWatch a value each
       minute. Here you get one each second.
     task: Click **Add alarm…**. Name it `late`, and make it fire when `SumOffsetLag` is **above** 700.
-    hint: The button is on **Dashboards → Alarms**. A short **Period length** saves you waiting.
+    hint: The button is on **Monitoring → Alarms**. A short **Period length** saves you waiting.
     page: alarms
     check:
       - run: alarm list
@@ -206,7 +206,7 @@ steps:
     text: >-
       With **open monitoring**, Prometheus reads each broker directly, whatever the monitoring level. The JMX Exporter
       serves Kafka's metrics on port 11001. The Node Exporter serves CPU and disk metrics on port 11002.
-    task: On **Dashboards**, choose **Export → Open monitoring for Prometheus**.
+    task: On **Dashboards**, choose **More → Export → Open monitoring for Prometheus**.
     hint: The same menu saves a scrape file and a Grafana dashboard.
     page: dashboards
     check:

@@ -637,7 +637,7 @@ std::vector<Scene> monitoringScenes() {
         {"xray", [](Fixture& f) { visit(f, u"xray"_s, nullptr); }},
         {"dialog-chart", [](Fixture& f) { visit(f, u"dashboards"_s, "addChart"); }},
         {"dialog-alarm", [](Fixture& f) { visit(f, u"alarms"_s, "addAlarm"); }},
-        {"dialog-rule", [](Fixture& f) { visit(f, u"wire"_s, "addRule"); }},
+        {"dialog-rule", [](Fixture& f) { busyCluster(f).run(u"rule.add"_s); }},
     };
 }
 

@@ -259,7 +259,6 @@ private slots:
         ui::showInInspector(&f.window(), u"timeline"_s);
         f.settle();
 
-        f.named<QPushButton>(u"timelineDetails"_s)->click();
         QTest::keyClick(f.named<QWidget>(u"timelineAxis"_s), Qt::Key_Left);
         f.named<QPushButton>(u"showOnCanvas"_s)->click();
         f.settle();

@@ -9,6 +9,7 @@
 #include "support/window_fixture.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/bridge/replay.h"
 #include "ui/core/editors/hex_view.h"
 #include "ui/core/models/log_source.h"
 #include "ui/core/panes/dialog_frame.h"
@@ -17,13 +18,15 @@
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
 #include "ui/features/dashboards/chart_grid.h"
+#include "ui/features/dashboards/chart_legend.h"
 #include "ui/features/dashboards/dashboards_page.h"
 #include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/inspector/log_segments_page.h"
 #include "ui/features/timeline/logs_page.h"
-#include "ui/features/timeline/timeline_panel.h"
+#include "ui/features/timeline/timeline_page.h"
 #include "ui/shell/background.h"
 
+#include <QAccessible>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QDialog>
@@ -61,18 +64,19 @@ struct MonitoringFixture : support::WindowFixture {
     }
     ui::DashboardsPage& boards() { return *window().findChild<ui::DashboardsPage*>(); }
     std::vector<ui::TimeChart*> charts() { return boards().findChild<ui::ChartGrid*>()->shownCharts(); }
-    /// Clicks an item of the open menu or of its submenus.
-    void chooseInMenu(const QString& title) {
-        QWidget* menu = QApplication::activePopupWidget();
-        QVERIFY(menu);
-        menu->close();
-        for (QAction* action : menu->findChildren<QAction*>())
-            if (action->text().section(u'\t', 0, 0) == title) return action->trigger();
-        QFAIL(qPrintable(title));
-    }
 
     ui::ClusterContext& cluster = openRunning();
 };
+
+/// Clicks an item of the open menu or of its submenus.
+void chooseInMonitoringMenu(const QString& title) {
+    QWidget* menu = QApplication::activePopupWidget();
+    QVERIFY(menu);
+    menu->close();
+    for (QAction* action : menu->findChildren<QAction*>())
+        if (action->text().section(u'\t', 0, 0) == title) return action->trigger();
+    QFAIL(qPrintable(title));
+}
 
 /// Presses the button at `from` and moves the pointer, without releasing it.
 void beginChartDrag(QWidget* widget, QPoint from, QPoint by) {
@@ -87,25 +91,25 @@ void beginChartDrag(QWidget* widget, QPoint from, QPoint by) {
 class MonitoringPagesTest : public QObject {
     Q_OBJECT
 private slots:
-    void charts_share_their_crosshair_mark_events_and_isolate_a_series() {
+    void charts_share_their_crosshair_and_one_legend_that_isolates_a_series() {
         MonitoringFixture f(u"dashboards"_s);
         const auto charts = f.charts();
-        QCOMPARE(charts.size(), 12U);
-        QTRY_COMPARE(
-            std::ranges::count(charts[0]->content().events, u"of an earlier run"_s, &ui::ChartEvent::message),
-            1);
-        QCOMPARE_GT(charts[0]->content().events.size(), 1);
+        QCOMPARE(charts.size(), 6U);
+        QTRY_VERIFY(!charts[5]->content().timeseries.empty());
 
         QTest::keyClick(charts[0], Qt::Key_Left);
-        QCOMPARE(charts[11]->crosshair().value_or(0), charts[0]->content().from + 299);
+        QCOMPARE(charts[5]->crosshair().value_or(0), charts[0]->content().from + 295);
 
-        for (const QString& alone : {u"Broker 2"_s, QString()}) {
-            QTest::mouseClick(charts[0], Qt::LeftButton, {}, charts[0]->legendOf(1).center());
+        for (const ui::TimeChart* chart : charts) QVERIFY(!chart->content().hasLegend);
+        for (const QString& alone : {u"AZ b"_s, QString()}) {
+            rig::button(*f.boards().findChild<ui::ChartLegend*>(), u"AZ b"_s)->click();
             QCOMPARE(charts[0]->isolated(), alone);
+            QCOMPARE(charts[1]->isolated(), alone);
+            VERIFY_EMPTY(charts[2]->isolated());
         }
 
-        QCOMPARE(ui::dashboardToCsv({charts[0]}).count('\n'), 1 + 3 * 301 - 20);
-        VERIFY_CONTAINS(ui::dashboardToSvg(charts), "Broker 2");
+        QCOMPARE(ui::dashboardToCsv({charts[0]}).count('\n'), 1 + 3 * 61 - 4);
+        VERIFY_CONTAINS(ui::dashboardToSvg(charts), "AZ b");
         QVERIFY(!QImage::fromData(ui::dashboardToPng({charts[0]})).isNull());
     }
 
@@ -114,45 +118,88 @@ private slots:
         f.window().resize(1100, 700);
         for (const ui::TimeChart* chart : f.charts()) {
             QTRY_VERIFY(!chart->content().timeseries.empty());
-            QCOMPARE_GE(chart->plot().height(), 150);
+            QCOMPARE_GE(chart->plot().height(), 120);
         }
 
         QTest::keyClick(f.charts()[0], Qt::Key_Left);
         const ui::CursorReadout readout = f.charts()[1]->readout();
         QCOMPARE(readout.time, f.charts()[0]->readout().time);
         QCOMPARE(readout.rows.size(), 3U);
-        QCOMPARE(readout.rows.front().name, u"Broker 3"_s);
+        QCOMPARE(readout.rows.front().name, u"AZ c"_s);
     }
 
-    void dense_events_are_merged_with_the_worst_first_and_leave_the_plot_free() {
-        ui::TimeChart chart(u"Lag"_s, {[](double value) { return QString::number(value); }});
-        chart.resize(400, 300);
-        ui::TimeChart::Content content{.timeseries = {{u"a"_s, 0, std::vector<double>(301, 0.5)}}};
-        chart.setContent(content);
-        const QImage plain = chart.grab(chart.plot().toRect()).toImage();
+    void the_six_charts_fit_beside_a_lab_and_in_a_low_window() {
+        MonitoringFixture f(u"topics"_s);
+        for (const QSize size : {QSize(520, 581), QSize(860, 420)}) {
+            ui::DashboardsPage page(f.cluster);
+            page.resize(size);
+            page.show();
 
-        for (int i = 0; i < 3000; ++i) content.events.push_back({i / 10.0, {}, u"moved"_s});
-        content.events.push_back({1, ui::ChartEvent::Severity::bad, u"killed"_s, 4});
-        chart.setContent(content);
-        QCOMPARE(chart.grab(chart.plot().toRect()).toImage(), plain);
-
-        int total = 0;
-        for (const ui::ChartEventGroup& group : chart.eventGroups()) total += group.count();
-        QCOMPARE(total, 3005);
-        QCOMPARE_LE(chart.eventGroups().size(), 15U);
-        VERIFY_CONTAINS(chart.eventGroups().front().lines(1).front(), u"killed");
-    }
-
-    void the_newest_events_get_their_own_marker_only_if_it_has_room() {
-        ui::TimeChart chart(u"Lag"_s, {[](double value) { return QString::number(value); }});
-        ui::TimeChart::Content content{.timeseries = {{u"a"_s, 0, std::vector<double>(301, 0.5)}}};
-        for (int i = 0; i < 300; ++i) content.events.push_back({i + 0.5, {}, u"moved"_s});
-
-        for (int width = 400; width < 440; ++width) {
-            chart.resize(width, 300);
-            chart.setContent(content);
-            QCOMPARE_GT(chart.eventGroups().back().count(), 5);
+            const auto* grid = page.findChild<ui::ChartGrid*>();
+            QTRY_COMPARE_LE(grid->widget()->height(), grid->height());
         }
+    }
+
+    void a_fault_is_shaded_named_once_and_leads_to_the_replay() {
+        MonitoringFixture f(u"topics"_s);
+        f.session().set_epoch(QDateTime::currentMSecsSinceEpoch());
+        f.cluster.bridge().submit(api::CutAz{"b"});
+        support::settle(f);
+        f.session().set_epoch(QDateTime::currentMSecsSinceEpoch());
+        f.cluster.bridge().submit(api::HealAz{"b"});
+        support::settle(f);
+
+        f.cluster.go(u"dashboards"_s);
+        for (const ui::TimeChart* chart : f.charts()) QTRY_COMPARE(chart->content().faults.size(), 1U);
+        VERIFY_STARTS_WITH(f.find<QLabel>("chartFault")->text(), u"AZ b was cut off for");
+
+        f.press("replayFault");
+        QCOMPARE(f.window().navigator().current().page, u"home"_s);
+        QCOMPARE(ui::Replay::of(f.cluster.bridge()).rows().faults.size(), 1U);
+    }
+
+    void only_a_short_spike_over_a_visible_line_is_marked_as_a_peak() {
+        ui::TimeChart chart(u"Latency"_s, {[](double value) { return QString::number(value); }});
+        const auto peakOf = [&chart](double usual, std::size_t highSteps) {
+            std::vector<double> values(highSteps, 4800);
+            values.resize(61, usual);
+            chart.setContent({.timeseries = {{u"All"_s, 0, values}}});
+            return chart.peak().value_or(0);
+        };
+
+        QCOMPARE(peakOf(4, 20), 0);
+        QCOMPARE(peakOf(0, 2), 0);
+        QCOMPARE(peakOf(4, 2), 4800);
+        VERIFY_CONTAINS(chart.accessibleDescription(), u"Peak 4800");
+    }
+
+    void the_current_value_covers_all_series_and_is_unknown_without_samples() {
+        const double gap = std::nan("");
+        const auto textOf = [](const char* metric, const api::SeriesResponse& response) {
+            return ui::currentValueText(*metrics::find_metric(metric), response, false).simplified();
+        };
+        api::SeriesResponse response{.timeseries = {{{}, {10, 20}}, {{}, {0, 30}}, {{}, {20, gap}}}};
+
+        QCOMPARE(textOf("BytesInPerSec", response), u"40 B/s"_s);
+        QCOMPARE(textOf("KafkaDataLogsDiskUsed", response), u"30 %"_s);
+        QCOMPARE(textOf("LeaderCount", response), u"50"_s);
+
+        response.more = 1;
+        QCOMPARE(textOf("LeaderCount", response), u"≥ 50"_s);
+        QCOMPARE(textOf("LeaderCount", {.timeseries = {{{}, {gap, gap}}}}), u"—"_s);
+    }
+
+    void a_screen_reader_gets_the_current_value_or_those_at_the_crosshair() {
+        ui::TimeChart chart(u"Lag"_s, {[](double value) { return QString::number(value); }});
+        chart.setContent({.from = 100, .timeseries = {{u"orders"_s, 0, {5, 6, 7}}}});
+        chart.setValue(u"7"_s);
+
+        const QAccessibleInterface* accessible = QAccessible::queryAccessibleInterface(&chart);
+        QCOMPARE(accessible->role(), QAccessible::Chart);
+        QCOMPARE(accessible->text(QAccessible::Value), u"7"_s);
+
+        chart.setCrosshair(101);
+        VERIFY_ENDS_WITH(accessible->text(QAccessible::Value), u"orders 6");
     }
 
     void small_charts_fill_the_space_beside_a_tall_one() {
@@ -175,7 +222,7 @@ private slots:
             beginChartDrag(chart, {40, 12}, {before.width(), 30});
             QTest::mouseRelease(chart, Qt::LeftButton);
             auto* grip = chart->findChild<QWidget*>(u"grip"_s);
-            beginChartDrag(grip, {8, 8}, {0, 70});
+            beginChartDrag(grip, {8, 8}, {0, before.height() / 5});
             QTest::mouseRelease(grip, Qt::LeftButton);
             QTest::mouseClick(chart->findChild<QWidget*>(u"maximise"_s), Qt::LeftButton);
         } else if (input == "keyboard"_L1) {
@@ -185,7 +232,7 @@ private slots:
         } else {
             for (const QString& item : {u"To the right"_s, u"Taller"_s, u"Maximise"_s}) {
                 emit chart->customContextMenuRequested({});
-                f.chooseInMenu(item);
+                chooseInMonitoringMenu(item);
             }
         }
 
@@ -201,9 +248,9 @@ private slots:
         QCOMPARE(ui::customDashboards().size(), 0U);
 
         f.boards().findChild<QAbstractButton*>(u"boardMenu"_s)->click();
-        f.chooseInMenu(u"Reset layout"_s);
+        chooseInMonitoringMenu(u"Reset layout"_s);
         QCOMPARE(f.charts()[0]->title(), u"Bytes in"_s);
-        QTRY_COMPARE(f.charts()[0]->geometry(), before);
+        QCOMPARE(f.boards().findChild<ui::ChartGrid*>()->definitions().at(0).size.height, 10);
     }
 
     void escape_cancels_a_drag() {
@@ -267,7 +314,8 @@ private slots:
         ui::applyBrokerView(byAz, ui::BrokerView::azs, rows);
         QCOMPARE(byAz.az_of_broker.size(), 30U);
         const api::SeriesResponse ofAz{.timeseries = {{{}, {1}, "a"}}};
-        QCOMPARE(ui::chartContent(byAz, ofAz, rows).caption, u"Sum of each AZ · Includes internal topics"_s);
+        QCOMPARE(ui::chartContent(byAz, ofAz, rows).caption, u"Includes internal topics"_s);
+        QCOMPARE(ui::chartContent(byAz, ofAz, rows).notes, QStringList{u"Sum of each AZ"_s});
 
         rows.cluster.external.emplace();
         rows.brokers[{7}] = {.id = 7, .az = api::unknown_az, .state = api::NodeState::offline};
@@ -283,8 +331,13 @@ private slots:
 
     void the_cloudwatch_view_uses_minutes_and_the_monitoring_level() {
         MonitoringFixture f(u"dashboards"_s);
-        f.boards().findChild<QCheckBox*>()->click();
-        f.press("pause");
+        f.boards().open({u"details"_s});
+        for (const QString& item : {u"CloudWatch view"_s, u"Pause"_s}) {
+            f.press("boardMenu");
+            chooseInMonitoringMenu(item);
+        }
+        support::settle(f);
+
         QTRY_COMPARE(f.last<api::ReadSeries>().step_s, 60);
         QCOMPARE_GT(f.last<api::ReadSeries>().until_s, 0);
         VERIFY_CONTAINS(f.charts()[2]->content().emptyReason, u"PER_TOPIC_PER_BROKER");
@@ -294,7 +347,7 @@ private slots:
         MonitoringFixture f(u"dashboards"_s);
         f.press("addChart");
         QTest::keyClick(support::dialogOver(f.window()), Qt::Key_Return);
-        QCOMPARE(ui::customDashboards().at(0).charts.size(), 13U);
+        QCOMPARE(ui::customDashboards().at(0).charts.size(), 7U);
 
         QFile file(f.dir().filePath(u"board.json"_s));
         QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
@@ -302,7 +355,7 @@ private slots:
 
         f.boards().importBoard(file.fileName());
         VERIFY_CONTAINS(f.boards().findChildren<ui::Banner*>().last()->message(), u"charts[0].metric");
-        QCOMPARE(f.charts().size(), 13U);
+        QCOMPARE(f.charts().size(), 7U);
     }
 
     void the_disk_forecast_on_home_follows_the_produce_rate_and_retention() {
@@ -448,7 +501,8 @@ private slots:
         table.copy();
         VERIFY_ENDS_WITH(QGuiApplication::clipboard()->text().section(u'\n', 0, 0), u"\tfirst line"_s);
         VERIFY_ENDS_WITH(QGuiApplication::clipboard()->text().section(u'\n', 1), u"\tsecond line"_s);
-        f.find<QAbstractButton>("clearLog")->click();
+        f.find<QAbstractButton>("logMenu")->click();
+        chooseInMonitoringMenu(u"Clear"_s);
         QCOMPARE(table.model()->rowCount(), 0);
 
         f.openRunning().run(u"log.show"_s);
@@ -489,6 +543,7 @@ private slots:
         QCOMPARE(f.find<ui::TableCard>("alarms")->table().csv().count('\n'), 9);
 
         f.find<ui::TableCard>("alarms")
+            ->parent()
             ->parent()
             ->findChild<ui::Banner*>()
             ->findChild<QPushButton*>()
@@ -535,6 +590,16 @@ private slots:
         QCOMPARE(f.last<api::StartCapture>().for_ms, 0);
     }
 
+    void a_trace_closes_the_inspector_to_show_all_columns() {
+        MonitoringFixture f(u"wire"_s);
+        f.press("tap");
+        const ui::TableCard& list = f.select("wire", 0);
+        f.press("followRecords");
+
+        VERIFY_CONTAINS(list.findChild<ui::DataTable*>()->csv(), "leader responds to the producer");
+        QVERIFY(!f.find<QWidget>("followRecords")->isVisible());
+    }
+
     void dialogs_drop_responses_write_bad_records_and_clean_topics() {
         MonitoringFixture f(u"topics"_s);
 
@@ -565,11 +630,8 @@ private slots:
         MonitoringFixture f(u"logs"_s);
         f.select("logs", 3);
         f.press("showInTimeline");
-        QTRY_VERIFY(f.window()
-                        .findChild<ui::TimelinePanel*>()
-                        ->findChild<ui::DataTable*>()
-                        ->currentIndex()
-                        .isValid());
+        QTRY_VERIFY(
+            f.window().findChild<ui::TimelinePage*>()->findChild<ui::DataTable*>()->currentIndex().isValid());
     }
 
     void log_segments_shows_compaction_results_and_reads_the_chosen_segment() {

@@ -4,8 +4,10 @@
 #include "support/window_fixture.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/state_labels.h"
+#include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/empty_state.h"
-#include "ui/features/timeline/timeline_panel.h"
+#include "ui/core/widgets/inspector.h"
+#include "ui/features/timeline/timeline_page.h"
 #include "ui/shell/window_inspector.h"
 
 #include <QAbstractButton>
@@ -93,48 +95,38 @@ private slots:
 
         QCOMPARE_GT(seen, 0);
     }
+    void events_are_filtered_by_kind_and_the_selected_one_opens_in_the_inspector() {
+        rig::Context context;
+        context.session->next.events = {{1000, api::IsrChanged{"orders", 3, {1, 2, 3}, {1, 3}}},
+                                        {5000, api::TopicDeleted{"clicks"}}};
+        context.drain();
+
+        ui::TimelinePage page(*context.cluster);
+        page.show();
+        auto* table = page.findChild<QTableView*>();
+        auto* inspector = page.findChild<ui::Inspector*>();
+        QVERIFY(!inspector->isVisible());
+
+        page.findChild<ui::Choice*>(u"eventKind"_s)->choose(static_cast<int>(ui::TimelineKind::isr));
+        QCOMPARE(table->model()->rowCount(), 1);
+
+        table->selectRow(0);
+        QVERIFY(inspector->isVisible());
+        VERIFY_CONTAINS(inspector->findChild<QLabel*>(u"eventMessage"_s)->text(), u"orders-3");
+
+        inspector->dismiss();
+        QVERIFY(!table->selectionModel()->hasSelection());
+    }
+
     void the_timeline_has_an_empty_state() {
         rig::Context context;
-        ui::TimelinePanel dock(*context.cluster);
-        dock.show();
-        const auto* nothing = dock.findChild<ui::EmptyState*>();
+        ui::TimelinePage page(*context.cluster);
+        page.show();
+        const auto* nothing = page.findChild<ui::EmptyState*>();
         QVERIFY(nothing->isVisible());
         context.session->next.events = {{1000, api::TopicDeleted{"orders"}}};
         context.drain();
         QVERIFY(!nothing->isVisible());
-    }
-    void the_timeline_is_only_in_the_panel_which_grows_for_its_details() {
-        support::WindowFixture f;
-        ui::ClusterContext& cluster = f.openRunning();
-        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
-        cluster.go(u"logs"_s);
-
-        QTest::keyClick(&f.window(), Qt::Key_9, Qt::ControlModifier);
-        QCOMPARE(f.window().navigator().current().page, u"logs"_s);
-        QCOMPARE(f.window().findChildren<ui::TimelinePanel*>().size(), 1);
-        const auto* timeline = f.window().findChild<ui::TimelinePanel*>();
-        QTRY_VERIFY(timeline->isVisible());
-
-        QTest::keyClick(f.window().focusWidget(), Qt::Key_F, Qt::ControlModifier);
-        QCOMPARE(f.window().focusWidget()->objectName(), u"timelineFilter"_s);
-
-        const int usual = f.window().inspector().height();
-        f.find<QAbstractButton>("timelineDetails")->click();
-        QTRY_COMPARE_GT(f.window().inspector().height(), 2 * usual);
-        QVERIFY(f.find<QWidget>("timelineAxis")->isVisible());
-
-        cluster.go(u"topics"_s);
-        QTRY_COMPARE(f.window().inspector().height(), usual);
-        QVERIFY(f.window().pageArea()->isVisible());
-    }
-    void the_details_do_not_hide_a_message_of_the_window() {
-        support::WindowFixture f;
-        f.openRunning();
-        ui::showInInspector(&f.window(), u"timeline"_s);
-        f.find<QAbstractButton>("timelineDetails")->click();
-        QVERIFY(f.window().pageArea()->isHidden());
-        f.window().showMessage(u"The cluster did not start."_s);
-        QVERIFY(f.window().pageArea()->isVisible());
     }
 };
 

@@ -56,15 +56,16 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .keywords = u"connections, client.id, producers, consumers"_s,
                           .needs = &api::Capabilities::local_cluster});
 
-    registry.add(PaneInfo{.id = u"wire"_s,
-                          .title = WatchPanes::tr("Requests"),
-                          .help = "monitoring.md#capture-requests",
-                          .order = 44,
-                          .icon = u"search"_s,
-                          .create = makePage<WirePage>,
-                          .section = PaneSection::monitoring,
-                          .keywords = u"start capture, requests, protocol, pcap, Wireshark, trace"_s,
-                          .needs = &api::Capabilities::local_cluster});
+    registry.add(
+        PaneInfo{.id = u"wire"_s,
+                 .title = WatchPanes::tr("Requests"),
+                 .help = "monitoring.md#capture-requests",
+                 .order = 44,
+                 .icon = u"search"_s,
+                 .create = makePage<WirePage>,
+                 .section = PaneSection::monitoring,
+                 .keywords = u"wire inspector, start capture, requests, protocol, pcap, Wireshark, trace"_s,
+                 .needs = &api::Capabilities::local_cluster});
 
     registry.add(PaneInfo{.id = u"xray"_s,
                           .title = WatchPanes::tr("Log segments"),
@@ -102,6 +103,11 @@ void addMonitoringPanes(PaneRegistry& registry) {
         .disabledReason = [](const ClusterContext* cluster) { return faultsDisabledReason(*cluster); },
         .run = [](ClusterContext* cluster, QWidget* window) { addRule(*cluster, {}, window); },
         .offeredFor = OfferedFor::local});
+    registry.add(pageAction(u"dashboard.menu"_s, WatchPanes::tr("Pause, manage or export the dashboard"),
+                            u"CloudWatch view, lines, layout, PNG, SVG, scrape file"_s,
+                            {u"dashboards"_s, {}, u"boardMenu"_s}));
+    registry.add(pageAction(u"wire.menu"_s, WatchPanes::tr("Export captured requests"),
+                            u"inter-broker requests"_s, {u"wire"_s, {}, u"wireMenu"_s}));
     registry.add(pageAction(u"chart.add"_s, WatchPanes::tr("Add chart…"), u"metric, dashboard"_s,
                             {u"dashboards"_s, {}, u"addChart"_s}));
 }

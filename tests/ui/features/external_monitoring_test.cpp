@@ -8,6 +8,8 @@
 #include "ui/features/dashboards/dashboards_page.h"
 
 #include <QAbstractButton>
+#include <QAction>
+#include <QApplication>
 
 using namespace Qt::StringLiterals;
 
@@ -44,8 +46,8 @@ class ExternalMonitoringTest : public QObject {
 private slots:
     void an_empty_chart_says_why_its_metric_is_missing() {
         ExternalMonitoringFixture f(u"dashboards"_s);
-        TRY_VERIFY_CONTAINS(f.emptyReasonOf(u"Consumer lag"_s), u"GROUP_AUTHORIZATION_FAILED"_s);
-        QTRY_COMPARE(f.emptyReasonOf(u"Leaders"_s), u"No data in this time range."_s);
+        TRY_VERIFY_CONTAINS(f.emptyReasonOf(u"Largest consumer lag"_s), u"GROUP_AUTHORIZATION_FAILED"_s);
+        QTRY_COMPARE(f.emptyReasonOf(u"Records in"_s), u"No data in this time range."_s);
 
         ui::saveDashboard({"mine", {{"Bytes out", {"BytesOutPerSec"}}}});
         f.cluster.go(u"dashboards"_s, {u"own:mine"_s});
@@ -55,15 +57,19 @@ private slots:
         ExternalMonitoringFixture f(u"dashboards"_s);
         QVERIFY(f.find<QLabel>("prometheusNote")->isVisible());
 
-        const auto charts = f.window().findChild<ui::ChartGrid*>()->definitions();
-        QCOMPARE_GE(charts.size(), 12U);
-        for (const metrics::Chart& chart : charts)
-            QVERIFY2(metrics::is_polled(chart.what.metric), chart.title.c_str());
+        for (const QString& board : {u"cluster"_s, u"details"_s}) {
+            f.cluster.go(u"dashboards"_s, {board});
+            const auto charts = f.window().findChild<ui::ChartGrid*>()->definitions();
+            QCOMPARE_GE(charts.size(), 6U);
+            for (const metrics::Chart& chart : charts)
+                QVERIFY2(metrics::is_polled(chart.what.metric), chart.title.c_str());
+        }
     }
+
     void log_delivery_is_disabled_with_the_reason() {
         ExternalMonitoringFixture f(u"logs"_s);
-        const auto* delivery = f.find<QAbstractButton>("logDelivery");
-        QVERIFY(delivery);
+        f.find<QAbstractButton>("logMenu")->click();
+        const QAction* delivery = QApplication::activePopupWidget()->actions().constLast();
         QVERIFY(!delivery->isEnabled());
         VERIFY_CONTAINS(delivery->toolTip(), u"on the cluster itself"_s);
     }

@@ -26,14 +26,14 @@ kafka::ErrorCode errorCodeOfField(const wire::Field& field) {
 } // namespace
 
 ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicName, QWidget* parent)
-    : DetailPane(parent), topicName_(std::move(topicName)) {
+    : Inspector(parent), topicName_(std::move(topicName)) {
     fieldInfoLabel_ = makeSummary(this);
 
     auto* directions = new QWidget(this);
     auto* row = new QHBoxLayout(directions);
     row->setContentsMargins(0, 0, 0, 0);
     directionButtons_ = addSegments(*row, {{0, tr("Request")}, {1, tr("Response")}}, 0, this);
-    addActions({directions});
+    row->addStretch();
 
     latency_ = new LatencyBar(this);
 
@@ -48,7 +48,8 @@ ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicN
 
     hex_ = new HexView(this);
     body()->addWidget(latency_);
-    body()->addWidget(makeSplitter(Qt::Horizontal, tree_, 3, hex_, 4), 1);
+    body()->addWidget(directions);
+    body()->addWidget(makeSplitter(Qt::Vertical, tree_, 3, hex_, 2), 1);
     body()->addWidget(fieldInfoLabel_);
 
     connect(directionButtons_, &QButtonGroup::idClicked, this, &ExchangeDetail::showFrame);

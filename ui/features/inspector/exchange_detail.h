@@ -1,10 +1,11 @@
-// Detail view of one captured request: its latency, and the request or response as a field tree beside a
+// Detail view of one captured request: its latency, and the request or response as a field tree above a
 // linked hex view. UI thread.
 #pragma once
 
 #include "api/commands/wire_commands.h"
 #include "kafka/wire/inspector.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
 
 class QButtonGroup;
 class QTreeWidget;
@@ -15,7 +16,7 @@ namespace ui {
 class HexView;
 class LatencyBar;
 
-class ExchangeDetail : public DetailPane {
+class ExchangeDetail : public Inspector {
     Q_OBJECT
 public:
     /// `topicName` maps a base64 topic ID to its name, or to an empty string if unknown.

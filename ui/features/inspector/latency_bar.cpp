@@ -16,7 +16,7 @@ QString latencyText(std::int64_t ns) {
 
 LatencyBar::LatencyBar(QWidget* parent) : QWidget(parent) {
     setFont(style::font(style::Text::caption));
-    setFixedHeight(fontMetrics().height() + 14);
+    setFixedHeight(2 * fontMetrics().height() + 14);
     setAccessibleName(tr("Latency breakdown"));
 }
 
@@ -47,13 +47,17 @@ void LatencyBar::paintEvent(QPaintEvent*) {
     painter.setPen(style::colors().textMuted);
 
     double bar = 0;
-    for (int index = 0, x = 0; const auto& [words, share] : std::as_const(phases_)) {
+    for (int index = 0, x = 0, y = 12; const auto& [words, share] : std::as_const(phases_)) {
         const QColor colour = index++ == 0 ? style::colors().neutral.shape : style::azColors(index - 2).line;
         painter.fillRect(QRectF(bar, 0, share * width(), 8), colour);
         bar += share * width();
 
-        const QRect box(x + 12, 12, fontMetrics().horizontalAdvance(words) + 2, fontMetrics().height());
-        if (box.right() > width()) continue;
+        QRect box(x + 12, y, fontMetrics().horizontalAdvance(words) + 2, fontMetrics().height());
+        if (box.right() > width()) {
+            x = 0;
+            y += box.height();
+            box.moveTo(12, y);
+        }
 
         painter.fillRect(x, box.center().y() - 3, 8, 8, colour);
         painter.drawText(box, Qt::AlignVCenter, words);

@@ -4,7 +4,6 @@
 #include "kafka/capture/export.h"
 #include "kafka/wire/api_table.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/widgets/wrap_layout.h"
 #include "ui/features/inspector/exchange_detail.h"
 #include "ui/features/inspector/latency_bar.h"
 #include "ui/features/inspector/rule_dialog.h"
@@ -29,20 +28,12 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
     poller_->pollWhileStopped();
     poller_->setInterval(std::chrono::milliseconds(500));
 
-    addRuleButton_ = makeButton(tr("Fault rule…"), "addRule", this, [this] {
-        const api::Exchange* like = selected();
-        addRule(cluster_,
-                like && !like->of_node
-                    ? api::FaultRule{like->api, like->topics.empty() ? "" : like->topics[0], like->client.id}
-                    : api::FaultRule(),
-                window());
-    });
-
-    export_ = new MenuButton(tr("Export"), "exportWire", this, [this](QMenu& menu) { fillExportMenu(menu); });
+    buildFilters();
+    auto* more = new MenuButton(tr("More"), "wireMenu", this, [this](QMenu& menu) { fillMoreMenu(menu); });
     captureButton_ = makeButton({}, "tap", this, [this] { setCapturing(!leaseTimer_.isActive()); });
 
-    QVBoxLayout* column = beginPage(this, {}, {addRuleButton_, export_, captureButton_});
-    column->addLayout(buildFilters());
+    QVBoxLayout* column =
+        beginPage(this, {client_, topic_, api_, broker_, errorsOnly_}, {more, captureButton_});
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(buildBody(), 1);
 
@@ -66,7 +57,7 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
     refreshActions();
 }
 
-QHBoxLayout* WirePage::buildFilters() {
+void WirePage::buildFilters() {
     client_ = new FilterEdit(tr("Filter by client"), this);
     topic_ = new FilterEdit(tr("Filter by topic"), this);
     client_->setPlaceholderText(tr("Client"));
@@ -77,8 +68,6 @@ QHBoxLayout* WirePage::buildFilters() {
 
     errorsOnly_ = new QCheckBox(tr("Errors"), this);
     errorsOnly_->setToolTip(tr("Show only failed requests"));
-    showFollowers_ = new QCheckBox(tr("Followers"), this);
-    showFollowers_->setToolTip(tr("Include inter-broker requests"));
 
     for (QLineEdit* line : {client_, topic_}) {
         line->setMinimumWidth(fontMetrics().averageCharWidth() * 11);
@@ -86,16 +75,7 @@ QHBoxLayout* WirePage::buildFilters() {
     }
     for (Choice* choice : {api_, broker_}) connect(choice, &Choice::changed, poller_, &Poller::restart);
 
-    auto* boxes = new WrapLayout;
-    for (QCheckBox* box : {errorsOnly_, showFollowers_}) {
-        connect(box, &QCheckBox::toggled, poller_, &Poller::restart);
-        box->setMinimumHeight(api_->sizeHint().height());
-        boxes->addWidget(box);
-    }
-
-    QHBoxLayout* line = lineOf({client_, topic_, api_, broker_}, {});
-    line->addLayout(boxes);
-    return line;
+    connect(errorsOnly_, &QCheckBox::toggled, poller_, &Poller::restart);
 }
 
 QWidget* WirePage::buildBody() {
@@ -111,6 +91,10 @@ QWidget* WirePage::buildBody() {
                            {ExchangeColumn::outcome, tr("Outcome")}},
                           this);
 
+    list_->table().setOptionalColumns({ExchangeColumn::bytesOut, ExchangeColumn::bytesIn,
+                                       ExchangeColumn::topics, ExchangeColumn::broker,
+                                       ExchangeColumn::latency, ExchangeColumn::client});
+
     const auto topicName = [this](const std::string& id) {
         for (const auto& [key, row] : cluster_.bridge().topics())
             if (row.id.text() == id) return qt(key.name);
@@ -119,18 +103,22 @@ QWidget* WirePage::buildBody() {
     detail_ = new ExchangeDetail(topicName, this);
 
     follow_ = makeButton(tr("Trace"), "followRecords", this, [this] { traceRecords(); });
-    QPushButton* close =
-        makeLinkButton(tr("Back to live"), "backToLive", this, [this] { poller_->restart(); });
-    close->setToolTip(tr("The list is paused while a request is selected (Esc)"));
-    detail_->addActions({follow_, close});
-    detail_->hide();
+    addRuleButton_ = makeButton(tr("Fault rule…"), "addRule", this, [this] {
+        const api::Exchange* like = selected();
+        addRule(cluster_,
+                like && !like->of_node
+                    ? api::FaultRule{like->api, like->topics.empty() ? "" : like->topics[0], like->client.id}
+                    : api::FaultRule(),
+                window());
+    });
+    detail_->addActions({follow_, addRuleButton_});
 
-    new QShortcut(Qt::Key_Escape, this, close, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
+    new QShortcut(Qt::Key_Escape, this, list_, &TableCard::clearSelection, Qt::WidgetWithChildrenShortcut);
+    connect(detail_, &Inspector::closed, list_, &TableCard::clearSelection);
     connect(list_, &TableCard::selectionChanged, this, &WirePage::onSelectionChanged);
     connect(&list_->table(), &DataTable::rowActivated, follow_, &QPushButton::click);
-    connect(&list_->empty(), &EmptyState::triggered, captureButton_, &QPushButton::click);
 
-    return makeSplitter(Qt::Vertical, list_, 2, detail_, 3);
+    return withInspector(list_, detail_, InspectorWidth::wide);
 }
 
 void WirePage::open(const QStringList& path) {
@@ -145,7 +133,7 @@ void WirePage::open(const QStringList& path) {
 }
 
 api::ReadWire WirePage::filters() const {
-    return {{broker_->number(), client_->text().trimmed().toStdString(), showFollowers_->isChecked()},
+    return {{broker_->number(), client_->text().trimmed().toStdString(), showsFollowers_},
             static_cast<std::int16_t>(api_->number()),
             topic_->text().trimmed().toStdString(),
             errorsOnly_->isChecked(),
@@ -177,7 +165,6 @@ void WirePage::refreshActions() {
     enableUnless(captureButton_, on ? QString() : disabledReason,
                  tr("During a capture, brokers keep recent requests and responses in memory"));
     enableUnless(addRuleButton_, disabledReason, tr("Inject delays, errors or disconnects into requests"));
-    enableUnless(export_, exchanges_.empty() ? tr("There is nothing to export.") : QString());
 
     if (on || lastSequence_ > 0) {
         list_->empty().set(u"search"_s, tr("No matching requests yet"),
@@ -188,7 +175,7 @@ void WirePage::refreshActions() {
             disabledReason.isEmpty()
                 ? tr("Shows each request and response field by field, after TLS and authentication.")
                 : disabledReason,
-            disabledReason.isEmpty() ? tr("Start capture") : QString());
+            {});
     }
 }
 
@@ -303,11 +290,25 @@ void WirePage::traceRecords() {
                 Banner::Kind::info,
                 exchanges_.size() > 1
                     ? tr("Trace of the first batch, timed from when the leader read the request.")
-                    : tr("These records were not fetched during the capture."));
+                    : tr("These records were not fetched during the capture."),
+                tr("Back to live"), [this] { poller_->restart(); });
+
+            // The trace needs all columns. This runs after the table has reported its new selection.
+            QTimer::singleShot(0, detail_, &QWidget::hide);
         });
 }
 
-void WirePage::fillExportMenu(QMenu& menu) {
+void WirePage::fillMoreMenu(QMenu& menu) {
+    QAction* followers = menu.addAction(tr("Include inter-broker requests"), this, [this] {
+        showsFollowers_ = !showsFollowers_;
+        poller_->restart();
+    });
+    followers->setCheckable(true);
+    followers->setChecked(showsFollowers_);
+
+    menu.addSeparator();
+    if (exchanges_.empty()) return menu.addAction(tr("There is nothing to export."))->setEnabled(false);
+
     menu.addAction(tr("Export as JSON lines…"), this, [this] {
         std::string text;
         for (const api::Exchange& it : exchanges_) text += capture::json_line(it);

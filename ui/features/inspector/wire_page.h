@@ -1,4 +1,4 @@
-// The Wire inspector page: captures requests, lists the newest matches, decodes the selected one and traces a
+// The Requests page: captures requests, lists the newest matches, decodes the selected one and traces a
 // Produce to its followers. The list pauses while a row is selected. The path {"client", ID} captures that
 // client. UI thread.
 #pragma once
@@ -20,7 +20,7 @@ public:
     void open(const QStringList& path) override;
 
 private:
-    QHBoxLayout* buildFilters();
+    void buildFilters();
     QWidget* buildBody();
     api::ReadWire filters() const;
     void setCapturing(bool on);
@@ -28,7 +28,7 @@ private:
     void onResponse(const api::WireResponse& response);
     void onSelectionChanged();
     void traceRecords();
-    void fillExportMenu(QMenu& menu);
+    void fillMoreMenu(QMenu& menu);
     void refreshActions();
     const api::Exchange* selected() const;
     /// `way` is the Produce request being traced, or null.
@@ -42,10 +42,11 @@ private:
     std::vector<Line> lines_; ///< The rows for exchanges_.
     std::uint64_t lastSequence_ = 0;
     bool paused_ = false;
-    QPushButton *captureButton_, *addRuleButton_, *export_, *follow_ = nullptr;
+    QPushButton *captureButton_, *addRuleButton_, *follow_ = nullptr;
     QLineEdit *client_ = nullptr, *topic_ = nullptr;
     Choice *api_ = nullptr, *broker_ = nullptr;
-    QCheckBox *errorsOnly_, *showFollowers_;
+    QCheckBox* errorsOnly_;
+    bool showsFollowers_ = false;
     Banner* banner_;
     TableCard* list_ = nullptr;
     ExchangeDetail* detail_ = nullptr;

@@ -30,13 +30,6 @@ constexpr auto component_source_prefix = "component:"_L1, program_source = "prog
 } // namespace
 
 LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    follow_ = new QCheckBox(tr("Follow"), this);
-    follow_->setChecked(true);
-
-    clear_ = makeButton(tr("Clear"), "clearLog", this, [this] { list_->set(lines_ = {}); });
-    clear_->setToolTip(tr("Hide the lines shown. The log keeps them"));
-    QVBoxLayout* column = beginPage(this, {follow_}, {clear_});
-
     Choice::Items categories{{tr("All categories"), QString()}};
     for (const std::string_view category : base::log::categories)
         categories.emplaceBack(qt(category), qt(category));
@@ -45,24 +38,15 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
     category_ = new Choice(tr("Category"), categories, this);
     level_ = new Choice(tr("Level"),
                         {{tr("All levels"), 0}, {u"≥ info"_s, 2}, {u"≥ warn"_s, 3}, {u"error"_s, 4}}, this);
-    column->addLayout(filterBar(searchEdit_, {source_, category_, level_}, {}));
+    follow_ = new QCheckBox(tr("Follow"), this);
+    follow_->setChecked(true);
+    more_ = new MenuButton(tr("More"), "logMenu", this, [this](QMenu& menu) { fillMoreMenu(menu); });
 
+    QVBoxLayout* column = beginColumn(this);
+    column->addLayout(filterBar(searchEdit_, {source_, category_, level_}, {follow_, more_}));
     column->addWidget(banner_ = new Banner(this));
-    column->addWidget(list_ = new TableCard(u"logs"_s, tr("Logs"),
-                                            {{LogColumn::time, tr("Time")},
-                                             {LogColumn::level, tr("Level")},
-                                             {LogColumn::node, tr("Node")},
-                                             {LogColumn::category, tr("Category")},
-                                             {LogColumn::message, tr("Message")}},
-                                            this),
-                      1);
-    list_->table().setStretchColumn(LogColumn::message);
-    list_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
-
-    if (cluster_) {
-        addClusterButtons(*static_cast<QBoxLayout*>(column->itemAt(0)->layout()));
-        addClusterSources(*column);
-    }
+    column->addWidget(listArea_ = buildList(), 1);
+    if (cluster_) addClusterSources(*column);
 
     programTimer_.setSingleShot(true);
     programTimer_.setInterval(1000);
@@ -77,30 +61,60 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
     connect(follow_, &QCheckBox::clicked, this, &LogsPage::reload);
 }
 
-void LogsPage::addClusterButtons(QBoxLayout& row) {
-    QPushButton* jump =
-        makeButton(tr("Show in the timeline"), "showInTimeline", this, [this] { showInTimeline(); });
+QWidget* LogsPage::buildList() {
+    list_ = new TableCard(u"logs"_s, tr("Logs"),
+                          {{LogColumn::time, tr("Time")},
+                           {LogColumn::level, tr("Level")},
+                           {LogColumn::node, tr("Node")},
+                           {LogColumn::category, tr("Category")},
+                           {LogColumn::message, tr("Message")}},
+                          this);
+    list_->table().setStretchColumn(LogColumn::message);
+    list_->table().setOptionalColumns({LogColumn::category});
+    list_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
 
-    // The menu opens once the levels have arrived.
-    levels_ = new MenuButton(tr("Levels"), "logLevels", this,
-                             [this](QMenu&) { withSettings(&LogsPage::showLevels); });
-    levels_->setToolTip(tr("Set the log level of each category"));
-    QPushButton* delivery = makeButton(tr("Delivery…"), "logDelivery", this,
-                                       [this] { withSettings(&LogsPage::promptLogFolder); });
-    if (cluster_->isExternal()) enableUnless(delivery, tr("Configure log delivery on the cluster itself."));
+    inspector_ = new Inspector(this);
+    inspector_->body()->addWidget(message_ = makeNote("logMessage", style::Tone::normal, this));
+    inspector_->body()->addStretch();
+    message_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    connect(list_, &TableCard::selectionChanged, this, &LogsPage::showSelected);
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
 
-    QWidget* previous = clear_;
-    for (QPushButton* button : {jump, levels_, delivery}) {
-        row.addWidget(button);
-        setTabOrder(std::exchange(previous, button), button);
+    if (cluster_) {
+        inspector_->addActions(
+            {makeLinkButton(tr("Show in Events"), "showInTimeline", this, [this] { showInTimeline(); })});
+        connect(&list_->table(), &DataTable::rowActivated, this, &LogsPage::showInTimeline);
     }
 
-    connect(&list_->table(), &DataTable::rowActivated, jump, &QPushButton::click);
-    const auto offerJump = [this, jump] {
-        enableUnless(jump, list_->key().isEmpty() ? tr("Select a line first.") : QString());
-    };
-    connect(list_, &TableCard::selectionChanged, this, offerJump);
-    offerJump();
+    return withInspector(list_, inspector_);
+}
+
+void LogsPage::showSelected() {
+    constexpr qsizetype maxCharacters = 10'000;
+    const auto found = std::ranges::find(lines_, list_->key(), &Line::key);
+    inspector_->setVisible(found != lines_.end());
+    if (found == lines_.end()) return;
+
+    const Line& line = *found;
+    QStringList origin{line[LogColumn::level].text, line[LogColumn::node].text,
+                       line[LogColumn::category].text};
+    origin.removeAll(QString());
+    inspector_->setHeading(line[LogColumn::time].text, origin.join(u" · "_s));
+    setOptionalText(message_, line[LogColumn::message].text.left(maxCharacters));
+}
+
+void LogsPage::fillMoreMenu(QMenu& menu) {
+    QAction* clear = menu.addAction(tr("Clear"), this, [this] { list_->set(lines_ = {}); });
+    clear->setToolTip(tr("Hide the lines shown. The log keeps them"));
+    clear->setVisible(component().isEmpty());
+    if (!cluster_) return;
+
+    menu.addAction(tr("Levels…"), this, &LogsPage::chooseLevels)
+        ->setToolTip(tr("Set the log level of each category"));
+
+    QAction* delivery = menu.addAction(tr("Delivery…"), this, &LogsPage::configureDelivery);
+    delivery->setEnabled(!cluster_->isExternal());
+    if (cluster_->isExternal()) delivery->setToolTip(tr("Configure log delivery on the cluster itself."));
 }
 
 void LogsPage::addClusterSources(QBoxLayout& column) {
@@ -173,14 +187,14 @@ void LogsPage::reload() {
 void LogsPage::showSource() {
     lastSequence_ = -1;
     const bool ofBrokers = !showsProgram() && !cluster_->isExternal();
-    list_->empty().set(u"log"_s, tr("No matching lines"),
-                       ofBrokers ? tr("Healthy brokers log little. Use Levels for more detail.") : QString(),
-                       {});
+    list_->empty().set(
+        u"log"_s, tr("No matching lines"),
+        ofBrokers ? tr("Healthy brokers log little. For more detail, choose More → Levels.") : QString(), {});
     readProgramLog();
 
     if (!componentLog_) return;
     const bool inTable = component().isEmpty();
-    for (QWidget* part : std::initializer_list<QWidget*>{list_, category_, level_, clear_})
+    for (QWidget* part : std::initializer_list<QWidget*>{listArea_, category_, level_})
         part->setVisible(inTable);
     componentLog_->setVisible(!inTable);
     componentLog_->setQuery(component(), searchEdit_->text(), follow_->isChecked());
@@ -216,7 +230,7 @@ void LogsPage::showInTimeline() {
     const std::int64_t timeMs = list_->key().as<LogLineKey>().value_or(LogLineKey()).timeMs;
     const auto& eventList = History::of(cluster_->bridge()).events();
     if (eventList.empty() || timeMs < eventList.front().time_ms)
-        return banner_->showMessage(Banner::Kind::info, tr("This line is older than the timeline."));
+        return banner_->showMessage(Banner::Kind::info, tr("This line is older than the oldest event."));
     cluster_->go(u"timeline"_s, {QString::number(timeMs)});
 }
 
@@ -287,7 +301,7 @@ void LogsPage::showLevels(api::MonitoringSettings settings) {
         }
     }
 
-    popUp(menu, levels_->mapToGlobal(levels_->rect().bottomLeft()));
+    popUp(menu, more_->mapToGlobal(more_->rect().bottomLeft()));
 }
 
 void LogsPage::promptLogFolder(api::MonitoringSettings settings) {

@@ -5,6 +5,7 @@
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/inspector.h"
 
 class QCheckBox;
 
@@ -19,11 +20,17 @@ public:
     explicit LogsPage(ClusterContext* cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
 
+    // These two need a cluster.
+    void chooseLevels() { withSettings(&LogsPage::showLevels); }
+    void configureDelivery() { withSettings(&LogsPage::promptLogFolder); }
+
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void addClusterButtons(QBoxLayout& row);
+    QWidget* buildList();
+    void showSelected();
+    void fillMoreMenu(QMenu& menu);
     void addClusterSources(QBoxLayout& column);
     void listSources();
     /// The chosen component's name, or an empty string if the source is not a component.
@@ -43,14 +50,17 @@ private:
     void promptLogFolder(api::MonitoringSettings settings);
 
     ClusterContext* cluster_;
-    Poller* poller_ = nullptr; ///< Null without a cluster, as are `levels_` and `componentLog_`.
+    Poller* poller_ = nullptr; ///< Null without a cluster, as is `componentLog_`.
     QTimer programTimer_;
     std::vector<Line> lines_;
     std::int64_t lastSequence_ = -1;
     Choice *source_, *category_, *level_;
     FilterEdit* searchEdit_;
     QCheckBox* follow_;
-    QPushButton *clear_, *levels_ = nullptr;
+    QPushButton* more_;
+    QWidget* listArea_;
+    Inspector* inspector_;
+    QLabel* message_;
     Banner* banner_;
     TableCard* list_;
     ComponentLogView* componentLog_ = nullptr;

@@ -1,8 +1,9 @@
 #include "ui/features/timeline/timeline_panes.h"
 
-#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/page_command.h"
 #include "ui/core/panes/pane_registry.h"
-#include "ui/features/timeline/timeline_panel.h"
+#include "ui/features/timeline/logs_page.h"
+#include "ui/features/timeline/timeline_page.h"
 
 #include <QCoreApplication>
 
@@ -23,14 +24,17 @@ void addTimelinePanes(PaneRegistry& registry) {
                           .help = "faults.md#see-what-happened",
                           .order = 42,
                           .icon = u"clock"_s,
-                          .create = makePage<TimelinePanel>,
+                          .create = makePage<TimelinePage>,
                           .section = PaneSection::monitoring,
-                          .keywords = u"events, history, elections, ISR changes"_s});
+                          .keywords = u"timeline, history, elections, ISR changes"_s});
 
-    registry.add(pageAction(u"logs.levels"_s, TimelinePanes::tr("Set log levels…"), u"log4j, debug"_s,
-                            {u"logs"_s, {}, u"logLevels"_s}));
-    registry.add(pageAction(u"logs.delivery"_s, TimelinePanes::tr("Configure log delivery…"),
-                            u"broker logs"_s, {u"logs"_s, {}, u"logDelivery"_s}));
+    registry.add(pageCommand(u"logs.levels"_s, TimelinePanes::tr("Set log levels…"), u"log4j, debug"_s,
+                             u"logs"_s, &LogsPage::chooseLevels));
+
+    ActionInfo delivery = pageCommand(u"logs.delivery"_s, TimelinePanes::tr("Configure log delivery…"),
+                                      u"broker logs"_s, u"logs"_s, &LogsPage::configureDelivery);
+    delivery.offeredFor = OfferedFor::local;
+    registry.add(std::move(delivery));
 }
 
 } // namespace ui

@@ -1,6 +1,6 @@
 #pragma once
-// The Timeline tab of the bottom panel: cluster events in a filterable list, whose rows link to their
-// resources. Details adds a time axis, and an event can be shown on the canvas. UI thread.
+// The Events page: cluster events on a time axis and in a filterable list. The selected one leads to its
+// resource, and to the replay. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
@@ -8,6 +8,7 @@
 
 #include <QTimer>
 
+class QLabel;
 class QLineEdit;
 class QPushButton;
 class QStackedWidget;
@@ -18,39 +19,41 @@ class Card;
 class Choice;
 class DataTable;
 class EmptyState;
-class FilterChip;
+class Inspector;
 class TimelineAxis;
 
-class TimelinePanel : public Page {
+class TimelinePage : public Page {
     Q_OBJECT
 public:
-    explicit TimelinePanel(ClusterContext& cluster, QWidget* parent = nullptr);
+    explicit TimelinePage(ClusterContext& cluster, QWidget* parent = nullptr);
     /// The path {MILLISECONDS} selects the event nearest to that time.
     void open(const QStringList& path) override;
-    bool needsHeight() const;
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QLayout* buildHead();
+    void buildFilters();
+    void buildInspector();
     void buildAxisCard();
     void buildTable();
     void refresh();
     void refreshSoon();
-    void filterByChips();
-    void onCurrentChanged(const QModelIndex& index);
+    /// The row in `model_`, or -1.
+    int selectedRow() const;
+    void showSelected();
     QString showOnCanvasDisabledReason() const;
     void showOnCanvas();
-    void showDetails(bool shown);
     void followNewest();
 
     ClusterContext& cluster_;
     TimelineModel model_;
     TimelineFilter filter_;
-    std::vector<FilterChip*> chips_;
+    Choice* kind_ = nullptr;
+    Inspector* inspector_ = nullptr;
+    QLabel* message_ = nullptr;
+    QPushButton* openObject_ = nullptr;
     QLineEdit* filterEdit_ = nullptr;
-    QPushButton* details_ = nullptr;
     Card* axisCard_ = nullptr;
     Choice* range_ = nullptr;
     TimelineAxis* axis_ = nullptr;

@@ -1,12 +1,12 @@
-#include "ui/features/timeline/timeline_panel.h"
+#include "ui/features/timeline/timeline_page.h"
 
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
 #include "ui/core/widgets/cell_delegate.h"
-#include "ui/core/widgets/filter_chip.h"
-#include "ui/core/widgets/wrap_layout.h"
+#include "ui/core/widgets/inspector.h"
 #include "ui/features/timeline/timeline_axis.h"
 
 #include <QHeaderView>
@@ -19,11 +19,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Filter chips are neutral, because only individual events have a severity.
-const style::StateColors& kindColors(int) {
-    return style::colors().info;
-}
 
 /// Draws a severity dot before the message.
 class EventMessageDelegate : public CellDelegate {
@@ -90,10 +85,11 @@ void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
 
 } // namespace
 
-TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
+TimelinePage::TimelinePage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), model_(cluster.bridge()), filter_(model_) {
-    QVBoxLayout* column = beginColumn(this, 4);
-    column->addLayout(buildHead());
+    buildFilters();
+    auto* content = new QWidget(this);
+    QVBoxLayout* column = beginColumn(content);
     buildAxisCard();
     column->addWidget(axisCard_);
 
@@ -103,9 +99,8 @@ TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
     buildTable();
 
     empty_ = new EmptyState(this);
-    empty_->setCompact();
     connect(empty_, &EmptyState::triggered, this, [this] {
-        for (FilterChip* chip : chips_) chip->setChecked(false);
+        kind_->setCurrentIndex(0);
         filterEdit_->clear();
     });
 
@@ -114,55 +109,61 @@ TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
     stack_->setMinimumHeight(3 * table_->verticalHeader()->defaultSectionSize());
     column->addWidget(card, 1);
 
-    // The details cover the page.
-    connect(&cluster_.navigator(), &Navigator::moved, this, [this] { details_->setChecked(false); });
+    buildInspector();
+    beginPage(this, {filterEdit_, kind_}, {range_})->addWidget(withInspector(content, inspector_), 1);
 
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(250);
-    connect(&refreshTimer_, &QTimer::timeout, this, &TimelinePanel::refresh);
-    connect(&model_, &QAbstractItemModel::rowsInserted, this, &TimelinePanel::refreshSoon);
-    connect(&model_, &QAbstractItemModel::rowsRemoved, this, &TimelinePanel::refreshSoon);
-    connect(&model_, &QAbstractItemModel::dataChanged, this, &TimelinePanel::refreshSoon);
+    connect(&refreshTimer_, &QTimer::timeout, this, &TimelinePage::refresh);
+    connect(&model_, &QAbstractItemModel::rowsInserted, this, &TimelinePage::refreshSoon);
+    connect(&model_, &QAbstractItemModel::rowsRemoved, this, &TimelinePage::refreshSoon);
+    connect(&model_, &QAbstractItemModel::dataChanged, this, &TimelinePage::refreshSoon);
 
     refresh();
 }
 
-QLayout* TimelinePanel::buildHead() {
+void TimelinePage::buildFilters() {
     filterEdit_ = new FilterEdit(tr("Filter events"), this);
     filterEdit_->setObjectName(u"timelineFilter"_s);
-    filterEdit_->setFixedWidth(fontMetrics().averageCharWidth() * 26);
+    filterEdit_->setFixedWidth(fontMetrics().averageCharWidth() * 34);
     connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
         filter_.setText(text);
         refresh();
     });
 
-    auto* chips = new WrapLayout;
-    for (int kind = 0; kind < timelineKinds; ++kind) {
-        auto* chip = new FilterChip(displayName(static_cast<TimelineKind>(kind)), kind, kindColors, this);
-        chip->setObjectName(u"kind.%1"_s.arg(kind));
-        connect(chip, &FilterChip::toggled, this, &TimelinePanel::filterByChips);
-        chips_.push_back(chip);
-        chips->addWidget(chip);
-    }
+    Choice::Items kinds{{tr("All events"), -1}};
+    for (int kind = 0; kind < timelineKinds; ++kind)
+        kinds.emplaceBack(displayName(static_cast<TimelineKind>(kind)), kind);
+    kind_ = new Choice(tr("Kind of event"), kinds, this);
+    kind_->setObjectName(u"eventKind"_s);
+    connect(kind_, &Choice::changed, this, [this] {
+        const int kind = kind_->number();
+        filter_.setKinds(kind < 0 ? std::set<TimelineKind>() : std::set{static_cast<TimelineKind>(kind)});
+        refresh();
+    });
 
-    showOnCanvas_ = makeButton(tr("Show on canvas"), "showOnCanvas", this, [this] { showOnCanvas(); });
-
-    details_ = makeButton(tr("Details"), "timelineDetails", this, {});
-    details_->setCheckable(true);
-    details_->setToolTip(tr("Show the events on a time axis"));
-    connect(details_, &QPushButton::toggled, this, &TimelinePanel::showDetails);
-
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(filterEdit_);
-    row->addLayout(chips, 1);
-    row->setAlignment(chips, Qt::AlignVCenter);
-    row->addWidget(showOnCanvas_);
-    row->addWidget(details_);
-    return row;
+    range_ = new Choice(tr("Time range of the axis"),
+                        {{tr("All time"), 0}, {tr("15 min"), 15}, {tr("5 min"), 5}, {tr("1 min"), 1}}, this);
+    connect(range_, &Choice::changed, this, &TimelinePage::refresh);
 }
 
-void TimelinePanel::buildAxisCard() {
+void TimelinePage::buildInspector() {
+    inspector_ = new Inspector(this);
+    inspector_->body()->addWidget(message_ = makeNote("eventMessage", style::Tone::normal, this));
+    message_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+
+    openObject_ = makeLinkButton({}, "openEventObject", this, [this] {
+        if (selectedRow() >= 0) goToObject(cluster_, model_.group(selectedRow()));
+    });
+    inspector_->body()->addWidget(openObject_, 0, Qt::AlignLeft);
+    inspector_->body()->addStretch();
+
+    showOnCanvas_ = makeButton(tr("Show on canvas"), "showOnCanvas", this, [this] { showOnCanvas(); });
+    inspector_->addActions({showOnCanvas_});
+    connect(inspector_, &Inspector::closed, table_->selectionModel(), &QItemSelectionModel::clear);
+}
+
+void TimelinePage::buildAxisCard() {
     axisCard_ = new Card(this);
     axis_ = new TimelineAxis(axisCard_);
     axis_->setObjectName(u"timelineAxis"_s);
@@ -172,19 +173,11 @@ void TimelinePanel::buildAxisCard() {
         table_->scrollTo(at);
     });
 
-    range_ = new Choice(tr("Time range of the axis"),
-                        {{tr("All"), 0}, {tr("15 min"), 15}, {tr("5 min"), 5}, {tr("1 min"), 1}}, axisCard_);
-    connect(range_, &Choice::changed, this, &TimelinePanel::refresh);
-
-    auto* row = new QHBoxLayout;
-    row->addWidget(axis_, 1);
-    row->addWidget(range_, 0, Qt::AlignTop);
     axisCard_->body()->setContentsMargins(6, 6, 6, 4);
-    axisCard_->body()->addLayout(row);
-    axisCard_->hide();
+    axisCard_->body()->addWidget(axis_);
 }
 
-void TimelinePanel::buildTable() {
+void TimelinePage::buildTable() {
     table_ = new DataTable(u"timeline"_s, this);
     table_->setAccessibleName(tr("Events"));
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -192,50 +185,36 @@ void TimelinePanel::buildTable() {
 
     table_->setStretchColumn(TimelineModel::what);
     table_->setItemDelegateForColumn(TimelineModel::what, new EventMessageDelegate(table_));
-    table_->horizontalHeader()->hide();
-    table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+    table_->setOptionalColumns({TimelineModel::object});
 
     const auto openRow = [this](const QModelIndex& index) {
-        details_->setChecked(false); // The resource's page may be the current one.
         goToObject(cluster_, model_.group(filter_.mapToSource(index).row()));
     };
     connect(table_, &DataTable::rowActivated, this, openRow);
     connect(table_, &QAbstractItemView::clicked, this, [openRow](const QModelIndex& index) {
         if (index.column() == TimelineModel::object) openRow(index);
     });
-    connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            &TimelinePanel::onCurrentChanged);
+    connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &TimelinePage::showSelected);
 
     const QScrollBar* bar = table_->verticalScrollBar();
     connect(bar, &QScrollBar::valueChanged, this,
             [this, bar](int value) { following_ = value == bar->maximum(); });
-    connect(bar, &QScrollBar::rangeChanged, this, &TimelinePanel::followNewest);
-    connect(&filter_, &QAbstractItemModel::rowsInserted, this, &TimelinePanel::followNewest);
+    connect(bar, &QScrollBar::rangeChanged, this, &TimelinePage::followNewest);
+    connect(&filter_, &QAbstractItemModel::rowsInserted, this, &TimelinePage::followNewest);
 }
 
-void TimelinePanel::followNewest() {
+void TimelinePage::followNewest() {
     // The table updates its scroll range only after the model's signal.
     QTimer::singleShot(0, this, [this] {
-        if (following_) table_->scrollToBottom();
+        if (following_ && selectedRow() < 0) table_->scrollToBottom();
     });
 }
 
-bool TimelinePanel::needsHeight() const {
-    return details_->isChecked();
-}
-
-void TimelinePanel::showDetails(bool shown) {
-    axisCard_->setVisible(shown);
-    details_->setText(shown ? tr("Hide details") : tr("Details"));
-    refresh();
-    onCurrentChanged(table_->currentIndex());
-}
-
-void TimelinePanel::open(const QStringList& path) {
+void TimelinePage::open(const QStringList& path) {
     if (path.isEmpty() || model_.rowCount() == 0) return;
 
     emit empty_->triggered(); // Clears the filters.
-    details_->setChecked(true);
 
     const auto distance = [&, time = path[0].toLongLong()](int row) {
         return std::max<qint64>({0, model_.group(row).timeMs - time, time - model_.group(row).lastMs});
@@ -248,42 +227,25 @@ void TimelinePanel::open(const QStringList& path) {
     QTimer::singleShot(0, this, [this, nearest] { emit axis_->rowSelected(nearest); });
 }
 
-void TimelinePanel::showEvent(QShowEvent* event) {
+void TimelinePage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     refresh();
     followNewest();
 }
 
-void TimelinePanel::refreshSoon() {
+void TimelinePage::refreshSoon() {
     if (!isVisible()) return;
     if (stack_->currentWidget() == empty_ && filter_.rowCount() > 0) return refresh();
     if (!refreshTimer_.isActive()) refreshTimer_.start();
 }
 
-void TimelinePanel::filterByChips() {
-    std::set<TimelineKind> kinds;
-    for (const FilterChip* chip : chips_)
-        if (chip->isChecked()) kinds.insert(static_cast<TimelineKind>(chip->key()));
-    filter_.setKinds(std::move(kinds));
-    refresh();
-}
-
-void TimelinePanel::refresh() {
-    enableUnless(showOnCanvas_, showOnCanvasDisabledReason());
-
-    std::vector<qint64> counts(timelineKinds);
-    for (int row = 0; row < model_.rowCount(); ++row)
-        counts[static_cast<std::size_t>(model_.group(row).kind)] += model_.group(row).count;
-
-    for (FilterChip* chip : chips_) {
-        const qint64 count = counts[static_cast<std::size_t>(chip->key())];
-        chip->setCount(count);
-        chip->setVisible(count > 0 || chip->isChecked());
-    }
+void TimelinePage::refresh() {
+    showSelected();
+    axisCard_->setVisible(model_.rowCount() > 0);
 
     std::vector<TimelineMark> marks;
     qint64 last = QDateTime::currentMSecsSinceEpoch();
-    for (int row = 0; needsHeight() && row < filter_.rowCount(); ++row) {
+    for (int row = 0; row < filter_.rowCount(); ++row) {
         const int source = filter_.mapToSource(filter_.index(row, firstColumn)).row();
         const TimelineGroup& it = model_.group(source);
         marks.push_back({it.timeMs, static_cast<int>(it.kind), it.count, source, severityOf(it.event)});
@@ -306,30 +268,36 @@ void TimelinePanel::refresh() {
     }
 }
 
-void TimelinePanel::onCurrentChanged(const QModelIndex& index) {
-    enableUnless(showOnCanvas_, showOnCanvasDisabledReason());
-
-    const QModelIndex at = filter_.mapToSource(index);
-    if (!at.isValid()) return;
-
-    following_ = following_ && !needsHeight();
-    axis_->setCurrentRow(at.row());
+int TimelinePage::selectedRow() const {
+    return filter_.mapToSource(table_->selectionModel()->selectedIndexes().value(0)).row();
 }
 
-QString TimelinePanel::showOnCanvasDisabledReason() const {
-    const QModelIndex at = filter_.mapToSource(table_->currentIndex());
-    if (!at.isValid()) return tr("Select an event first.");
+void TimelinePage::showSelected() {
+    const int row = selectedRow();
+    axis_->setCurrentRow(row);
+    inspector_->setVisible(row >= 0);
+    if (row < 0) return;
 
-    if (Replay::of(cluster_.bridge()).canShowEvent(model_.group(at.row()).last)) return {};
+    const TimelineGroup& group = model_.group(row);
+    inspector_->setHeading(displayName(group.kind), format::dateTime(group.timeMs));
+    setOptionalText(message_, group.message());
+    openObject_->setText(elidedButtonText(*this, group.object(), 32));
+    openObject_->setVisible(!group.object().isEmpty());
+    enableUnless(showOnCanvas_, showOnCanvasDisabledReason());
+}
+
+QString TimelinePage::showOnCanvasDisabledReason() const {
+    if (selectedRow() < 0) return tr("Select an event first.");
+
+    if (Replay::of(cluster_.bridge()).canShowEvent(model_.group(selectedRow()).last)) return {};
     return tr("The cluster's state is recorded only while it is open, and for at most 30 minutes.");
 }
 
-void TimelinePanel::showOnCanvas() {
+void TimelinePage::showOnCanvas() {
     if (!showOnCanvasDisabledReason().isEmpty()) return refresh();
-    const quint64 number = model_.group(filter_.mapToSource(table_->currentIndex()).row()).last;
+    const quint64 number = model_.group(selectedRow()).last;
 
-    details_->setChecked(false);
-    if (cluster_.navigator().current().page != u"home"_s) cluster_.go(u"home"_s);
+    cluster_.go(u"home"_s);
     Replay::of(cluster_.bridge()).showEvent(number);
 }
 
