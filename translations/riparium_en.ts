@@ -552,6 +552,23 @@
     </message>
 </context>
 <context>
+    <name>ui::AlarmsPage</name>
+    <message numerus="yes">
+        <source>There is not enough data for %n alarm(s).</source>
+        <translation>
+            <numerusform>There is not enough data for %n alarm.</numerusform>
+            <numerusform>There is not enough data for %n alarms.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n firing</source>
+        <translation>
+            <numerusform>%n firing</numerusform>
+            <numerusform>%n firing</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::AnalysisReport</name>
     <message numerus="yes">
         <source>%1 to %2 record(s)</source>
@@ -709,12 +726,12 @@
     </message>
 </context>
 <context>
-    <name>ui::ChartOverlays</name>
+    <name>ui::ChartLegend</name>
     <message numerus="yes">
-        <source>and %n more event(s)</source>
+        <source>%1, and %n other fault(s)</source>
         <translation>
-            <numerusform>and %n more event</numerusform>
-            <numerusform>and %n more events</numerusform>
+            <numerusform>%1, and %n other fault</numerusform>
+            <numerusform>%1, and %n other faults</numerusform>
         </translation>
     </message>
 </context>
@@ -807,6 +824,34 @@
         <translation>
             <numerusform>%n AZ</numerusform>
             <numerusform>%n AZs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 of %2 broker online</numerusform>
+            <numerusform>%1 of %2 brokers online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 of %2 controller</numerusform>
+            <numerusform>%1 of %2 controllers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+            <numerusform>%n controllers</numerusform>
         </translation>
     </message>
 </context>
@@ -1425,6 +1470,16 @@
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message numerus="yes">
         <source>%1 of %2 broker(s) done</source>
@@ -1815,44 +1870,6 @@
         <translation>
             <numerusform>The minimum record size is %1 byte.</numerusform>
             <numerusform>The minimum record size is %1 bytes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-            <numerusform>%n brokers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-            <numerusform>%n controllers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 of %2 broker online</numerusform>
-            <numerusform>%1 of %2 brokers online</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 of %2 controller</numerusform>
-            <numerusform>%1 of %2 controllers</numerusform>
         </translation>
     </message>
 </context>

@@ -16,10 +16,6 @@
         <translation>Bản ghi vào</translation>
     </message>
     <message>
-        <source>Produce time, p99</source>
-        <translation>Thời gian ghi, p99</translation>
-    </message>
-    <message>
         <source>Consumer lag</source>
         <translation>Độ trễ của consumer</translation>
     </message>
@@ -134,6 +130,18 @@
     <message>
         <source>Size on disk by topic</source>
         <translation>Kích thước trên đĩa theo topic</translation>
+    </message>
+    <message>
+        <source>Produce latency, p99</source>
+        <translation>Độ trễ ghi, p99</translation>
+    </message>
+    <message>
+        <source>Largest consumer lag</source>
+        <translation>Độ trễ consumer lớn nhất</translation>
+    </message>
+    <message>
+        <source>Fullest disk</source>
+        <translation>Đĩa đầy nhất</translation>
     </message>
 </context>
 <context>
@@ -1473,10 +1481,6 @@ When the AZ returns, its broker fetches what it has missed.</source>
 Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</translation>
     </message>
     <message>
-        <source>Choose **Faults → Undo all faults**, and watch the charts.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố** và quan sát các biểu đồ.</translation>
-    </message>
-    <message>
         <source>**Undo** in **Problems** works too.</source>
         <translation>Bạn cũng có thể bấm **Hoàn tác** trong **Vấn đề**.</translation>
     </message>
@@ -2395,10 +2399,6 @@ Follower luôn chậm hơn leader một chút. Để bạn thấy rõ điều đ
     <message>
         <source>Reconnect AZ a. The lab then compares the acknowledgements with the topics.</source>
         <translation>Nối lại AZ a. Sau đó bài thực hành sẽ đối chiếu các xác nhận với dữ liệu trong topic.</translation>
-    </message>
-    <message>
-        <source>Choose **Faults → Undo all faults**. **Timeline** then shows the truncation.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố**. **Dòng thời gian** sẽ cho thấy log bị cắt bớt.</translation>
     </message>
     <message>
         <source>Records lost with acks=1</source>
@@ -4121,10 +4121,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
         <translation>Bấm **Thêm cảnh báo…**. Đặt tên `late` và cho nó kích hoạt khi `SumOffsetLag` **lớn hơn** 700.</translation>
     </message>
     <message>
-        <source>The button is on **Dashboards → Alarms**. A short **Period length** saves you waiting.</source>
-        <translation>Nút này ở **Bảng theo dõi → Cảnh báo**. **Độ dài chu kỳ** ngắn giúp bạn đỡ phải chờ.</translation>
-    </message>
-    <message>
         <source>Metric of the alarm late</source>
         <translation>Chỉ số của cảnh báo late</translation>
     </message>
@@ -4267,10 +4263,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
     <message>
         <source>With **open monitoring**, Prometheus reads each broker directly, whatever the monitoring level. The JMX Exporter serves Kafka&apos;s metrics on port 11001. The Node Exporter serves CPU and disk metrics on port 11002.</source>
         <translation>Với **giám sát mở**, Prometheus đọc trực tiếp từng broker, bất kể mức giám sát. JMX Exporter cung cấp chỉ số của Kafka ở cổng 11001. Node Exporter cung cấp chỉ số CPU và đĩa ở cổng 11002.</translation>
-    </message>
-    <message>
-        <source>On **Dashboards**, choose **Export → Open monitoring for Prometheus**.</source>
-        <translation>Trong **Bảng theo dõi**, chọn **Xuất → Giám sát mở cho Prometheus**.</translation>
     </message>
     <message>
         <source>The same menu saves a scrape file and a Grafana dashboard.</source>
@@ -8446,6 +8438,22 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
             <numerusform>Broker %1 còn %n replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Choose **Faults → Undo all faults**, and watch **Under-replicated partitions** return to 0.</source>
+        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố** và quan sát **Partition thiếu replica** trở về 0.</translation>
+    </message>
+    <message>
+        <source>Choose **Faults → Undo all faults**. **Monitoring → Events** then shows the truncation.</source>
+        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố**. **Giám sát → Sự kiện** sẽ cho thấy log bị cắt bớt.</translation>
+    </message>
+    <message>
+        <source>The button is on **Monitoring → Alarms**. A short **Period length** saves you waiting.</source>
+        <translation>Nút này ở **Giám sát → Cảnh báo**. **Độ dài chu kỳ** ngắn giúp bạn đỡ phải chờ.</translation>
+    </message>
+    <message>
+        <source>On **Dashboards**, choose **More → Export → Open monitoring for Prometheus**.</source>
+        <translation>Trong **Bảng theo dõi**, chọn **Khác → Xuất → Giám sát mở cho Prometheus**.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -9054,10 +9062,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Không có cảnh báo</translation>
     </message>
     <message>
-        <source>Select an alarm first.</source>
-        <translation>Hãy chọn một cảnh báo trước.</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Hoàn tác</translation>
     </message>
@@ -9100,6 +9104,22 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Alarms of an external cluster are evaluated only while it is open in Riparium.</source>
         <translation>Cảnh báo của cluster bên ngoài chỉ được đánh giá khi cluster đang mở trong Riparium.</translation>
+    </message>
+    <message numerus="yes">
+        <source>There is not enough data for %n alarm(s).</source>
+        <translation>
+            <numerusform>Chưa đủ dữ liệu cho %n cảnh báo.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n firing</source>
+        <translation>
+            <numerusform>%n đang báo động</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>None firing</source>
+        <translation>Không có báo động</translation>
     </message>
 </context>
 <context>
@@ -9671,10 +9691,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::AwsAccountPage</name>
     <message>
-        <source>AWS account</source>
-        <translation>Tài khoản AWS</translation>
-    </message>
-    <message>
         <source>Accept any credentials</source>
         <translation>Chấp nhận mọi thông tin xác thực</translation>
     </message>
@@ -9964,21 +9980,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The rest is not shown.</source>
         <translation>Phần còn lại không được hiển thị.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::BottomPanel</name>
-    <message>
-        <source>Bottom panel</source>
-        <translation>Bảng dưới</translation>
-    </message>
-    <message>
-        <source>Collapse the panel</source>
-        <translation>Thu gọn bảng</translation>
-    </message>
-    <message>
-        <source>Expand the panel</source>
-        <translation>Mở rộng bảng</translation>
     </message>
 </context>
 <context>
@@ -10745,6 +10746,53 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>Chưa đầy đủ: thiếu mẫu của %n broker</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 over %2</source>
+        <translation>%1 trong %2</translation>
+    </message>
+    <message>
+        <source>Highest broker</source>
+        <translation>Broker cao nhất</translation>
+    </message>
+    <message>
+        <source>Includes internal groups</source>
+        <translation>Gồm cả group nội bộ</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ChartFaults</name>
+    <message>
+        <source>AZ %1 was cut off for %2</source>
+        <translation>AZ %1 đã bị cô lập trong %2</translation>
+    </message>
+    <message>
+        <source>%1 was frozen for %2</source>
+        <translation>%1 đã bị đóng băng trong %2</translation>
+    </message>
+    <message>
+        <source>%1 was down for %2</source>
+        <translation>%1 đã ngừng hoạt động trong %2</translation>
+    </message>
+    <message>
+        <source>Ended after %1: %2</source>
+        <translation>Đã kết thúc sau %1: %2</translation>
+    </message>
+    <message>
+        <source>A broker is down</source>
+        <translation>Có broker ngừng hoạt động</translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>A broker was down for %1</source>
+        <translation>Có broker đã ngừng hoạt động trong %1</translation>
+    </message>
+    <message>
+        <source>A fault lasted %1</source>
+        <translation>Sự cố đã kéo dài %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ChartGrid</name>
@@ -10814,13 +10862,24 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::ChartOverlays</name>
+    <name>ui::ChartLegend</name>
+    <message>
+        <source>Replay</source>
+        <translation>Phát lại</translation>
+    </message>
+    <message>
+        <source>Show only this line</source>
+        <translation>Chỉ hiện đường này</translation>
+    </message>
     <message numerus="yes">
-        <source>and %n more event(s)</source>
+        <source>%1, and %n other fault(s)</source>
         <translation>
-            <numerusform>và %n sự kiện nữa</numerusform>
+            <numerusform>%1, và %n sự cố khác</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>ui::ChartOverlays</name>
     <message>
         <source>%1 more: maximise the chart</source>
         <translation>còn %1: hãy phóng to biểu đồ</translation>
@@ -11400,6 +11459,50 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect to %1</source>
         <translation>Kết nối tới %1</translation>
     </message>
+    <message>
+        <source>External cluster</source>
+        <translation>Cluster bên ngoài</translation>
+    </message>
+    <message>
+        <source>Local cluster</source>
+        <translation>Cluster cục bộ</translation>
+    </message>
+    <message>
+        <source>Attached</source>
+        <translation>Gắn vào</translation>
+    </message>
+    <message>
+        <source>Running in another process</source>
+        <translation>Đang chạy trong tiến trình khác</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 controller</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory: this process %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterTotals</name>
@@ -11616,10 +11719,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Search pages, actions, topics, groups and configuration keys</source>
         <translation>Tìm trang, thao tác, topic, group và khóa cấu hình</translation>
-    </message>
-    <message>
-        <source>Panel</source>
-        <translation>Bảng</translation>
     </message>
     <message>
         <source>Topic configuration</source>
@@ -12158,10 +12257,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPage</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>All brokers</source>
         <translation>Mọi broker</translation>
     </message>
@@ -12189,12 +12284,12 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPanes</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>Configuration of broker %1</source>
         <translation>Cấu hình của broker %1</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
     </message>
 </context>
 <context>
@@ -13137,16 +13232,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bật hoặc tắt Kafka Connect</translation>
     </message>
     <message>
-        <source>Install a connector plugin</source>
-        <translation>Cài plugin connector</translation>
-    </message>
-    <message>
         <source>Add a plugin from a file or Maven…</source>
         <translation>Thêm plugin từ tệp hoặc Maven…</translation>
-    </message>
-    <message>
-        <source>Scale Kafka Connect workers</source>
-        <translation>Đổi số worker của Kafka Connect</translation>
     </message>
     <message>
         <source>Enable Kafka Connect</source>
@@ -13155,10 +13242,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Connectors and their offsets are kept while Kafka Connect is off</source>
         <translation>Connector và offset của chúng được giữ lại khi Kafka Connect tắt</translation>
-    </message>
-    <message>
-        <source>REST API URL</source>
-        <translation>URL của REST API</translation>
     </message>
     <message>
         <source>Plugins</source>
@@ -13184,12 +13267,21 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Links databases, S3 and more. Needs Java.</source>
         <translation>Nối cơ sở dữ liệu, S3, v.v. Cần Java.</translation>
     </message>
-</context>
-<context>
-    <name>ui::ConnectorsTab</name>
     <message>
-        <source>Connectors</source>
-        <translation>Connector</translation>
+        <source>Connector plugins</source>
+        <translation>Plugin của connector</translation>
+    </message>
+    <message>
+        <source>Connect workers</source>
+        <translation>Worker Connect</translation>
+    </message>
+    <message>
+        <source>Filter connectors</source>
+        <translation>Lọc connector</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Name</source>
@@ -13220,12 +13312,20 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Độ trễ</translation>
     </message>
     <message>
+        <source>Copy REST API URL</source>
+        <translation>Sao chép URL của REST API</translation>
+    </message>
+    <message>
+        <source>Disable Kafka Connect</source>
+        <translation>Tắt Kafka Connect</translation>
+    </message>
+    <message>
         <source>Kafka Connect is off</source>
         <translation>Kafka Connect đang tắt</translation>
     </message>
     <message>
-        <source>Connectors move records between topics and databases, S3, search engines and other systems. Riparium runs them on Apache Kafka Connect workers, which need Java 17 or later.</source>
-        <translation>Connector chuyển bản ghi giữa topic và cơ sở dữ liệu, S3, công cụ tìm kiếm cùng các hệ thống khác. Riparium chạy chúng trên worker của Apache Kafka Connect, cần Java 17 trở lên.</translation>
+        <source>Connectors move records between topics and databases, S3 and other systems.</source>
+        <translation>Connector chuyển bản ghi giữa topic và cơ sở dữ liệu, S3 cùng các hệ thống khác.</translation>
     </message>
     <message>
         <source>No connectors to show</source>
@@ -13264,8 +13364,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Kafka Connect đang khởi động…</translation>
     </message>
     <message>
-        <source>The Workers tab shows the log.</source>
-        <translation>Thẻ Worker hiển thị log.</translation>
+        <source>More → Workers shows the log.</source>
+        <translation>Xem log ở Khác → Worker.</translation>
     </message>
     <message>
         <source>Could not load the connectors</source>
@@ -13278,18 +13378,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>A source connector writes to topics, and a sink connector reads from them. Each kind of system needs its plugin.</source>
         <translation>Connector nguồn ghi vào topic, còn connector đích đọc từ topic. Mỗi loại hệ thống cần plugin riêng.</translation>
-    </message>
-    <message>
-        <source>Create connector…</source>
-        <translation>Tạo connector…</translation>
-    </message>
-    <message>
-        <source>Browse plugins</source>
-        <translation>Xem các plugin</translation>
-    </message>
-    <message>
-        <source>Filter connectors</source>
-        <translation>Lọc connector</translation>
     </message>
 </context>
 <context>
@@ -14626,10 +14714,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::DashboardsPage</name>
     <message>
-        <source>Dashboards</source>
-        <translation>Bảng theo dõi</translation>
-    </message>
-    <message>
         <source>Last %1</source>
         <translation>%1 qua</translation>
     </message>
@@ -14902,6 +14986,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Each running broker serves /metrics. The scrape file has the addresses.</source>
         <translation>Mỗi broker đang chạy đều phục vụ /metrics. Các địa chỉ có trong tệp scrape.</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Khác</translation>
+    </message>
+    <message>
+        <source>Cluster details</source>
+        <translation>Chi tiết cluster</translation>
     </message>
 </context>
 <context>
@@ -17678,20 +17770,24 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::HomePanes</name>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Tổng quan</translation>
-    </message>
-    <message>
         <source>Show a topic on the canvas</source>
         <translation>Xem một topic trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17791,10 +17887,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy and close</source>
         <translation>Sao chép và đóng</translation>
-    </message>
-    <message>
-        <source>IAM</source>
-        <translation>IAM</translation>
     </message>
     <message>
         <source>IAM users and roles</source>
@@ -17936,6 +18028,17 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Inspector</name>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Đóng (Esc)</translation>
     </message>
 </context>
 <context>
@@ -19484,10 +19587,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đến offset</translation>
     </message>
     <message>
-        <source>Log segments</source>
-        <translation>Segment log</translation>
-    </message>
-    <message>
         <source>Base offset</source>
         <translation>Offset gốc</translation>
     </message>
@@ -19537,10 +19636,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Theo dõi</translation>
     </message>
     <message>
-        <source>Show in the timeline</source>
-        <translation>Xem trên dòng thời gian</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Log</translation>
     </message>
@@ -19577,10 +19672,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Thời gian</translation>
     </message>
     <message>
-        <source>Select a line first.</source>
-        <translation>Hãy chọn một dòng trước.</translation>
-    </message>
-    <message>
         <source>All nodes</source>
         <translation>Mọi node</translation>
     </message>
@@ -19595,10 +19686,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Save</source>
         <translation>Lưu</translation>
-    </message>
-    <message>
-        <source>This line is older than the timeline.</source>
-        <translation>Dòng này cũ hơn dòng thời gian.</translation>
     </message>
     <message>
         <source>Set the log level of each category</source>
@@ -19633,10 +19720,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Nguồn</translation>
     </message>
     <message>
-        <source>Levels</source>
-        <translation>Mức</translation>
-    </message>
-    <message>
         <source>Kafka&apos;s protocol gives no access to broker logs. The cluster&apos;s log has the changes that Riparium has observed.</source>
         <translation>Giao thức Kafka không cho truy cập log của broker. Log của cluster có các thay đổi mà Riparium đã quan sát được.</translation>
     </message>
@@ -19644,15 +19727,31 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>This program</source>
         <translation>Chương trình này</translation>
     </message>
-    <message>
-        <source>Healthy brokers log little. Use Levels for more detail.</source>
-        <translation>Broker khỏe ghi ít log. Dùng Mức để xem chi tiết hơn.</translation>
-    </message>
     <message numerus="yes">
         <source>Showing the newest %1 line(s). Filters search the whole log.</source>
         <translation>
             <numerusform>Đang hiện %1 dòng mới nhất. Bộ lọc tìm trong toàn bộ log.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Khác</translation>
+    </message>
+    <message>
+        <source>Show in Events</source>
+        <translation>Xem trong Sự kiện</translation>
+    </message>
+    <message>
+        <source>Levels…</source>
+        <translation>Mức…</translation>
+    </message>
+    <message>
+        <source>Healthy brokers log little. For more detail, choose More → Levels.</source>
+        <translation>Broker khỏe ghi ít log. Để xem chi tiết hơn, chọn Khác → Mức.</translation>
+    </message>
+    <message>
+        <source>This line is older than the oldest event.</source>
+        <translation>Dòng này cũ hơn sự kiện cũ nhất.</translation>
     </message>
 </context>
 <context>
@@ -19880,10 +19979,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mở &amp;gần đây</translation>
     </message>
     <message>
-        <source>Reset &amp;layout</source>
-        <translation>Đặt lại &amp;bố cục</translation>
-    </message>
-    <message>
         <source>Open a cluster first.</source>
         <translation>Hãy mở một cluster trước.</translation>
     </message>
@@ -19908,12 +20003,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dữ &amp;liệu</translation>
     </message>
     <message>
-        <source>&amp;Page</source>
-        <translation>&amp;Trang</translation>
-    </message>
-    <message>
         <source>This cluster</source>
         <translation>Cluster này</translation>
+    </message>
+    <message>
+        <source>C&amp;hange</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -21529,25 +21624,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PageList</name>
-    <message>
-        <source>Data</source>
-        <translation>Dữ liệu</translation>
-    </message>
-    <message>
-        <source>Pipelines</source>
-        <translation>Pipeline</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Giám sát</translation>
-    </message>
-    <message>
-        <source>Favourites</source>
-        <translation>Yêu thích</translation>
-    </message>
-</context>
-<context>
     <name>ui::PageParts</name>
     <message>
         <source>Export</source>
@@ -21573,8 +21649,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PageTabs</name>
     <message>
-        <source>Related pages</source>
-        <translation>Các trang liên quan</translation>
+        <source>Pages of the section</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -22501,10 +22577,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có pipeline</translation>
     </message>
     <message>
-        <source>An event source mapping invokes a Lambda function, a local command or a local URL with a topic&apos;s records. A Firehose stream writes them to S3. Pipelines that you create with the AWS CLI or Terraform also appear here.</source>
-        <translation>Event source mapping gọi một hàm Lambda, lệnh cục bộ hoặc URL cục bộ với các bản ghi của topic. Stream Firehose ghi chúng vào S3. Pipeline tạo bằng AWS CLI hoặc Terraform cũng xuất hiện ở đây.</translation>
-    </message>
-    <message>
         <source>As on AWS, a Firehose stream cannot be disabled.</source>
         <translation>Như trên AWS, không thể tắt stream Firehose.</translation>
     </message>
@@ -22547,6 +22619,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Records that are being retried, or were given up</source>
         <translation>Các bản ghi đang được thử lại, hoặc đã bị bỏ</translation>
+    </message>
+    <message>
+        <source>A mapping invokes a Lambda function with a topic&apos;s records, and a Firehose stream writes them to S3.</source>
+        <translation>Mapping gọi một hàm Lambda với các bản ghi của topic, còn stream Firehose ghi chúng vào S3.</translation>
     </message>
 </context>
 <context>
@@ -23017,10 +23093,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 </context>
 <context>
     <name>ui::PlanStatusButton</name>
-    <message>
-        <source>Show it on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
-    </message>
     <message numerus="yes">
         <source>%n planned change(s)</source>
         <translation>
@@ -23506,7 +23578,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PluginsTab</name>
+    <name>ui::PluginsPage</name>
     <message>
         <source>Third party</source>
         <translation>Bên thứ ba</translation>
@@ -23986,6 +24058,39 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
+    </message>
+    <message>
+        <source>Monitoring degraded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Không có vấn đề</translation>
+    </message>
+    <message>
+        <source>Show problems and injected faults</source>
+        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message>
         <source>Undo all</source>
@@ -24092,6 +24197,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some data cannot be read from the cluster, so problems may be missing.</source>
         <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
+    </message>
+    <message>
+        <source>Show alarms</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28386,6 +28495,41 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SectionList</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Bảo mật</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Test and learn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>ui::SecurityList</name>
     <message>
         <source>Select a row first.</source>
@@ -28402,10 +28546,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 </context>
 <context>
     <name>ui::SecurityPage</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
     <message>
         <source>Listeners</source>
         <translation>Listener</translation>
@@ -29021,13 +29161,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::Sidebar</name>
-    <message>
-        <source>Pages of the cluster</source>
-        <translation>Các trang của cluster</translation>
-    </message>
-</context>
-<context>
     <name>ui::SqlCatalogTree</name>
     <message>
         <source>Streams, tables and queries</source>
@@ -29411,14 +29544,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bật hoặc tắt SQL</translation>
     </message>
     <message>
-        <source>Show SQL servers</source>
-        <translation>Xem các máy chủ SQL</translation>
-    </message>
-    <message>
-        <source>Editor</source>
-        <translation>Soạn thảo</translation>
-    </message>
-    <message>
         <source>Servers</source>
         <translation>Máy chủ</translation>
     </message>
@@ -29427,16 +29552,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bật SQL</translation>
     </message>
     <message>
-        <source>REST API URL</source>
-        <translation>URL của REST API</translation>
-    </message>
-    <message>
         <source>Installation progress</source>
         <translation>Tiến độ cài đặt</translation>
-    </message>
-    <message>
-        <source>This connection uses its own ksqlDB server.</source>
-        <translation>Kết nối này dùng máy chủ ksqlDB riêng.</translation>
     </message>
     <message>
         <source>Streams, tables and queries are kept while SQL is off</source>
@@ -29517,6 +29634,22 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Queries and joins topics. Needs Java.</source>
         <translation>Truy vấn và nối các topic. Cần Java.</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Khác</translation>
+    </message>
+    <message>
+        <source>Show servers</source>
+        <translation>Xem máy chủ</translation>
+    </message>
+    <message>
+        <source>Copy REST API URL</source>
+        <translation>Sao chép URL của REST API</translation>
+    </message>
+    <message>
+        <source>Disable SQL</source>
+        <translation>Tắt SQL</translation>
     </message>
 </context>
 <context>
@@ -29651,7 +29784,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::SqlServersView</name>
+    <name>ui::SqlServersPage</name>
+    <message>
+        <source>This connection uses its own ksqlDB server.</source>
+        <translation>Kết nối này dùng máy chủ ksqlDB riêng.</translation>
+    </message>
     <message>
         <source>Number of servers</source>
         <translation>Số máy chủ</translation>
@@ -29659,6 +29796,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Apply</source>
         <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Could not load the servers</source>
+        <translation>Không tải được danh sách máy chủ</translation>
+    </message>
+    <message>
+        <source>No server is running</source>
+        <translation>Không có máy chủ nào đang chạy</translation>
     </message>
     <message>
         <source>Servers</source>
@@ -29675,10 +29820,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Restarts</source>
         <translation>Khởi động lại</translation>
-    </message>
-    <message>
-        <source>No server is running</source>
-        <translation>Không có máy chủ nào đang chạy</translation>
     </message>
     <message>
         <source>Server log</source>
@@ -30054,103 +30195,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The template determines this.</source>
         <translation>Mục này do mẫu quyết định.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message>
-        <source>Attached</source>
-        <translation>Gắn vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 local time</source>
-        <translation>%1 giờ địa phương</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>this process %1, %2 core</source>
-        <translation>tiến trình này %1, %2 lõi</translation>
-    </message>
-    <message>
-        <source>%1 in ALARM</source>
-        <translation>%1 đang ALARM</translation>
-    </message>
-    <message>
-        <source>Local cluster</source>
-        <translation>Cluster cục bộ</translation>
-    </message>
-    <message>
-        <source>Running in another process</source>
-        <translation>Đang chạy trong tiến trình khác</translation>
-    </message>
-    <message>
-        <source>Show problems and injected faults</source>
-        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
-    </message>
-    <message>
-        <source>monitoring is degraded</source>
-        <translation>giám sát bị suy giảm</translation>
-    </message>
-    <message>
-        <source>A fault is active</source>
-        <translation>Đang có sự cố</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>Không có vấn đề</translation>
-    </message>
-    <message>
-        <source>External cluster</source>
-        <translation>Cluster bên ngoài</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>metadata read %1</source>
-        <translation>metadata được đọc %1</translation>
-    </message>
-    <message>
-        <source>Show internal</source>
-        <translation>Hiện mục nội bộ</translation>
-    </message>
-    <message>
-        <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
-        <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 trên %2 controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Applications: %1</source>
-        <translation>Ứng dụng: %1</translation>
     </message>
 </context>
 <context>
@@ -30900,6 +30944,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Click a name to isolate its series (Space). Drag over the chart to zoom.</source>
         <translation>Bấm một tên để chỉ xem chuỗi đó (Space). Kéo trên biểu đồ để phóng to.</translation>
     </message>
+    <message>
+        <source>Peak %1</source>
+        <translation>Đỉnh %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimeEdit</name>
@@ -31115,22 +31163,26 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::TimelinePanel</name>
+    <name>ui::TimelinePage</name>
     <message>
         <source>Filter events</source>
         <translation>Lọc sự kiện</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>Chi tiết</translation>
+        <source>All events</source>
+        <translation>Mọi sự kiện</translation>
+    </message>
+    <message>
+        <source>Kind of event</source>
+        <translation>Loại sự kiện</translation>
     </message>
     <message>
         <source>Time range of the axis</source>
         <translation>Khoảng thời gian của trục</translation>
     </message>
     <message>
-        <source>All</source>
-        <translation>Tất cả</translation>
+        <source>All time</source>
+        <translation>Toàn bộ thời gian</translation>
     </message>
     <message>
         <source>15 min</source>
@@ -31145,12 +31197,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>1 phút</translation>
     </message>
     <message>
-        <source>Events</source>
-        <translation>Sự kiện</translation>
+        <source>Show on canvas</source>
+        <translation>Xem trên sơ đồ</translation>
     </message>
     <message>
-        <source>Hide details</source>
-        <translation>Ẩn chi tiết</translation>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
     </message>
     <message>
         <source>No matching events</source>
@@ -31169,14 +31221,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bầu chọn, thay đổi ISR, sự cố và thiết lập hiện ở đây khi xảy ra.</translation>
     </message>
     <message>
-        <source>Show on canvas</source>
-        <translation>Xem trên sơ đồ</translation>
-    </message>
-    <message>
-        <source>Show the events on a time axis</source>
-        <translation>Hiển thị các sự kiện trên trục thời gian</translation>
-    </message>
-    <message>
         <source>Select an event first.</source>
         <translation>Hãy chọn một sự kiện trước.</translation>
     </message>
@@ -31188,10 +31232,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TimelinePanes</name>
     <message>
-        <source>Timeline</source>
-        <translation>Dòng thời gian</translation>
-    </message>
-    <message>
         <source>Set log levels…</source>
         <translation>Đặt mức log…</translation>
     </message>
@@ -31199,28 +31239,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Configure log delivery…</source>
         <translation>Cấu hình chuyển log…</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopBar</name>
     <message>
         <source>Go to…  Ctrl+K</source>
         <translation>Đi tới…  Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Back (Alt+Left)</source>
-        <translation>Lùi (Alt+Trái)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Lùi</translation>
-    </message>
-    <message>
-        <source>Forward (Alt+Right)</source>
-        <translation>Tới (Alt+Phải)</translation>
-    </message>
-    <message>
-        <source>Forward</source>
-        <translation>Tới</translation>
     </message>
     <message>
         <source>Go to a page, a topic or an action</source>
@@ -31235,44 +31263,32 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đang dừng…</translation>
     </message>
     <message>
-        <source>Stop every broker cleanly</source>
-        <translation>Dừng gọn mọi broker</translation>
-    </message>
-    <message>
         <source>Start every broker (Ctrl+R)</source>
         <translation>Khởi động mọi broker (Ctrl+R)</translation>
-    </message>
-    <message>
-        <source>What if…</source>
-        <translation>Giả sử…</translation>
-    </message>
-    <message>
-        <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cluster trước.</translation>
-    </message>
-    <message>
-        <source>Stop cluster…</source>
-        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Start cluster</source>
         <translation>Khởi động cluster</translation>
     </message>
     <message>
-        <source>Client config…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Client configuration: bootstrap servers and example settings</source>
         <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
     </message>
     <message>
-        <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Predict the effect of an AZ or node failure (Ctrl+Shift+W)</source>
-        <translation>Dự đoán tác động khi một AZ hoặc node hỏng (Ctrl+Shift+W)</translation>
+        <source>Copied %1</source>
+        <translation>Đã sao chép %1</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -32615,6 +32631,13 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::ViewStack</name>
+    <message>
+        <source>View</source>
+        <translation>Xem</translation>
+    </message>
+</context>
+<context>
     <name>ui::WatchPanes</name>
     <message>
         <source>Dashboards</source>
@@ -32627,10 +32650,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Clients</source>
         <translation>Client</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -32651,6 +32670,18 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add chart…</source>
         <translation>Thêm biểu đồ…</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
+    </message>
+    <message>
+        <source>Pause, manage or export the dashboard</source>
+        <translation>Tạm dừng, quản lý hoặc xuất bảng theo dõi</translation>
+    </message>
+    <message>
+        <source>Export captured requests</source>
+        <translation>Xuất các yêu cầu đã bắt</translation>
     </message>
 </context>
 <context>
@@ -32962,10 +32993,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chuyển tới vùng kế tiếp</translation>
     </message>
     <message>
-        <source>Toggle the bottom panel</source>
-        <translation>Mở hoặc thu gọn bảng dưới</translation>
-    </message>
-    <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
@@ -32976,10 +33003,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
         <translation>Bản sao của tệp cluster, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
-    </message>
-    <message>
-        <source>Next related page</source>
-        <translation>Trang liên quan tiếp theo</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -33021,16 +33044,24 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
         <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
     </message>
+    <message>
+        <source>Go to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::WirePage</name>
     <message>
         <source>Fault rule…</source>
         <translation>Quy tắc lỗi…</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Client</source>
@@ -33065,10 +33096,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Lỗi</translation>
     </message>
     <message>
-        <source>Followers</source>
-        <translation>Follower</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>Yêu cầu</translation>
     </message>
@@ -33087,10 +33114,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Outcome</source>
         <translation>Kết cục</translation>
-    </message>
-    <message>
-        <source>Back to live</source>
-        <translation>Về trực tiếp</translation>
     </message>
     <message>
         <source>All brokers</source>
@@ -33123,10 +33146,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Trace</source>
         <translation>Truy vết</translation>
-    </message>
-    <message>
-        <source>The list is paused while a request is selected (Esc)</source>
-        <translation>Danh sách tạm dừng khi đang chọn một yêu cầu (Esc)</translation>
     </message>
     <message>
         <source>Stop capture</source>
@@ -33217,8 +33236,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Xuất cho Wireshark (pcap)…</translation>
     </message>
     <message>
-        <source>Export</source>
-        <translation>Xuất</translation>
+        <source>More</source>
+        <translation>Khác</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>Về trực tiếp</translation>
     </message>
 </context>
 <context>
@@ -33296,7 +33319,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::WorkersTab</name>
+    <name>ui::WorkersPage</name>
     <message>
         <source>Starting</source>
         <translation>Đang khởi động</translation>
@@ -33330,6 +33353,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Áp dụng</translation>
     </message>
     <message>
+        <source>Show log</source>
+        <translation>Xem nhật ký</translation>
+    </message>
+    <message>
         <source>Workers</source>
         <translation>Worker</translation>
     </message>
@@ -33360,6 +33387,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A worker is a Java process that runs the tasks of connectors.</source>
         <translation>Worker là tiến trình Java chạy các task của connector.</translation>
+    </message>
+    <message>
+        <source>Worker log</source>
+        <translation>Log của worker</translation>
     </message>
     <message>
         <source>Change the number first.</source>
