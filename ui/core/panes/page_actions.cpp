@@ -42,8 +42,10 @@ QStringList resourceNamesOfType(const ClusterContext& cluster, ResourceType subj
     return FavouriteTopics::of(cluster.bridge()).sortedFirst(names);
 }
 
-void pressWhenEnabled(QAbstractButton* button, const Navigator& navigator) {
-    if (button->isEnabled()) return button->click();
+template <typename Control>
+void pressWhenEnabled(Control* button, void (Control::*press)(), QWidget* window,
+                      const Navigator& navigator) {
+    if (button->isEnabled()) return (button->*press)();
 
     auto* timer = new QTimer(button);
     const auto cancel = [timer] {
@@ -54,12 +56,12 @@ void pressWhenEnabled(QAbstractButton* button, const Navigator& navigator) {
     // After a navigation, the same button may apply to another topic or group.
     QObject::connect(&navigator, &Navigator::moved, timer, cancel);
 
-    QObject::connect(timer, &QTimer::timeout, button, [button, cancel, deadline = QDeadlineTimer(2s)] {
+    QObject::connect(timer, &QTimer::timeout, button, [=, deadline = QDeadlineTimer(2s)] {
         if (!button->isEnabled() && !deadline.hasExpired()) return;
 
         cancel();
-        if (button->isEnabled()) return button->click();
-        showMessageBox(button->window(), button->text().remove(u'…'),
+        if (button->isEnabled()) return (button->*press)();
+        showMessageBox(window, button->text().remove(u'…'),
                        PageActions::tr("This action is not available now."), button->toolTip());
     });
 
@@ -72,7 +74,14 @@ void openTarget(ClusterContext& cluster, QWidget* window, const PageTarget& targ
     cluster.navigator().open({cluster.key(), target.page, target.path});
     if (target.button.isEmpty()) return;
     for (QAbstractButton* button : window->findChildren<QAbstractButton*>(target.button))
-        if (button->isVisible()) return pressWhenEnabled(button, cluster.navigator());
+        if (button->isVisible())
+            return pressWhenEnabled(button, &QAbstractButton::click, window, cluster.navigator());
+
+    for (QAction* item : window->findChildren<QAction*>(target.button)) {
+        const auto* page = qobject_cast<QWidget*>(item->parent());
+        if (page && page->isVisible())
+            return pressWhenEnabled(item, &QAction::trigger, window, cluster.navigator());
+    }
 }
 
 ActionInfo pageAction(const QString& id, const QString& title, const QString& keywords, PageTarget target) {

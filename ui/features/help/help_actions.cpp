@@ -16,12 +16,9 @@ struct HelpActions {
 };
 
 bool showsTab(const QWidget& window, const char* tab) {
-    for (const QTabWidget* tabs : window.findChildren<QTabWidget*>()) {
-        const QWidget* current = tabs->isVisible() ? tabs->currentWidget() : nullptr;
-        if (current && (current->objectName() == QLatin1StringView(tab) || current->inherits(tab)))
-            return true;
-    }
-    return false;
+    return std::ranges::any_of(window.findChildren<QWidget*>(), [tab](const QWidget* part) {
+        return part->isVisible() && (part->objectName() == QLatin1StringView(tab) || part->inherits(tab));
+    });
 }
 
 } // namespace
