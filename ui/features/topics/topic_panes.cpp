@@ -48,6 +48,7 @@ void addLocalTopicActions(PaneRegistry& registry) {
         topicDialogAction(promptBadRecord, u"topic.bad_record"_s, TopicPanes::tr("Write a bad record…"),
                           u"poison pill, duplicate, corrupt, unknown schema"_s);
     bad.menu = u"data"_s;
+    bad.group = 2;
     bad.icon.clear();
 
     ActionInfo clean =
