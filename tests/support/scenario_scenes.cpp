@@ -112,7 +112,9 @@ std::vector<Scene> scenarioScenes() {
         {"scenarios-output",
          [](WindowFixture& f) {
              showScenarioForm(f);
-             f.find<QTabWidget>("scenarioOptions")->setCurrentIndex(2);
+             const auto headings = f.window().findChildren<QAbstractButton*>(u"scenarioOptions"_s);
+             headings.at(0)->click();
+             headings.at(2)->click();
          }},
         {"scenarios-failed", [](WindowFixture& f) { showFailedScenario(f); }},
         {"labs", [](WindowFixture& f) { f.openRunning().run(u"help.labs"_s); }},

@@ -13,7 +13,7 @@
 #include "ui/features/scenarios/scenario_section.h"
 #include "ui/shell/labs/lab_dock.h"
 #include "ui/shell/scenarios/scenario_dock.h"
-#include "ui/shell/sidebar/page_list.h"
+#include "ui/shell/sidebar/section_list.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -37,10 +37,9 @@ class ScenarioCardsTest : public QObject {
 private slots:
     void the_sidebar_offers_both_without_a_cluster() {
         support::WindowFixture f;
-        auto* list = f.find<ui::PageList>("clusterPages");
-        QCOMPARE(list->pages(), (QStringList{u"scenarios"_s, u"labs"_s}));
+        auto* list = f.window().findChild<ui::SectionList*>();
 
-        emit list->itemClicked(list->findItems(u"Scenarios"_s, Qt::MatchExactly).at(0), 0);
+        emit list->clicked(list->indexFromItem(list->findItems(u"Test and learn"_s, Qt::MatchExactly).at(0)));
         QCOMPARE(f.window().navigator().current().page, u"scenarios"_s);
         QVERIFY(f.find<QPushButton>("runScenario")->isEnabled());
     }
@@ -56,15 +55,24 @@ private slots:
 
         f.relaunch();
         f.find<QPushButton>("welcomeScenarios")->click();
-        f.find<QPushButton>("copyScenarioCommand")->click();
+        f.find<QAction>("copyScenarioCommand")->trigger();
         QCOMPARE(QApplication::clipboard()->text(),
                  u"ripariumctl scenario run app-crash --output-topic invoices --output-topic audit "
                  u"--template refund --instances 2 --aws -- sh -c 'python3 app.py'"_s);
 
         f.openRunning().go(u"scenarios"_s);
-        f.find<QPushButton>("copyScenarioCommand")->click();
+        f.find<QAction>("copyScenarioCommand")->trigger();
         VERIFY_CONTAINS(QApplication::clipboard()->text(), "--data-dir"_L1);
         VERIFY_NOT_CONTAINS(QApplication::clipboard()->text(), "--aws"_L1);
+    }
+
+    void all_is_never_the_default_on_the_cluster_of_the_user() {
+        support::WindowFixture f;
+        f.window().navigator().go(u"scenarios"_s, {u"all"_s});
+        QCOMPARE(f.find<QComboBox>("scenario")->currentText(), u"all"_s);
+
+        f.openRunning().go(u"scenarios"_s);
+        QCOMPARE_NE(f.find<QComboBox>("scenario")->currentText(), u"all"_s);
     }
 
     void nothing_runs_before_the_user_allows_writing_into_a_topic_with_records() {
@@ -163,11 +171,11 @@ private slots:
         QCOMPARE(f.window().size(), QSize(1100, 700));
         QTRY_VERIFY(f.window().rect().contains(card->parentWidget()->geometry()));
         QTRY_COMPARE_GT(f.window().pageArea()->width(), 720);
-        const auto* pages = f.find<ui::PageList>("clusterPages");
-        QTRY_COMPARE_LE(pages->columnWidth(0), pages->width());
+        const auto* pages = f.window().findChild<ui::SectionList*>();
+        QTRY_COMPARE_LE(pages->visualItemRect(pages->item(0)).width(), pages->width());
 
         f.find<QPushButton>("labLeave")->click();
-        QTRY_COMPARE_GT(f.find<ui::PageList>("clusterPages")->width(), 150);
+        QTRY_COMPARE_GT(f.window().findChild<ui::SectionList*>()->width(), 150);
     }
 
     void a_folder_with_a_similar_name_is_not_temporary() {

@@ -3,9 +3,11 @@
 #include "api/commands/template_commands.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/style/icons.h"
 
 #include <QRegularExpressionValidator>
 #include <QSettings>
+#include <QToolButton>
 #include <algorithm>
 
 namespace ui {
@@ -43,13 +45,13 @@ QStringList splitScenarioTopics(QString list) {
 
 } // namespace
 
-ScenarioForm::ScenarioForm(QWidget* parent) : QWidget(parent), tabs_(makeTabs("scenarioOptions", this)) {
-    beginColumn(this)->addWidget(tabs_);
-    addApplicationTab();
-    addInputTab();
-    addOutputTab();
-    addRunTab();
-    addClusterTab();
+ScenarioForm::ScenarioForm(QWidget* parent) : QWidget(parent) {
+    beginColumn(this);
+    addApplicationSection();
+    addInputSection();
+    addOutputSection();
+    addRunSection();
+    addClusterSection();
     countOptions();
 
     const auto remember = [this] {
@@ -62,15 +64,28 @@ ScenarioForm::ScenarioForm(QWidget* parent) : QWidget(parent), tabs_(makeTabs("s
         connect(form, &FormLayout::changed, this, remember);
 }
 
-FormLayout& ScenarioForm::addTab(const QString& title) {
-    auto* tab = new QWidget(tabs_);
-    tabs_->addTab(tab, title);
-    titles_ << title;
+FormLayout& ScenarioForm::addSection(const QString& title) {
+    auto* heading = withName(new QToolButton(this), "scenarioOptions");
+    heading->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    heading->setCheckable(true);
+    heading->setText(title);
 
+    auto* card = new Card(this);
     auto* form = new FormLayout;
-    QVBoxLayout* column = beginTab(tab);
-    column->addLayout(form);
-    column->addStretch(1);
+    card->body()->addLayout(form);
+    layout()->addWidget(heading);
+    layout()->addWidget(card);
+
+    const auto expand = [heading, card] {
+        heading->setIcon(style::icon(heading->isChecked() ? u"chevron-down"_s : u"chevron-right"_s));
+        card->setVisible(heading->isChecked());
+    };
+    connect(heading, &QToolButton::toggled, card, expand);
+    connect(&style::Theme::instance(), &style::Theme::changed, card, expand);
+    heading->setChecked(sections_.empty());
+    expand();
+
+    sections_.push_back({title, heading, card});
     return *form;
 }
 
@@ -78,19 +93,19 @@ void ScenarioForm::addField(const char* option, QWidget* field, const QString& h
     fields_ << withName(field, option);
     setScenarioFieldValue(field, QSettings().value(scenarioFieldSetting(field)).toString());
 
-    auto* form = tabs_->widget(tabs_->count() - 1)->findChild<FormLayout*>();
+    auto* form = sections_.back().card->findChild<FormLayout*>();
     form->setHint(field, help);
 }
 
-void ScenarioForm::addApplicationTab() {
-    FormLayout& form = addTab(tr("Application"));
+void ScenarioForm::addApplicationSection() {
+    FormLayout& form = addSection(tr("Application"));
     addField("command", form.addLine(tr("Application command"), {}, u"cd ~/billing && python3 app.py"_s),
              tr("A shell runs it with KAFKA_BOOTSTRAP_SERVERS. Leave it empty if it already runs on the "
                 "chosen cluster."));
     addField("input-topic", form.addEditableChoice(tr("Input topic"), {}),
              tr("The application reads this topic. The scenario writes the template's records to it."));
     addField("output-topic", form.addEditableChoice(tr("Output topics"), {}),
-             tr("Separate several with commas. For a database, see the Output tab."));
+             tr("Separate several with commas. For a database, see Output."));
     addField("id-field", form.addLine(tr("ID field"), {}, qt(scenarios::ApplicationSpec().id_field)),
              tr("The JSON path that identifies a record in both topics, or the word key."));
 
@@ -102,8 +117,8 @@ void ScenarioForm::addApplicationTab() {
     addField("delivery", form.addChoice(tr("Delivery guarantee"), guarantees), {});
 }
 
-void ScenarioForm::addInputTab() {
-    FormLayout& form = addTab(tr("Input"));
+void ScenarioForm::addInputSection() {
+    FormLayout& form = addSection(tr("Input"));
     addField("template", form.addEditableChoice(tr("Template"), {}, tr("Sample orders")), {});
     addField("value-subject", form.addLine(tr("Schema subject")),
              tr("Writes random records of this subject's schema instead."));
@@ -116,8 +131,8 @@ void ScenarioForm::addInputTab() {
              tr("It prints the IDs that your service accepted, one in each line."));
 }
 
-void ScenarioForm::addOutputTab() {
-    FormLayout& form = addTab(tr("Output"));
+void ScenarioForm::addOutputSection() {
+    FormLayout& form = addSection(tr("Output"));
     addField("list-outputs",
              form.addLine(tr("Command that lists outputs"), {}, u"psql -Atc 'select id from invoices'"_s),
              tr("It prints the IDs that your database holds, one in each line."));
@@ -134,8 +149,8 @@ void ScenarioForm::addOutputTab() {
     addField("allow-no-comparison", form.addCheck(tr("Pass even if no records were compared")), {});
 }
 
-void ScenarioForm::addRunTab() {
-    FormLayout& form = addTab(tr("Instances and timing"));
+void ScenarioForm::addRunSection() {
+    FormLayout& form = addSection(tr("Instances and timing"));
     addField("instances", form.addNumber(tr("Instances"), {1, scenarios::ApplicationSpec::max_instances}, 1),
              {});
     addField("restart", form.addCheck(tr("Restart an instance that exits")), {});
@@ -148,8 +163,8 @@ void ScenarioForm::addRunTab() {
     addField("seed", seed, tr("The seed of an earlier run repeats its schedule."));
 }
 
-void ScenarioForm::addClusterTab() {
-    FormLayout& form = addTab(tr("Temporary cluster"));
+void ScenarioForm::addClusterSection() {
+    FormLayout& form = addSection(tr("Temporary cluster"));
     addField("file", form.addPath(tr("Cluster file"), FormLayout::Path::file),
              tr("It declares topics, schemas and templates. A scenario file has its own."));
     addField("listeners", form.addLine(tr("Listeners"), {}, u"plaintext,scram"_s), {});
@@ -157,11 +172,11 @@ void ScenarioForm::addClusterTab() {
 }
 
 void ScenarioForm::countOptions() {
-    for (int tab = 1; tab < tabs_->count(); ++tab) {
+    for (const Section& section : sections_) {
         const auto count = std::ranges::count_if(fields_, [&](const QWidget* field) {
-            return tabs_->widget(tab)->isAncestorOf(field) && !scenarioFieldValue(field).isEmpty();
+            return section.card->isAncestorOf(field) && !scenarioFieldValue(field).isEmpty();
         });
-        tabs_->setTabText(tab, count == 0 ? titles_[tab] : u"%1 (%2)"_s.arg(titles_[tab]).arg(count));
+        section.heading->setText(count == 0 ? section.title : u"%1 (%2)"_s.arg(section.title).arg(count));
     }
 }
 
@@ -181,7 +196,10 @@ void ScenarioForm::suggest(const char* option, const QStringList& items) {
 }
 
 void ScenarioForm::setCluster(ClusterContext* cluster) {
-    tabs_->setTabEnabled(tabs_->count() - 1, !cluster);
+    const Section& temporary = sections_.back();
+    if (cluster) temporary.heading->setChecked(false);
+    temporary.heading->setVisible(!cluster);
+    temporary.card->setEnabled(!cluster);
 
     QStringList topics;
     for (const auto& item : cluster ? topicItems(cluster->bridge()) : Choice::Items()) topics << item.first;

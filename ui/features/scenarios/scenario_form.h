@@ -7,7 +7,7 @@
 
 #include <QCoreApplication>
 
-class QTabWidget;
+class QToolButton;
 
 namespace ui {
 
@@ -28,21 +28,27 @@ public:
     void clear();
 
 private:
-    FormLayout& addTab(const QString& title);
+    /// Options that their heading shows and hides.
+    struct Section {
+        QString title;
+        QToolButton* heading;
+        QWidget* card;
+    };
+
+    FormLayout& addSection(const QString& title);
     void addField(const char* option, QWidget* field, const QString& help);
-    void addApplicationTab();
-    void addInputTab();
-    void addOutputTab();
-    void addRunTab();
-    void addClusterTab();
-    /// Shows how many options each tab has, so that none applies unnoticed.
+    void addApplicationSection();
+    void addInputSection();
+    void addOutputSection();
+    void addRunSection();
+    void addClusterSection();
+    /// Shows how many options each section has, so that none applies unnoticed.
     void countOptions();
     /// Empty if the option is not set.
     QString valueOf(const char* option) const;
     void suggest(const char* option, const QStringList& items);
 
-    QTabWidget* tabs_;
-    QStringList titles_;
+    std::vector<Section> sections_;
     QWidgetList fields_;
 };
 

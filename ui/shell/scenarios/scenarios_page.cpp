@@ -5,6 +5,7 @@
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/menu_item.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/scenarios/ctl_process.h"
@@ -47,7 +48,7 @@ public:
     void open(const QStringList& path) override;
 
 private:
-    QWidget* makeChoices();
+    QWidget* makeMenu();
     void choose(const QString& name);
     void setCluster(ClusterContext* cluster);
     void refresh();
@@ -65,38 +66,37 @@ private:
     const std::vector<scenarios::Scenario> builtIn_ = scenarios::built_in_scenarios();
     QPointer<ClusterContext> cluster_; ///< The local cluster that the window shows, if any.
     Banner* errors_ = new Banner(this);
-    FormLayout* choices_ = nullptr;
+    QLabel* description_ = nullptr;
     Choice *scenario_ = nullptr, *target_ = nullptr;
     ScenarioForm* form_ = nullptr;
-    QPushButton *run_, *save_, *showRun_;
+    QPushButton* run_;
+    QAction *save_ = nullptr, *showRun_ = nullptr;
 };
 
 ScenariosPage::ScenariosPage(MainWindow& window, QWidget* parent)
     : Page(parent), window_(window), process_(scenarioProcessOf(window)) {
-    showRun_ =
-        makeButton(tr("Show last run"), "showScenarioRun", this, [this] { showScenarioDock(window_); });
-    QPushButton* copy = makeButton(tr("Copy command"), "copyScenarioCommand", this, [this] {
-        QGuiApplication::clipboard()->setText(u"ripariumctl "_s + quotedCommand(arguments({})));
-    });
+    scenario_ = withName(new Choice(tr("Scenario"), {}, this), "scenario");
+    for (const scenarios::Scenario& it : builtIn_) scenario_->addItem(qt(it.name), qt(it.name));
+    scenario_->addItem(u"all"_s, u"all"_s);
+
+    target_ = withName(new Choice(tr("Run on"), {}, this), "scenarioTarget");
+    QLabel* targetLabel = makeLabel(tr("Run on"), this, style::Text::body, style::Tone::muted);
+    QWidget* more = makeMenu();
     run_ = makePrimaryButton(tr("Run scenario"), "runScenario", this, [this] {
         withFileApproval(u"scenario"_s, qt(scenario_->text()), errors_, [this] { confirmAndRun(); });
     });
 
-    QVBoxLayout* page = beginPage(this, {}, {showRun_, copy, run_});
+    QVBoxLayout* page = beginPage(this, {scenario_, targetLabel, target_}, {more, run_});
     auto* content = new QWidget(this);
     page->addWidget(errors_);
     page->addWidget(makeScrollArea(content, this), 1);
 
     QVBoxLayout* column = beginColumn(content);
-    column->addWidget(makeChoices());
+    column->addWidget(description_ = makeNote("scenarioDescription", style::Tone::normal, content));
     column->addWidget(form_ = new ScenarioForm(content));
     column->addStretch(1);
     setFocusProxy(scenario_);
     addSubmitShortcut(*this, [this] { run_->click(); });
-
-    save_ = makeButton(tr("Save faults as scenario…"), "saveFaults", this, [this] { saveFaults(); });
-    QPushButton* reset = makeButton(tr("Reset options"), "resetScenario", this, [this] { form_->clear(); });
-    page->addLayout(lineOf({save_}, {reset}));
 
     choose(QSettings().value(chosen_scenario_setting).toString());
     connect(scenario_, &Choice::changed, this, [this] {
@@ -113,27 +113,30 @@ ScenariosPage::ScenariosPage(MainWindow& window, QWidget* parent)
     connect(&process_, &CtlProcess::entryAdded, this, &ScenariosPage::refresh);
 }
 
-QWidget* ScenariosPage::makeChoices() {
-    auto* card = new Card(this);
-    card->body()->addLayout(choices_ = new FormLayout);
-
-    Choice::Items names{{u"all"_s, u"all"_s}};
-    for (const scenarios::Scenario& it : builtIn_) names.emplaceBack(qt(it.name), qt(it.name));
-    scenario_ = withName(new Choice(tr("Scenario"), names, card), "scenario");
-
-    QPushButton* openFile = makeButton(tr("Open file…"), "openScenario", card, [this] {
+QWidget* ScenariosPage::makeMenu() {
+    QAction* openFile = makeMenuItem(tr("Open file…"), "openScenario", this, [this] {
         promptOpenPath(this, tr("Open a scenario file"), {tr("Scenario files (*.yaml *.yml *.json)")},
                        [this](const QString& file) { choose(file); });
     });
-    choices_->add(tr("Scenario"), scenario_, {openFile});
+    QAction* copy = makeMenuItem(tr("Copy command"), "copyScenarioCommand", this, [this] {
+        QGuiApplication::clipboard()->setText(u"ripariumctl "_s + quotedCommand(arguments({})));
+    });
+    QAction* reset = makeMenuItem(tr("Reset options"), "resetScenario", this, [this] { form_->clear(); });
+    save_ = makeMenuItem(tr("Save faults as scenario…"), "saveFaults", this, [this] { saveFaults(); });
+    showRun_ =
+        makeMenuItem(tr("Show last run"), "showScenarioRun", this, [this] { showScenarioDock(window_); });
 
-    target_ = withName(choices_->addChoice(tr("Run on"), {}), "scenarioTarget");
-    return card;
+    const QList<QAction*> items{openFile, save_, copy, reset, showRun_};
+    return new MenuButton(tr("More"), "scenarioMenu", this, [items](QMenu& menu) { menu.addActions(items); });
 }
 
 void ScenariosPage::open(const QStringList& path) {
     ClusterContext* shown = window_.currentCluster();
     setCluster(shown && !shown->isExternal() ? shown : nullptr);
+
+    // Some scenarios cannot be undone, so an earlier choice of `all` is no default for the user's own
+    // cluster.
+    if (target() && scenario_->text() == "all") scenario_->setCurrentIndex(0);
     choose(path.value(0));
     refresh();
 }
@@ -163,19 +166,21 @@ void ScenariosPage::choose(const QString& name) {
 void ScenariosPage::refresh() {
     const std::string name = scenario_->text();
     const auto known = std::ranges::find(builtIn_, name, &scenarios::Scenario::name);
-    choices_->setHint(scenario_, name == "all" ? tr("Each built-in scenario that applies to the application.")
-                                 : known != builtIn_.end() ? translated(known->description)
-                                                           : qt(name));
-    choices_->setHint(target_, target()
-                                   ? tr("The faults affect all its clients, and the records stay in it.")
-                                   : tr("It has Kafka's timeouts, and is deleted unless a check fails."));
+    const QString purpose = name == "all" ? tr("Each built-in scenario that applies to the application.")
+                            : known != builtIn_.end() ? translated(known->description)
+                                                      : qt(name);
+    const QString effect =
+        target()
+            ? tr("The faults affect all clients of %1, and the records stay in it.").arg(target()->name())
+            : tr("The temporary cluster has Kafka's timeouts, and is deleted unless a check fails.");
+    description_->setText(purpose + u'\n' + effect);
 
     QString runReason = target() ? notRunningReason(*target()) : QString();
     QString saveReason = cluster_ ? notRunningReason(*cluster_) : tr("Open a local cluster first.");
     if (process_.isRunning()) runReason = saveReason = tr("A scenario is running.");
 
     enableUnless(run_, runReason);
-    enableUnless(save_, saveReason);
+    enableItemUnless(save_, saveReason);
     showRun_->setVisible(!process_.entries().isEmpty());
 }
 
@@ -295,6 +300,8 @@ void addScenarioPanes(PaneRegistry& registry, MainWindow& window) {
                                  {page, {}, u"saveFaults"_s});
     save.offeredFor = OfferedFor::local;
     registry.add(save);
+    registry.add(pageAction(u"scenario.open"_s, ScenariosPage::tr("Open a scenario file…"), {},
+                            {page, {}, u"openScenario"_s}));
 }
 
 } // namespace ui
