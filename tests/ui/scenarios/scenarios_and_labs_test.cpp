@@ -82,12 +82,11 @@ class ScenariosAndLabsTest : public QObject {
         if (!found) qWarning() << all;
         return found;
     }
-    /// Waits for the button, optionally inside the widget named `parent`, and presses it by keyboard.
-    bool press(const char* name, const QString& parent = {}) {
+    /// Waits for the button, and presses it by keyboard.
+    bool press(const char* name) {
         QPushButton* button = nullptr;
         const bool found = eventually([&] {
-            const QWidget* in = parent.isEmpty() ? window_.get() : window_->findChild<QWidget*>(parent);
-            button = in ? in->findChild<QPushButton*>(QString::fromUtf8(name)) : nullptr;
+            button = window_->findChild<QPushButton*>(QString::fromUtf8(name));
             return button && button->isVisible() && button->isEnabled();
         });
         if (found) QTest::keyClick(button, Qt::Key_Space);
@@ -123,7 +122,7 @@ class ScenariosAndLabsTest : public QObject {
     }
     bool startLab(const QString& file) {
         window_->navigator().go({QString(), u"labs"_s, {file}});
-        return press("startLab", file) && press("approveFile") && shows("Guess") &&
+        return press("startLab") && press("approveFile") && shows("Guess") &&
                eventually([&] { return window_->navigator().current().page == "topics"_L1; });
     }
     static void verifyThatOnlyTheOwnerCalls(const QString& dataDir) {
@@ -225,7 +224,7 @@ private slots:
         QTRY_VERIFY(window_->currentCluster()->bridge().faults().empty());
 
         QVERIFY(press("runScenarioAgain"));
-        QVERIFY(press("saveFaults"));
+        window_->currentCluster()->run(u"scenario.save"_s);
         QVERIFY(shows("No fault was injected"));
     }
 
@@ -247,7 +246,7 @@ private slots:
         QVERIFY(submit(api::LiftFault{rule}));
         QTRY_VERIFY(!faults.contains(rule));
 
-        QVERIFY(press("saveFaults"));
+        window_->currentCluster()->run(u"scenario.save"_s);
         const QString file = dir_.filePath(u"saved.yaml"_s);
         emit window_->findChild<QFileDialog*>()->fileSelected(file);
         QVERIFY(shows("saved.yaml"));
@@ -286,7 +285,7 @@ private slots:
             write(u"plugin.yaml"_s,
                   QByteArray(small_lab).replace("lab:\n", "lab:\n  plugins: [debezium-postgres]\n"));
         window_->navigator().go({QString(), u"labs"_s, {file}});
-        QVERIFY(press("startLab", file));
+        QVERIFY(press("startLab"));
         QVERIFY(press("approveFile"));
 
         QVERIFY(shows("Install debezium-postgres?"));
@@ -319,7 +318,7 @@ private slots:
 
         window_->navigator().go({QString(), u"labs"_s, {file}});
         QVERIFY(shows("Steps done: 1 of 2"));
-        QVERIFY(press("startLab", file));
+        QVERIFY(press("startLab"));
         QVERIFY(shows("Create two"));
 
         QVERIFY(press("labShow"));

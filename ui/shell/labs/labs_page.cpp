@@ -30,6 +30,30 @@ QStringList labArguments(const QStringList& words) {
            QStringList{u"-o"_s, u"json"_s, u"--language"_s, QLocale().name().left(2)};
 }
 
+enum class LabColumn { title, minutes, progress };
+
+struct ListedLab {
+    scenarios::LabEntry entry;
+    int number = 0; ///< 0 for a lab from a file.
+
+    QString title() const {
+        return number == 0 ? translated(entry.title) : u"%1. %2"_s.arg(number).arg(translated(entry.title));
+    }
+    QString summary() const { return translated(entry.summary).remove(u'`'); }
+};
+
+QStringList labStrings(const std::vector<std::string>& texts) {
+    QStringList list;
+    for (const std::string& text : texts) list << qt(text);
+    return list;
+}
+
+LabPlugins downloadablePlugins(const scenarios::LabEntry& lab) {
+    LabPlugins plugins(lab.missing_plugins.begin(), lab.missing_plugins.end());
+    plugins.removeIf([](const scenarios::LabPlugin& plugin) { return plugin.version.empty(); });
+    return plugins;
+}
+
 class LabsPage : public Page {
     Q_DECLARE_TR_FUNCTIONS(ui::LabsPage)
 public:
@@ -37,9 +61,12 @@ public:
     void open(const QStringList& path) override;
 
 private:
-    /// Fills `list` with the lab of `file`, or with the built-in labs if that is empty.
-    void load(QWidget* list, const QString& file);
-    Card* makeRow(const scenarios::LabEntry& lab, const QString& name, const QString& title);
+    /// Lists and selects the lab of `file`, or lists the built-in labs if that is empty.
+    void load(const QString& file);
+    void showList();
+    void showSelected();
+    void showRequirements(const scenarios::LabEntry& lab);
+    void runSelected(const QStringList& options);
     /// Offers to install each missing component and plugin first.
     void start(const QStringList& words, const QStringList& missing, const LabPlugins& plugins);
     void offerPlugin(const scenarios::LabPlugin& plugin, const std::function<void()>& then);
@@ -47,32 +74,48 @@ private:
     MainWindow& window_;
     CtlProcess& lab_;
     Banner* errors_ = new Banner(this);
-    QWidget *fromFile_ = new QWidget(this), *builtIn_ = new QWidget(this);
+    TableCard* list_;
+    Inspector* inspector_;
+    QLabel* progress_;
+    QWidget* requirements_ = nullptr;
+    QPushButton *start_, *restart_;
+
+    std::map<QString, ListedLab> labs_; ///< By name or file, which is also the row's key.
     QString file_;
 };
 
 LabsPage::LabsPage(MainWindow& window, QWidget* parent)
     : Page(parent), window_(window), lab_(labProcessOf(window)) {
+    auto* headline = new Headline(this);
+    headline->set({}, style::Tone::normal,
+                  tr("Learn Kafka and Amazon MSK by doing. Each lab has its own temporary cluster. You can "
+                     "leave it and resume later."));
     QVBoxLayout* page =
-        beginPage(this, {}, {makeButton(tr("Open lab file…"), "openLab", this, [this] {
+        beginPage(this, {headline}, {makeButton(tr("Open lab file…"), "openLab", this, [this] {
                       promptOpenPath(this, tr("Open a lab file"), {tr("Lab files (*.yaml *.yml *.json)")},
                                      [this](const QString& file) { open({file}); });
                   })});
 
-    page->addWidget(makeNote(tr("Learn Kafka and Amazon MSK by doing. Each lab has its own temporary "
-                                "cluster. You can leave it and resume later."),
-                             this));
     page->addWidget(errors_);
 
-    auto* content = new QWidget(this);
-    page->addWidget(makeScrollArea(content, this), 1);
-    QVBoxLayout* column = beginColumn(content);
-    for (QWidget* list : {fromFile_, builtIn_}) {
-        beginColumn(list);
-        column->addWidget(list);
-    }
-    column->addStretch(1);
+    list_ = new TableCard(u"labs"_s, tr("Labs"),
+                          {{LabColumn::title, tr("Lab")},
+                           {LabColumn::minutes, tr("Duration"), true},
+                           {LabColumn::progress, tr("Progress")}},
+                          this);
+    list_->empty().offer(u"clock"_s, tr("Loading…"));
+    list_->onActivated([this](const RowKey&) { runSelected({}); });
 
+    inspector_ = new Inspector(this);
+    inspector_->body()->addWidget(progress_ = makeNote("labProgress", style::Tone::normal, this));
+    inspector_->body()->addStretch();
+    start_ = makePrimaryButton(tr("Start"), "startLab", this, [this] { runSelected({}); });
+    restart_ = makeButton(tr("Restart"), "restartLab", this, [this] { runSelected({u"--restart"_s}); });
+    inspector_->addActions({start_, restart_});
+    page->addWidget(withInspector(list_, inspector_), 1);
+
+    connect(list_, &TableCard::selectionChanged, this, &LabsPage::showSelected);
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
     connect(&lab_, &CtlProcess::entryAdded, this, [this](const CtlEntry& entry) {
         if (entry.kind == CtlEntry::exited) open({});
     });
@@ -80,12 +123,13 @@ LabsPage::LabsPage(MainWindow& window, QWidget* parent)
 
 void LabsPage::open(const QStringList& path) {
     file_ = path.value(0, file_);
+    if (!path.isEmpty()) list_->clearSelection();
     errors_->hide();
-    if (!file_.isEmpty()) load(fromFile_, file_);
-    load(builtIn_, {});
+    if (!file_.isEmpty()) load(file_);
+    load({});
 }
 
-void LabsPage::load(QWidget* list, const QString& file) {
+void LabsPage::load(const QString& file) {
     QStringList words{u"list"_s};
     if (!file.isEmpty()) words << file;
 
@@ -95,84 +139,91 @@ void LabsPage::load(QWidget* list, const QString& file) {
             errors_->showMessage(Banner::Kind::bad, error, tr("Try again"), [=, this] { open({file}); });
         }
 
-        qDeleteAll(list->findChildren<Card*>());
+        std::erase_if(labs_,
+                      [&](const auto& listed) { return file.isEmpty() == (listed.second.number > 0); });
         boost::system::error_code malformed;
         const base::Json entries = boost::json::parse(output.toStdString(), malformed);
-        if (!entries.is_array()) return;
+        if (!entries.is_array()) return showList();
 
         for (int number = 1; const base::Json& entry : entries.as_array()) {
             const auto lab = scenarios::decode_lab_entry(base::json_text(entry));
-            if (!lab) continue;
-
-            const QString title = translated(lab->title);
-            list->layout()->addWidget(file.isEmpty()
-                                          ? makeRow(*lab, qt(lab->name), u"%1. %2"_s.arg(number++).arg(title))
-                                          : makeRow(*lab, file, title));
+            if (lab) labs_[file.isEmpty() ? qt(lab->name) : file] = {*lab, file.isEmpty() ? number++ : 0};
         }
+
+        showList();
+        if (!file.isEmpty() && list_->key().isEmpty()) list_->select(file);
     });
 }
 
-Card* LabsPage::makeRow(const scenarios::LabEntry& lab, const QString& name, const QString& title) {
-    QStringList missing, commands;
-    for (const std::string& component : lab.missing_components) missing << qt(component);
-    for (const std::string& command : lab.install_commands) commands << qt(command);
-    const auto done = lab.steps_done;
+QString labProgressText(const scenarios::LabEntry& lab) {
+    if (lab.steps_done > 0) return LabsPage::tr("Steps done: %1 of %2").arg(lab.steps_done).arg(lab.steps);
+    return lab.score ? LabsPage::tr("Finished, %1 of %2 correct").arg(*lab.score).arg(lab.questions)
+                     : QString();
+}
 
-    LabPlugins plugins;
-    QStringList downloads = missing;
-    for (const scenarios::LabPlugin& plugin : lab.missing_plugins) {
-        if (plugin.version.empty()) continue;
-        plugins << plugin;
-        downloads << qt(plugin.name);
+void LabsPage::showList() {
+    std::vector<Line> lines;
+    for (const auto& [name, lab] : labs_) {
+        Line& line = lines.emplace_back(name);
+        line[LabColumn::title] = {lab.title(), lab.number, lab.summary()};
+        line[LabColumn::minutes] = {tr("%1 min").arg(lab.entry.minutes), qint64{lab.entry.minutes}};
+        line[LabColumn::progress] = {labProgressText(lab.entry)};
     }
 
-    auto* card = new Card(this);
-    card->setObjectName(name);
+    list_->empty().offer(u"play"_s, tr("No labs"));
+    list_->set(std::move(lines));
+    showSelected();
+}
 
-    auto* progress = new StatusPill(card);
-    if (done > 0) {
-        progress->set(tr("Steps done: %1 of %2").arg(done).arg(lab.steps), style::colors().info);
-    } else if (lab.score) {
-        progress->set(tr("Finished, %1 of %2 correct").arg(*lab.score).arg(lab.questions),
-                      style::colors().ok);
-    }
+void LabsPage::showSelected() {
+    const auto found = labs_.find(list_->key().name());
+    if (found == labs_.end()) return inspector_->hide();
 
-    auto* heading = new QHBoxLayout;
-    heading->setSpacing(8);
-    heading->addWidget(makeNote(title, card, style::Text::title, style::Tone::normal), 1);
-    heading->addWidget(progress, 0, Qt::AlignVCenter);
-    heading->addWidget(makeLabel(tr("%1 min").arg(lab.minutes), card, style::Text::body, style::Tone::muted));
+    const ListedLab& lab = found->second;
+    inspector_->setHeading(lab.title(), lab.summary());
+    setOptionalText(progress_, labProgressText(lab.entry));
+    showRequirements(lab.entry);
 
-    const auto addButton = [&](const QString& text, const char* id, const QStringList& words) {
-        QPushButton* button = makeButton(text, id, card, [=, this] {
-            if (lab_.isRunning()) {
-                if (!labDockOf(window_)) showLabDock(window_); // Its window may have been closed.
-                return errors_->showMessage(
-                    Banner::Kind::info, labDockOf(window_)
-                                            ? tr("A lab is running. Leave it first.")
-                                            : tr("The last lab is still stopping. Try again in a moment."));
-            }
-            withFileApproval(u"lab"_s, name, errors_, [=, this] { start(words, missing, plugins); });
-        });
-        button->setAccessibleName(text + u": "_s + title);
-        heading->addWidget(button);
-    };
+    start_->setText(lab.entry.steps_done > 0 ? tr("Resume") : tr("Start"));
+    restart_->setVisible(lab.entry.steps_done > 0);
+    inspector_->show();
+}
 
-    if (done > 0) addButton(tr("Restart"), "restartLab", {u"run"_s, name, u"--restart"_s});
-    addButton(done > 0 ? tr("Resume") : tr("Start"), "startLab", {u"run"_s, name});
+void LabsPage::showRequirements(const scenarios::LabEntry& lab) {
+    delete std::exchange(requirements_, new QWidget(this));
+    inspector_->body()->insertWidget(1, requirements_);
+    QVBoxLayout* column = beginColumn(requirements_);
 
-    card->body()->setSpacing(2);
-    card->body()->addLayout(heading);
-    card->body()->addWidget(makeNote(translated(lab.summary).remove(u'`'), card));
+    const QStringList commands = labStrings(lab.install_commands);
+    QStringList downloads = labStrings(lab.missing_components);
+    for (const scenarios::LabPlugin& plugin : downloadablePlugins(lab)) downloads << qt(plugin.name);
+
     if (commands.size() > downloads.size()) {
-        card->body()->addWidget(
-            makeNote(tr("Run this in a terminal first:"), card, style::Text::body, style::Tone::warning));
-        addCopyableCode(*card, commands.join(u'\n'), "copyLabInstallation");
+        column->addWidget(
+            makeNote(tr("Run this in a terminal first:"), this, style::Text::body, style::Tone::warning));
+        addCopyableCode(*requirements_, commands.join(u'\n'), "copyLabInstallation");
     } else if (!downloads.isEmpty()) {
-        card->body()->addWidget(makeNote(tr("Needs a download first: %1").arg(downloads.join(u", "_s)), card,
-                                         style::Text::body, style::Tone::warning));
+        column->addWidget(makeNote(tr("Needs a download first: %1").arg(downloads.join(u", "_s)), this,
+                                   style::Text::body, style::Tone::warning));
     }
-    return card;
+}
+
+void LabsPage::runSelected(const QStringList& options) {
+    const QString name = list_->key().name();
+    if (!labs_.contains(name)) return;
+
+    if (lab_.isRunning()) {
+        if (!labDockOf(window_)) showLabDock(window_); // Its window may have been closed.
+        return errors_->showMessage(Banner::Kind::info,
+                                    labDockOf(window_)
+                                        ? tr("A lab is running. Leave it first.")
+                                        : tr("The last lab is still stopping. Try again in a moment."));
+    }
+
+    withFileApproval(u"lab"_s, name, errors_, [=, this, lab = labs_.at(name).entry] {
+        start(QStringList{u"run"_s, name} + options, labStrings(lab.missing_components),
+              downloadablePlugins(lab));
+    });
 }
 
 void LabsPage::start(const QStringList& words, const QStringList& missing, const LabPlugins& plugins) {
