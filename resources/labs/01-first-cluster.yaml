@@ -62,8 +62,8 @@ steps:
       Records live in a **topic**. A topic is split into **partitions**, and each partition has copies, called
       **replicas**.
     task: Click **Create topic…**. Name it `orders`, with at least 3 partitions and a replication factor of 3.
-    hint: The button is on **Overview** and on **Topics**.
-    page: home
+    hint: The button is on **Topics**.
+    page: topics
     check:
       - {run: topic list, in: '$[*]', until: $.name == "orders" && $.replicas == 3 && $.partitions >= 3}
     compare:
@@ -148,8 +148,8 @@ steps:
         The **controller**, which manages the cluster, picks a new leader from the **in-sync replicas** (ISR). That
         takes six seconds here, and about nine with Kafka's default timeout. A client may pause until its own request
         times out.
-    task: On **Overview**, right-click AZ b and choose **Cut off**. Watch the leaders move.
-    hint: The **Faults** menu has the same action. Cut off only one AZ.
+    task: On the canvas of **Cluster**, right-click AZ b and choose **Cut off**. Watch the leaders move.
+    hint: The **Faults** button has the same action. Cut off only one AZ.
     page: home
     check:
       - {run: status, until: '$.azs[*].cut == true && $.brokers_online == 2 && $.partitions.offline == 0'}
@@ -162,7 +162,7 @@ steps:
         show: $.name
     mistakes:
       - say: >-
-          That fault does not cut off a whole AZ. Choose **Faults → Undo all faults**, and right-click the heading of
+          That fault does not cut off a whole AZ. Choose **Cluster → Faults → Undo all faults**, and right-click the heading of
           the AZ.
         run: status
         until: $.brokers_online < 3 && $.faults[0] && !($.azs[*].cut == true)
@@ -184,13 +184,13 @@ steps:
   - title: Watch it recover
     text: >-
       The cluster works, but each partition is one replica short: it is **under-replicated**. **Dashboards** shows that
-      with MSK's own metrics, and **Problems** in the bottom panel explains the cause.
+      with MSK's own metrics, and **Problems** at the foot of the sidebar explains the cause.
 
 
       When the AZ returns, its broker fetches what it has missed.
-    task: Choose **Faults → Undo all faults**, and watch the charts.
+    task: Choose **Cluster → Faults → Undo all faults**, and watch **Under-replicated partitions** return to 0.
     hint: '**Undo** in **Problems** works too.'
-    page: dashboards
+    page: dashboards/cluster
     check:
       - {run: status, until: $.brokers_online >= 3 && $.partitions.healthy == $.partitions.total}
     compare:
@@ -213,7 +213,7 @@ steps:
   - title: Connect another application
     text: >-
       Any Kafka client on this machine can connect. It needs only the **bootstrap servers**, the addresses that it tries
-      first. Press Ctrl+K and open **Client configuration…** for settings to paste into Java, Python, Go or Node.js.
+      first. Click **Connect a client…** for settings to paste into Java, Python, Go or Node.js.
     predict:
       question: One group has already read your first record. Can a new group still read it?
       choices:
@@ -225,7 +225,7 @@ steps:
         has its own position.
     task: >-
       Read `orders` as the group `my-app`. Use your own client, or click **Start consumers…** and enter that **Group**.
-    hint: The button is on **Clients → Load generators**.
+    hint: The button is on **Applications → Load generators**.
     page: applications
     check:
       - {run: group list, until: '$[*].group == "my-app"'}

@@ -55,7 +55,7 @@ steps:
       - shell: seq -f 'order-%g:created' 300 | ripariumctl produce orders --key-separator ':'
     task: Start one consumer of `orders` in the group `billing`, and wait until its lag is 0.
     hint: >-
-      On **Clients → Load generators**, click **Start consumers…** and enter the group. The first commit can take a few
+      On **Applications → Load generators**, click **Start consumers…** and enter the group. The first commit can take a few
       seconds.
     page: applications
     check:
@@ -99,7 +99,7 @@ steps:
         limits the parallelism. An idle member can take over when another fails.
     task: Start more consumers of `orders`, until `billing` has four members.
     hint: >-
-      Click **Start consumers…** again, with the same group. Then open `billing` on **Consumer groups** to see the
+      Click **Start consumers…** again, with the same group. Then open `billing` on **Applications → Groups and clients** to see the
       assignment.
     page: applications
     check:
@@ -182,7 +182,7 @@ steps:
 
       Kafka allows that only while the group has no members.
     task: Reset the offsets of `billing` to the earliest record of every partition.
-    hint: On **Consumer groups**, double-click `billing`, click **Reset offsets…** and choose **Earliest**.
+    hint: On **Applications → Groups and clients**, double-click `billing`, click **Reset offsets…** and choose **Earliest**.
     page: groups
     check:
       - {run: group describe billing, until: '$[0].lag > 0 && !($[0].partitions[*].committed > 0)'}

@@ -81,7 +81,7 @@ steps:
       explanation: >-
         `acks=all` means all in-sync replicas. Broker 3 has left the ISR, and the other two still meet the minimum.
     task: Stop or kill broker 3.
-    hint: On **Overview**, right-click broker 3 and choose **Stop gracefully**.
+    hint: On the canvas of **Cluster**, right-click broker 3 and choose **Stop gracefully**.
     page: home
     check:
       - {run: status, until: '$.brokers[2].state != "online" && $.partitions.at_min_isr >= 2'}
@@ -148,7 +148,7 @@ steps:
       A broker that returns first fetches the records that it missed. It rejoins the ISR once it has caught up, and
       writes resume by themselves.
     task: Start both brokers again, and watch the ISR grow on **Partitions**.
-    hint: Choose **Faults → Undo all faults**.
+    hint: Choose **Cluster → Faults → Undo all faults**.
     page: partitions
     check:
       - {run: status, until: $.brokers_online >= 3 && $.partitions.healthy == $.partitions.total}
@@ -197,7 +197,7 @@ steps:
         elect leaders from the ISR. That takes 6 seconds in this lab, and 9 with Kafka's defaults.
         The producers find the new leader only when their requests time out, after about a minute.
     task: Cut off AZ a.
-    hint: On **Overview**, right-click AZ a and choose **Cut off**.
+    hint: On the canvas of **Cluster**, right-click AZ a and choose **Cut off**.
     page: home
     check:
       - {run: status, until: '$.azs[0].cut && $.brokers[0].state != "online" && $.brokers[0].leaders == 0'}
@@ -241,7 +241,7 @@ steps:
         Broker 1 truncates its log to match the new leader. With `acks=1` those records were already acknowledged, so
         they vanish without an error. With `acks=all` they were not, so the producer sent them again.
     task: Reconnect AZ a. The lab then compares the acknowledgements with the topics.
-    hint: Choose **Faults → Undo all faults**. **Timeline** then shows the truncation.
+    hint: Choose **Cluster → Faults → Undo all faults**. **Monitoring → Events** then shows the truncation.
     page: home
     check:
       - {run: status, until: $.brokers_online >= 3 && $.partitions.healthy == $.partitions.total}

@@ -65,7 +65,7 @@ steps:
         Followers take over `orders`, and the producer retries on the new leaders. Nobody can take over `legacy`. On
         MSK, it would be offline for the minutes that its broker needs to restart.
     task: Run a rolling restart that keeps each broker down for 10 seconds, and watch until it ends.
-    hint: Choose **Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.
+    hint: Choose **Cluster → Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.
     page: home
     check:
       - {run: cluster events, until: $.event == "maintenance_changed" && $.step == "finished"}
@@ -103,7 +103,7 @@ steps:
       A partition's first replica is its **preferred leader**. Kafka returns to those every five minutes. In this lab,
       you do it yourself.
     task: Elect the preferred leaders.
-    hint: Choose **Cluster → Elect preferred leaders**. No data is copied.
+    hint: Press Ctrl+K and choose **Elect preferred leaders**. No data is copied.
     page: brokers
     check:
       - run: topic describe orders
@@ -128,7 +128,7 @@ steps:
       **reassignment**, which gives each partition a new list of brokers.
     task: Give `legacy` three replicas.
     hint: >-
-      Choose **Cluster → Reassign partitions…**, and the goal **Change the replication factor**. Click **Apply now**.
+      Press Ctrl+K and choose **Change the replication factor…**. Click **Add to planned changes**, then **Apply…**.
     page: partitions
     check:
       - {run: topic describe legacy, until: '$[0].replicas >= 3 && $[0].under_replicated == 0'}
@@ -198,7 +198,7 @@ steps:
 
       Keep one replica in each AZ. In production, throttle the copying and move a few partitions at a time.
     task: Reassign `orders`, so that brokers 4, 5 and 6 each have replicas of it.
-    hint: Choose **Cluster → Reassign partitions…**, and the goal **Balance across all brokers**. Click **Apply now**.
+    hint: Press Ctrl+K and choose **Balance topics…**. Click **Add to planned changes**, then **Apply…**.
     page: brokers
     check:
       - run: topic describe orders

@@ -169,7 +169,7 @@ steps:
         Kafka never deletes records early to make room, so one topic can block all others. Here producers get
         `KAFKA_STORAGE_ERROR`, and an Apache Kafka broker halts. AWS recommends an alarm at 85% of
         `KafkaDataLogsDiskUsed`.
-    task: Produce 500 records of 100000 bytes a second to `video`. Watch the volume fill on **Brokers → Storage**.
+    task: Produce 500 records of 100000 bytes a second to `video`. Watch the volume fill on **Cluster → Brokers → Storage**.
     hint: >-
       Click **Start a producer…**, and set **Topic**, **Rate** and **Record size**. Leave compression off. It takes
       about 20 seconds.

@@ -105,9 +105,9 @@ steps:
       explanation: >-
         Brokers and producers never wait for consumers, so a healthy cluster can hide a dead application. MSK reports no
         lag while a group rebalances, so also decide how your alarm treats missing data.
-    task: Select the load generator `billing` and choose **Pause**. Wait until your alarm appears in the status bar.
+    task: Select the load generator `billing` and choose **Pause**. Wait until your alarm appears at the foot of the sidebar.
     hint: >-
-      Right-click `billing` on **Clients → Load generators**. The lag must exceed the threshold in each of the alarm's
+      Right-click `billing` on **Applications → Load generators**. The lag must exceed the threshold in each of the alarm's
       periods.
     page: applications
     check:
@@ -236,8 +236,8 @@ steps:
       explanation: >-
         Each partition keeps a leader and two in-sync replicas, so it has only lost its spare. Patching does the same,
         which is why the alarm `under-replicated` waits 15 minutes.
-    task: Kill one broker from the **Faults** menu. Then search **Logs** for `fenced`.
-    hint: Choose **Faults → Brokers**, then broker 3 and **Kill**. The controller fences a broker whose heartbeats stop.
+    task: Kill one broker from the **Cluster → Faults** menu. Then search **Logs** for `fenced`.
+    hint: Choose **Cluster → Faults → Brokers**, then broker 3 and **Kill**. The controller fences a broker whose heartbeats stop.
     commands:
       - ripariumctl fault broker kill 3
       - ripariumctl logs --grep fenced

@@ -117,7 +117,7 @@ steps:
       - {shell: sh psql.sh -1 -f orders.sql, until: success}
     task: Copy this configuration, and create a Debezium connector from it. The lab then inserts another row.
     paste: source.properties
-    hint: On **Connectors**, click **Create connector…** and **Paste a configuration**.
+    hint: On **Pipelines → Connectors**, click **Create connector…** and **Paste a configuration**.
     page: connectors
     check:
       - {run: topic describe orders, until: '$[0].partition_details[0].end_offset >= 2', timeout: 2min}

@@ -192,7 +192,7 @@ steps:
       The lag is the same on both clusters, so nothing will be skipped or repeated. The consumers keep their code and
       their `group.id`. They need only the new bootstrap servers and credentials.
     task: Click **Start consumers…**, and read `orders` as the group `billing`. It should get exactly 30 records.
-    hint: The button is on **Clients → Load generators** of the cluster `migration`.
+    hint: The button is on **Applications → Load generators** of the cluster `migration`.
     commands:
       - ripariumctl consume orders --group billing -n 30
     page: applications
