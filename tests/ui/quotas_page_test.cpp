@@ -65,8 +65,7 @@ private slots:
         rig.respondWith({});
         const auto* empty = &rig.page.findChild<ui::TableCard*>(u"quotas"_s)->empty();
         QVERIFY(empty->isVisible());
-        QVERIFY(!rig::button(rig.page, u"Remove"_s)->isEnabled());
-        QCOMPARE(rig::button(rig.page, u"Remove"_s)->toolTip(), u"Select a quota first."_s);
+        QVERIFY(!rig::button(rig.page, u"Remove"_s)->isVisible());
     }
     void a_quota_is_set_for_the_entered_entity() {
         rig::Context context;

@@ -37,9 +37,10 @@ LineCell generatorStateCell(SessionBridge& bridge, const api::LoadGeneratorRow& 
         const ClientHealthText text = textOf(client->health);
         return pillCell(text.label, stateColors(client->health.state), text.cause);
     }
-    return api::is_stuck(bridge.rows(), row)
-               ? pillCell(LoadGeneratorsPage::tr("no response"), style::colors().warning)
-               : pillCell(displayName(row.state), stateColors(row.state));
+    if (api::is_stuck(bridge.rows(), row))
+        return pillCell(LoadGeneratorsPage::tr("no response"), style::colors().warning);
+    if (row.state == api::LoadGeneratorState::running) return {displayName(row.state)};
+    return pillCell(displayName(row.state), stateColors(row.state));
 }
 
 } // namespace
@@ -54,7 +55,7 @@ LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
     buildTable();
     buildDetail();
     beginPage(this, {summary_ = makeSummary(this)}, {consumeButton_, produceButton_})
-        ->addWidget(makeSplitter(Qt::Vertical, list_, 2, detail_, 3), 1);
+        ->addWidget(withInspector(list_, detail_, InspectorWidth::wide), 1);
 
     connect(&cluster_.bridge(), &SessionBridge::applicationsChanged, this, &LoadGeneratorsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &LoadGeneratorsPage::refresh);
@@ -80,8 +81,11 @@ void LoadGeneratorsPage::buildTable() {
                            {GeneratorColumn::failedOrLost, tr("Failed, lost"), true}},
                           this);
     list_->table().setTextElideMode(Qt::ElideMiddle);
+    list_->table().setOptionalColumns({GeneratorColumn::p99, GeneratorColumn::redelivered,
+                                       GeneratorColumn::duplicated, GeneratorColumn::workload,
+                                       GeneratorColumn::failedOrLost, GeneratorColumn::lag});
 
-    connect(list_->table().selectionModel(), &QItemSelectionModel::currentChanged, this,
+    connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &LoadGeneratorsPage::refreshDetail);
     setContextMenu(&list_->table(), [this](QMenu& menu) {
         if (const api::LoadGeneratorRow* row = current())
@@ -90,7 +94,8 @@ void LoadGeneratorsPage::buildTable() {
 }
 
 void LoadGeneratorsPage::buildDetail() {
-    detail_ = new DetailPane(this);
+    detail_ = new Inspector(this);
+    connect(detail_, &Inspector::closed, list_, &TableCard::clearSelection);
     for (QPushButton*& button : actionButtons_) {
         button = new QPushButton(detail_);
         detail_->addActions({button});
@@ -102,12 +107,11 @@ void LoadGeneratorsPage::buildDetail() {
                              {GeneratorErrorColumn::count, tr("Count"), true},
                              {GeneratorErrorColumn::last, tr("Last"), true}},
                             this);
-    errors_->empty().offer(u"check"_s, {}, tr("No client errors."));
-    errors_->empty().setCompact();
 
-    detail_->body()->addWidget(countersLabel_ = new ElidedLabel(detail_));
+    detail_->body()->addWidget(countersLabel_ = makeNote("generatorCounters", style::Tone::normal, detail_));
     detail_->body()->addWidget(rateChart_ = new RateTrace(cluster_.bridge(), detail_));
     detail_->body()->addWidget(errors_, 1);
+    detail_->body()->addStretch();
 }
 
 void LoadGeneratorsPage::open(const QStringList& path) {
@@ -119,7 +123,7 @@ void LoadGeneratorsPage::open(const QStringList& path) {
 }
 
 const api::LoadGeneratorRow* LoadGeneratorsPage::current() const {
-    const int id = static_cast<int>(rowKeyAt(list_->table().currentIndex()).number().value_or(0));
+    const int id = static_cast<int>(list_->key().number().value_or(0));
     const auto found = cluster_.bridge().applications().find({id});
     return found == cluster_.bridge().applications().end() ? nullptr : &found->second;
 }
@@ -174,7 +178,6 @@ void LoadGeneratorsPage::refresh() {
                  cluster_.isReadOnly() ? produceDisabledReason(cluster_) : consumeDisabledReason(cluster_));
 
     if (all == 0) showEmptyState();
-    list_->ensureSelection();
     refreshDetail();
 }
 
@@ -186,8 +189,7 @@ void LoadGeneratorsPage::showEmptyState() {
 
     empty.offer(u"plug"_s, tr("No load generators yet"),
                 tr("Start real producers and consumers, inject faults, and see the effect: latency, "
-                   "failures, and lost or duplicate records."),
-                tr("Start a producer…"), [this] { produceButton_->click(); });
+                   "failures, and lost or duplicate records."));
     if (sampleDisabledReason(cluster_).isEmpty())
         empty.offerSecond(tr("Load sample"), [this] { cluster_.run(u"application.sample"_s); });
 }
@@ -197,7 +199,7 @@ void LoadGeneratorsPage::refreshDetail() {
     detail_->setVisible(row != nullptr);
     if (!row) return;
     showTrace();
-    detail_->setHeading(qt(row->name), generatorSettingsText(*row));
+    detail_->setHeading(qt(row->name), generatorWorkloadText(*row) + u" · "_s + generatorSettingsText(*row));
     updateActionButtons(*row);
     countersLabel_->setText(generatorCountersText(cluster_.bridge().rows(), *row));
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
@@ -211,6 +213,7 @@ void LoadGeneratorsPage::refreshDetail() {
         line[GeneratorErrorColumn::last] = {last, qint64{error.last_ms}, format::absoluteTime(error.last_ms)};
         lines.push_back(std::move(line));
     }
+    errors_->setVisible(!lines.empty());
     errors_->set(std::move(lines));
 }
 

@@ -36,9 +36,9 @@ private:
     QPushButton* produceButton_ = nullptr;
     QPushButton* consumeButton_ = nullptr;
     TableCard* list_ = nullptr;
-    DetailPane* detail_ = nullptr;
+    Inspector* detail_ = nullptr;
     std::array<QPushButton*, 3> actionButtons_{};
-    ElidedLabel* countersLabel_ = nullptr;
+    QLabel* countersLabel_ = nullptr;
     RateTrace* rateChart_ = nullptr;
     TableCard* errors_ = nullptr;
 };

@@ -4,8 +4,10 @@
 #include "ui/features/quotas/quota_dialog.h"
 #include "ui/features/quotas/quota_text.h"
 
+#include <QButtonGroup>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QStackedWidget>
 
 namespace ui {
 
@@ -29,6 +31,13 @@ struct ThrottledKey {
     std::strong_ordering operator<=>(const ThrottledKey&) const = default;
 };
 
+QString quotaLimitsText(const api::Quota& quota) {
+    QStringList limits;
+    for (const auto& [key, limit] : quota.limits)
+        limits << u"%1: %2"_s.arg(quotaTitle(key), quotaText(key, limit));
+    return limits.join(u'\n');
+}
+
 } // namespace
 
 QuotasPage::QuotasPage(ClusterContext& cluster, QWidget* parent)
@@ -40,9 +49,29 @@ QuotasPage::QuotasPage(ClusterContext& cluster, QWidget* parent)
     });
     remove_ = makeButton(tr("Remove"), "removeQuota", this, [this] { remove(); });
     buildTables();
-    QVBoxLayout* column = beginPage(this, {}, {edit_, remove_, add_});
+    inspector_ = new Inspector(this);
+    inspector_->addActions({edit_, remove_});
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
+
+    auto* views = new QStackedWidget(this);
+    const int limitsView = views->addWidget(withInspector(list_, inspector_));
+    const int throttledView = views->addWidget(throttled_);
+
+    // An external cluster does not report whom it throttles.
+    auto* controls = new QHBoxLayout;
+    if (!cluster_.isExternal()) {
+        const QButtonGroup* viewSwitch =
+            addSegments(*controls, {{limitsView, tr("Limits")}, {throttledView, tr("Throttled clients")}},
+                        limitsView, this);
+        connect(viewSwitch, &QButtonGroup::idClicked, views, &QStackedWidget::setCurrentIndex);
+    }
+    controls->addLayout(lineOf({summary_ = makeSummary(this)}, {add_}), 1);
+    style::setTone(summary_, style::Tone::warning);
+
+    QVBoxLayout* column = beginColumn(this);
+    column->addLayout(controls);
     column->addWidget(banner_ = new Banner(this));
-    column->addWidget(makeSplitter(Qt::Vertical, list_, 3, throttled_, 2), 1);
+    column->addWidget(views, 1);
 
     poller_->bind(&api::QuotasResponse::quotas, quotas_, [this] { refresh(); });
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, &QuotasPage::showThrottled);
@@ -64,7 +93,7 @@ void QuotasPage::buildTables() {
                                 {ThrottledColumn::quota, tr("Quota")},
                                 {ThrottledColumn::throttleTime, tr("Throttle time"), true}},
                                this);
-    throttled_->showTitle();
+    list_->table().setOptionalColumns({quotaLimitColumn(4), quotaLimitColumn(3), quotaLimitColumn(2)});
     throttled_->empty().offer(u"check"_s, {}, tr("No client is throttled."));
 
     connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -84,12 +113,15 @@ void QuotasPage::buildTables() {
 }
 
 void QuotasPage::showThrottled() {
+    QSet<QString> names;
     std::vector<Line> lines;
     for (const auto& [key, broker] : cluster_.bridge().brokers()) {
         for (const api::ClientTraffic& client : broker.clients) {
             if (client.throttle_ms <= 0) continue;
             const QString name = client.client_id.empty() ? tr("(no client.id)") : qt(client.client_id);
             const QString software = qt(client.software + ' ' + client.software_version);
+
+            names.insert(name);
 
             Line line(RowKey::of(ThrottledKey{key.id, name, software}));
             line[ThrottledColumn::client] = {name, {}, software.trimmed()};
@@ -102,8 +134,8 @@ void QuotasPage::showThrottled() {
         }
     }
     std::ranges::sort(lines, {}, &Line::key);
-    throttled_->setVisible(cluster_.isRunning() && !cluster_.isExternal() &&
-                           !(lines.empty() && quotas_.empty()));
+    summary_->setText(
+        names.isEmpty() ? QString() : tr("%n client(s) throttled", nullptr, static_cast<int>(names.size())));
     throttled_->set(std::move(lines));
 }
 
@@ -140,11 +172,13 @@ void QuotasPage::refreshActions() {
     QString reason = readDisabledReason(cluster_, api::DataKind::quotas);
     if (reason.isEmpty() && cluster_.isExternal() && !poller_->hasResponse()) reason = poller_->failure();
     if (reason.isEmpty()) reason = topicAdminDisabledReason(cluster_);
-    const QString noneChosen = current() ? QString() : tr("Select a quota first.");
     enableUnless(add_, reason, tr("Limit a user, client ID or IP address"));
-    enableUnless(edit_, reason.isEmpty() ? noneChosen : reason, tr("Edit the selected quota (Enter)"));
-    enableUnless(remove_, reason.isEmpty() ? noneChosen : reason,
-                 tr("Remove all limits of the selected entity (Del)"));
+    enableUnless(edit_, reason, tr("Edit the selected quota (Enter)"));
+    enableUnless(remove_, reason, tr("Remove all limits of the selected entity (Del)"));
+
+    const api::Quota* quota = current();
+    if (quota) inspector_->setHeading(quotaEntityText(quota->owner), quotaLimitsText(*quota));
+    inspector_->setVisible(quota != nullptr);
 }
 
 void QuotasPage::showEmptyState() {
@@ -154,8 +188,7 @@ void QuotasPage::showEmptyState() {
     if (showPending(empty, *poller_, tr("Could not load quotas"))) return;
     empty.offer(u"gauge"_s, tr("No quotas"),
                 tr("A quota limits how much of each broker a user, client ID or IP address can use, so "
-                   "that one application cannot starve the others."),
-                cluster_.isReadOnly() ? QString() : tr("Add quota…"), [this] { edit({}); });
+                   "that one application cannot starve the others."));
 }
 
 void QuotasPage::edit(api::Quota quota) {

@@ -27,7 +27,9 @@ private:
     ClusterContext& cluster_;
     Poller* poller_;
     std::vector<api::Quota> quotas_;
+    QLabel* summary_ = nullptr;
     Banner* banner_ = nullptr;
+    Inspector* inspector_ = nullptr;
     QPushButton* add_ = nullptr;
     QPushButton* edit_ = nullptr;
     QPushButton* remove_ = nullptr;

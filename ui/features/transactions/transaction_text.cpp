@@ -38,12 +38,6 @@ QString transactionStateText(const api::Transaction& transaction) {
     return qt(state);
 }
 
-const style::StateColors& transactionStateColors(const api::Transaction& transaction) {
-    const style::Colors& c = style::colors();
-    if (isOpen(transaction)) return isHanging(transaction) ? c.bad : c.info;
-    return transaction.state == "CompleteCommit" ? c.ok : c.neutral;
-}
-
 QString transactionStateHelp(const api::Transaction& transaction) {
     const std::string& state = transaction.state;
     if (isHanging(transaction)) {

@@ -16,7 +16,6 @@ bool isOpen(const api::Transaction& transaction);
 bool isHanging(const api::Transaction& transaction);
 /// The display text of the state. Kafka's Ongoing state is shown as "Open".
 QString transactionStateText(const api::Transaction& transaction);
-const style::StateColors& transactionStateColors(const api::Transaction& transaction);
 /// A short explanation of the state.
 QString transactionStateHelp(const api::Transaction& transaction);
 

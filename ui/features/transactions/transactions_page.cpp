@@ -36,19 +36,31 @@ RowKey transactionRowKey(const api::Transaction& transaction) {
         TransactionKey{.partition = {place.topic, place.partition}, .producerId = transaction.producer_id});
 }
 
+QString transactionTitle(const api::Transaction& transaction) {
+    return isHanging(transaction) ? TransactionsPage::tr("producer %1").arg(transaction.producer_id)
+                                  : qt(transaction.id);
+}
+
 } // namespace
 
 TransactionsPage::TransactionsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), poller_(new Poller(cluster, *this, [this] { return nextRequest(); })) {
-    summary_ = makeSummary(this);
+    headline_ = new Headline(this);
     abort_ = makeButton(tr("Abort…"), "abortTransaction", this, [this] { confirmAbort(); });
     auto* filter = new FilterEdit(tr("Filter transactions"), this);
     onlyOpen_ = new QCheckBox(tr("Open only"), this);
     buildTables();
     list_->setFilter(filter, TransactionColumn::transactionalId);
-    QVBoxLayout* column = beginPage(this, {summary_}, {abort_});
+    inspector_ = new Inspector(this);
+    inspector_->body()->addWidget(partitions_, 1);
+    inspector_->body()->addStretch();
+    inspector_->addActions({abort_});
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
+
+    QVBoxLayout* column = beginColumn(this);
+    column->addWidget(headline_);
     column->addLayout(filterBar(filter, {onlyOpen_}));
-    column->addWidget(makeSplitter(Qt::Vertical, list_, 3, partitions_, 2), 1);
+    column->addWidget(withInspector(list_, inspector_, InspectorWidth::wide), 1);
 
     connect(poller_, &Poller::reset, this, [this] { uncheckedPartitions_ = 0; });
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
@@ -81,7 +93,11 @@ void TransactionsPage::buildTables() {
                                  {TransactionPartitionColumn::highWatermark, tr("High watermark"), true},
                                  {TransactionPartitionColumn::lastWrite, tr("Last write"), true}},
                                 this);
-    partitions_->showTitle();
+    list_->table().setOptionalColumns({TransactionColumn::producer, TransactionColumn::timeout,
+                                       TransactionColumn::partitions, TransactionColumn::openFor});
+    partitions_->table().setOptionalColumns({TransactionPartitionColumn::lastWrite,
+                                             TransactionPartitionColumn::highWatermark,
+                                             TransactionPartitionColumn::lastStable});
     for (TableCard* card : {list_, partitions_}) card->table().setTextElideMode(Qt::ElideMiddle);
 
     connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -137,10 +153,10 @@ void TransactionsPage::refresh() {
         const QString help = tr("Producer ID %1, epoch %2").arg(it.producer_id).arg(it.producer_epoch);
 
         Line line(transactionRowKey(it));
-        line[TransactionColumn::transactionalId] = {isHanging(it) ? tr("producer %1").arg(it.producer_id)
-                                                                  : qt(it.id)};
-        line[TransactionColumn::state] =
-            pillCell(transactionStateText(it), transactionStateColors(it), transactionStateHelp(it));
+        line[TransactionColumn::transactionalId] = {transactionTitle(it)};
+        line[TransactionColumn::state] = {.text = transactionStateText(it),
+                                          .toolTip = transactionStateHelp(it),
+                                          .pill = isHanging(it) ? &style::colors().bad : nullptr};
         line[TransactionColumn::producer] = {u"%1/%2"_s.arg(it.producer_id).arg(it.producer_epoch),
                                              qlonglong{it.producer_id}, help};
         line[TransactionColumn::openFor] = {
@@ -166,9 +182,8 @@ void TransactionsPage::refresh() {
                        .arg(sumText(format::number(held), isHeldPartial));
     }
     if (uncheckedPartitions_ > 0) summary << uncheckedText();
-    summary_->setText(summary.join(u" · "_s));
+    headline_->set(hanging > 0 ? tr("Blocked") : QString(), style::Tone::bad, summary.join(u" · "_s));
 
-    list_->ensureSelection();
     if (list_->count() == 0) showEmptyState();
     refreshCurrent();
 }
@@ -183,6 +198,9 @@ void TransactionsPage::refreshCurrent() {
     const api::Transaction* it = current();
     enableUnless(abort_, abortDisabledReason(cluster_, it), tr("Abort the selected transaction"));
     showTransactionPartitions(it);
+
+    if (it) inspector_->setHeading(transactionTitle(*it), transactionStateHelp(*it));
+    inspector_->setVisible(it != nullptr);
 }
 
 void TransactionsPage::showTransactionPartitions(const api::Transaction* transaction) {

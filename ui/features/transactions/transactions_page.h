@@ -34,7 +34,8 @@ private:
     Poller* poller_;
     std::vector<api::Transaction> transactions_;
     int uncheckedPartitions_ = 0; ///< They hold records back, but their producers could not be read.
-    QLabel* summary_ = nullptr;
+    Headline* headline_ = nullptr;
+    Inspector* inspector_ = nullptr;
     QCheckBox* onlyOpen_ = nullptr;
     QPushButton* abort_ = nullptr;
     TableCard* list_ = nullptr;
