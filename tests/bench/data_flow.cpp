@@ -1,4 +1,4 @@
-// Measures the window's event-loop gap on the Data flow page with 200 nodes. The window and Graphviz are
+// Measures the window's event-loop gap on the data flow graph with 200 nodes. The window and Graphviz are
 // real, and the session is scripted. Every poll changes all rates and one edge, so the graph is also laid out
 // again.
 //   packaging/build riparium_flow_bench

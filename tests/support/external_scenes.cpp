@@ -111,7 +111,7 @@ void mskListScene(WindowFixture& f) {
 void productionDeletionScene(WindowFixture& f) {
     productionCluster(f, false).go(u"group"_s, {u"nightly-report"_s});
     settle(f);
-    f.find<QAbstractButton>("deleteGroup")->click();
+    f.find<QAction>("deleteGroup")->trigger();
 }
 
 } // namespace

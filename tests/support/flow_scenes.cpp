@@ -45,7 +45,7 @@ void addFlowCommits(ui::SessionBridge& bridge) {
 ui::ClusterContext& showFlow(WindowFixture& f, ui::ClusterContext& cluster) {
     settle(f);
     addFlowCommits(cluster.bridge());
-    cluster.go(u"dataflow"_s);
+    cluster.go(u"groups"_s, {u"graph"_s});
     settle(f);
     settle(f);
     return cluster;

@@ -1,5 +1,5 @@
 #pragma once
-// The scenes of the Data flow page, and the traffic behind them. UI thread.
+// The scenes of the data flow graph, and the traffic behind them. UI thread.
 
 #include "support/scenes.h"
 

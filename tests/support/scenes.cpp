@@ -404,7 +404,7 @@ std::vector<Scene> homeScenes() {
         {"home-powerless", home<clusterAfterPowerLoss>},
         {"home-applications", home<applications>},
         {"home-client-failing", home<failingClient>},
-        {"clients-failing", [](Fixture& f) { failingClient(f).go(u"clients"_s); }},
+        {"clients-failing", [](Fixture& f) { failingClient(f).go(u"groups"_s, {u"client"_s, u"shop"_s}); }},
         {"home-maintenance",
          [](Fixture& f) { busyCluster(f).bridge().submit(api::StartMaintenance{300'000}); }},
     };
@@ -530,6 +530,8 @@ std::vector<Scene> pageScenes() {
              ui::ClusterContext& cluster = busyCluster(f);
              f.session().expire_group_member();
              cluster.go(u"group"_s, {u"billing"_s, u"rebalances"_s});
+             settle(f);
+             selectRow(f, 0);
          }},
         {"applications", [](Fixture& f) { applications(f).go(u"applications"_s, {u"1"_s}); }},
         {"applications-empty", [](Fixture& f) { empty(f).go(u"applications"_s); }},
@@ -630,7 +632,7 @@ std::vector<Scene> monitoringScenes() {
         {"dashboards-topic",
          [](Fixture& f) { busyCluster(f).go(u"dashboards"_s, {u"topic"_s, u"orders"_s}); }},
         {"alarms", [](Fixture& f) { visit(f, u"alarms"_s, nullptr, 0); }},
-        {"clients", [](Fixture& f) { visit(f, u"clients"_s, nullptr); }},
+        {"clients", [](Fixture& f) { failingClient(f).go(u"groups"_s, {u"client"_s, u"reports"_s}); }},
         {"logs", [](Fixture& f) { visit(f, u"logs"_s, nullptr); }},
         {"wire", [](Fixture& f) { visit(f, u"wire"_s, "tap", 3); }},
         {"wire-closed", [](Fixture& f) { clusterWithIsolatedAz(f).go(u"wire"_s); }},

@@ -1,17 +1,21 @@
-// Starting, controlling and monitoring load generators in the window.
+// The list of applications, and starting, controlling and monitoring load generators in the window.
 
 #include "api/commands/topic_commands.h"
 #include "features/tables.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/table_card.h"
+#include "ui/features/applications/application_inspector.h"
 #include "ui/features/canvas/client_strip.h"
+#include "ui/features/dataflow/flow_view.h"
 #include "ui/features/load_generators/load_generator_actions.h"
 #include "ui/features/load_generators/start_dialog.h"
+#include "ui/shell/sidebar/section_list.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -34,6 +38,13 @@ struct LoadGeneratorFixture : support::WindowFixture {
     }
     void start(const char* name, api::LoadGeneratorPlan plan, int count = 1) {
         cluster.bridge().submit(api::StartLoadGenerators{name, std::move(plan), count});
+        settle();
+    }
+    /// The client shop is denied, and the group billing of the client reports falls behind.
+    void addUnhealthyClients() {
+        session().add_topic("orders", 6, 60'000);
+        session().add_topic("restricted", 1, 0);
+        session().tick();
         settle();
     }
     template <class Command>
@@ -68,6 +79,59 @@ api::ConsumerPlan ordersConsumerPlan() {
 class ApplicationsTest : public QObject {
     Q_OBJECT
 private slots:
+    void the_slowest_group_and_its_cause_are_two_clicks_from_the_first_page() {
+        LoadGeneratorFixture f;
+        f.addUnhealthyClients();
+
+        auto* sections = f.window().findChild<ui::SectionList*>();
+        const auto* section = sections->findItems(u"Applications"_s, Qt::MatchExactly).at(0);
+        QTest::mouseClick(sections->viewport(), Qt::LeftButton, {},
+                          sections->visualItemRect(section).center());
+
+        ui::DataTable* table = rig::tableNamed(f.window(), u"Applications"_s);
+        auto* inspector = f.window().findChild<ui::ApplicationInspector*>();
+        QTRY_VERIFY(rig::columnText(*table, 0).startsWith(u"shop|billing|nightly-report"));
+        VERIFY_STARTS_WITH(rig::columnText(*table, 2), u"Denied|Lagging");
+        QVERIFY(!inspector->isVisible());
+
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {},
+                          table->visualRect(table->model()->index(1, 0)).center());
+        VERIFY_CONTAINS(f.visibleText(inspector), u"records and growing.\nAdd consumers"_s);
+
+        const int listed = table->model()->rowCount();
+        ui::InternalItems::instance().setShown(true);
+        const int withInternal = table->model()->rowCount();
+        ui::InternalItems::instance().setShown(false);
+        QCOMPARE(withInternal, listed + 1);
+    }
+
+    void a_member_is_shown_in_its_group_and_stays_selected_in_the_graph() {
+        LoadGeneratorFixture f;
+        f.addUnhealthyClients();
+        f.cluster.go(u"groups"_s, {u"client"_s, u"reports"_s});
+        auto* inspector = f.window().findChild<ui::ApplicationInspector*>();
+        QTRY_COMPARE(inspector->accessibleName(), u"billing"_s);
+
+        f.button(f.window().centralWidget(), u"Graph"_s)->click();
+        const auto* graph = f.window().findChild<ui::FlowView*>();
+        QTRY_VERIFY_WITH_TIMEOUT(graph->selected(), 30'000);
+        QCOMPARE(graph->selected()->id, u"group/billing"_s);
+
+        inspector->dismiss();
+        QVERIFY(!graph->selected());
+    }
+
+    void a_client_is_not_shown_as_connected_to_a_cut_off_broker() {
+        LoadGeneratorFixture f;
+        f.addUnhealthyClients();
+        f.cluster.bridge().submit(api::CutAz{"b"});
+        f.settle();
+
+        f.cluster.go(u"groups"_s, {u"client"_s, u"orders-producer"_s});
+        TRY_VERIFY_CONTAINS(f.visibleText(f.window().findChild<ui::ApplicationInspector*>()),
+                            u"Unreachable\n2"_s);
+    }
+
     void an_empty_cluster_offers_a_sample_and_shows_it_on_its_canvas() {
         LoadGeneratorFixture f;
         f.cluster.go(u"topics"_s);
@@ -199,13 +263,13 @@ private slots:
         auto* table = rig::tableNamed(*page, u"Load generators"_s);
         QCOMPARE(table->model()->rowCount(), 3);
         VERIFY_CONTAINS(f.visibleText(page), u"acknowledged 300"_s);
-        VERIFY_CONTAINS(f.visibleText(page), u"No client errors"_s);
+        QVERIFY(!f.find<ui::TableCard>("application-troubles")->isVisible());
 
         f.cluster.bridge().submit(api::CutAz{"b"});
         f.session().tick();
         f.settle();
         VERIFY_CONTAINS(f.visibleText(page), u"in flight"_s);
-        VERIFY_NOT_CONTAINS(f.visibleText(page), u"No client errors"_s);
+        QVERIFY(f.find<ui::TableCard>("application-troubles")->isVisible());
     }
 
     void the_table_and_the_detail_count_redelivered_and_duplicated_records_alike() {
@@ -216,6 +280,7 @@ private slots:
         f.settle();
 
         auto* page = f.window().centralWidget();
+        rig::tableNamed(*page, u"Load generators"_s)->selectRow(0);
         const QAbstractItemModel* model = rig::tableNamed(*page, u"Load generators"_s)->model();
         for (const int column : {6, 7}) {
             const QString counter = model->headerData(column, Qt::Horizontal).toString().toLower() + u' ' +

@@ -3,8 +3,8 @@
 #include "support/test_program.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/monotonic_time.h"
+#include "ui/features/applications/trend_delegate.h"
 #include "ui/features/groups/lag_csv.h"
-#include "ui/features/groups/trend_delegate.h"
 
 class GroupLagsTest : public QObject {
     Q_OBJECT

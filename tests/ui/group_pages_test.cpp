@@ -11,11 +11,11 @@
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/time_chart.h"
+#include "ui/features/applications/applications_page.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/groups/group_page.h"
 #include "ui/features/groups/group_page_text.h"
-#include "ui/features/groups/groups_page.h"
 #include "ui/features/groups/rebalance_diagram.h"
 #include "ui/features/groups/rebalances_tab.h"
 #include "ui/features/groups/reset_group_dialog.h"
@@ -99,22 +99,27 @@ private slots:
         response.times.push_back({{"orders", 0, 400}, QDateTime::currentMSecsSinceEpoch() - 600'000});
         rig.answer(rig.sent<api::FindRecordTimes>().back().first, response);
         QCOMPARE(ui::groupStateCell(bridge, emptyGroup()).text, u"Empty, stopped"_s);
+
+        const auto headline =
+            ui::applicationsHeadline(bridge, ui::listApplications(bridge, {emptyGroup()}), {});
+        QCOMPARE(headline.word, u"Stopped"_s);
+        VERIFY_STARTS_WITH(headline.sentence, u"billing: It has no members");
     }
 
     void groups_are_polled_while_the_page_is_visible_and_their_lag_is_summed() {
         GroupPagesFixture rig;
-        ui::GroupsPage page(*rig.cluster);
+        ui::ApplicationsPage page(*rig.cluster);
         VERIFY_EMPTY(rig.sent<api::DescribeGroups>());
 
         page.show();
         QCOMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{1});
 
         rig.respondWith({busyGroup()});
-        const QString table = u"Consumer groups"_s;
+        const QString table = u"Applications"_s;
         QCOMPARE(textAt(page, table, 0, 0), u"billing"_s);
-        QCOMPARE(textAt(page, table, 0, 1), u"Stable"_s);
-        QCOMPARE(textAt(page, table, 0, 4), u"1"_s);
-        QCOMPARE(textAt(page, table, 0, 5), u"610"_s);
+        QCOMPARE(textAt(page, table, 0, 2), u"Stable"_s);
+        QCOMPARE(textAt(page, table, 0, 3), u"1"_s);
+        QCOMPARE(textAt(page, table, 0, 4), u"610"_s);
 
         QTRY_COMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{2});
         page.hide();
@@ -128,7 +133,7 @@ private slots:
         rig.session->next.cluster->external.emplace().data[api::DataKind::offsets].interval_ms = 10'000;
         rig.drain();
 
-        ui::GroupsPage page(*rig.cluster);
+        ui::ApplicationsPage page(*rig.cluster);
         page.show();
         rig.respondWith({emptyGroup()});
 
@@ -136,24 +141,46 @@ private slots:
         rig.drain();
         QTRY_COMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{2});
     }
+    void an_external_cluster_lists_the_slowest_group_first_and_is_unknown_when_a_poll_fails() {
+        GroupPagesFixture rig;
+        rig.session->next.cluster = rig::runningCluster();
+        rig.session->next.cluster->external.emplace();
+        rig.drain();
+
+        ui::ApplicationsPage page(*rig.cluster);
+        page.show();
+        rig.respondWith({{"audit", "Empty", "classic", "", {}, {{"orders", 0, 999}}}, busyGroup()});
+
+        const auto* headline = page.findChild<ui::Headline*>();
+        QCOMPARE(textAt(page, u"Applications"_s, 0, 0), u"billing"_s);
+        QCOMPARE(headline->sentence(), u"The slowest group is billing: 610 records behind."_s);
+        VERIFY_EMPTY(rig.sent<api::DescribeClients>());
+
+        page.hide();
+        page.show();
+        rig.answer(rig.sent<api::DescribeGroups>().back().first,
+                   api::Failed{kafka::ErrorCode::request_timed_out, "No response."});
+        QCOMPARE(headline->word(), u"Unknown"_s);
+    }
+
     void exporting_a_partial_list_asks_first() {
         GroupPagesFixture rig;
-        ui::GroupsPage page(*rig.cluster);
+        ui::ApplicationsPage page(*rig.cluster);
         page.show();
         rig.answer(rig.sent<api::DescribeGroups>().back().first,
                    api::GroupsResponse{.groups = {busyGroup()}, .is_partial = true});
 
-        page.findChild<QAbstractButton*>(u"exportLag"_s)->click();
+        page.findChild<QAbstractButton*>(u"exportApplications"_s)->click();
 
         QCOMPARE(page.findChild<QDialog*>()->windowTitle(), u"Export an incomplete list?"_s);
     }
     void the_empty_state_explains_how_to_create_a_group() {
         GroupPagesFixture rig;
-        ui::GroupsPage page(*rig.cluster);
+        ui::ApplicationsPage page(*rig.cluster);
         page.show();
         rig.respondWith({});
 
-        const auto* empty = page.findChild<ui::EmptyState*>();
+        const auto* empty = &page.findChild<ui::TableCard*>()->empty();
         QVERIFY(empty->isVisible());
 
         bool hasLabel = false;
@@ -163,7 +190,7 @@ private slots:
     }
     void the_selection_is_kept_when_a_group_is_inserted_above_it() {
         GroupPagesFixture rig;
-        ui::GroupsPage page(*rig.cluster);
+        ui::ApplicationsPage page(*rig.cluster);
         page.show();
         rig.respondWith({emptyGroup()});
 
@@ -196,11 +223,10 @@ private slots:
         QCOMPARE(textAt(page, u"Partitions"_s, 0, 4), u"600"_s);
         QCOMPARE(textAt(page, u"Partitions"_s, 1, 6), u"consumer-1"_s);
 
-        for (const QString& caption : {u"Reset offsets…"_s, u"Delete…"_s}) {
-            const QPushButton* button = rig::button(page, caption);
-            QVERIFY(button);
-            QVERIFY(!button->isEnabled());
-            VERIFY_CONTAINS(button->toolTip(), u"1 member"_s);
+        for (const QString& name : {u"resetGroup"_s, u"deleteGroup"_s}) {
+            const auto* control = page.findChild<QObject*>(name);
+            QVERIFY(!control->property("enabled").toBool());
+            VERIFY_CONTAINS(control->property("toolTip").toString(), u"1 member"_s);
         }
     }
     void a_reset_starts_from_the_selected_partitions() {
@@ -342,20 +368,19 @@ private slots:
         QCOMPARE(table->model()->index(0, 3).data().toString(), ui::format::durationMs(3'100));
 
         const auto* stage = page.findChild<ui::RebalanceDiagram*>();
+        QVERIFY(!stage->isVisible());
+        table->selectRow(0);
         QVERIFY(stage->isVisible());
         QCOMPARE(stage->accessibleName(), u"consumer-2 joined"_s);
 
-        // A new rebalance is listed first and selected, unless the user has selected an older one.
+        // A new rebalance is listed first, and the selection stays.
         event.members[0].cause = api::GroupCause::session_timeout;
         event.members[0].timeout_ms = 45'000;
         rig.session->next.events.push_back({3'000, event});
         rig.drain();
         QCOMPARE(table->model()->rowCount(), 2);
-        VERIFY_CONTAINS(stage->accessibleName(), ui::format::durationMs(45'000));
+        VERIFY_CONTAINS(table->model()->index(0, 1).data().toString(), ui::format::durationMs(45'000));
 
-        table->setCurrentIndex(table->model()->index(1, 0));
-        rig.session->next.events.push_back({4'000, event});
-        rig.drain();
         QCOMPARE(stage->accessibleName(), u"consumer-2 joined"_s);
     }
     void what_if_names_the_affected_groups() {
@@ -389,13 +414,14 @@ private slots:
     }
     void an_unknown_lag_is_a_dash_and_a_partial_one_a_lower_bound() {
         GroupPagesFixture rig;
-        ui::GroupsPage page(*rig.cluster);
+        ui::ApplicationsPage page(*rig.cluster);
         page.show();
         rig.respondWith(
             {{"beyond", "Empty", "classic", "", {}, {{"orders", 0, 5'000}}},
              {"partial", "Empty", "classic", "", {}, {{"orders", 0, 5'000}, {"orders", 1, 990}}}});
-        QCOMPARE(textAt(page, u"Consumer groups"_s, 0, 5), u"—"_s);
-        QCOMPARE(textAt(page, u"Consumer groups"_s, 1, 5), u"≥ 10"_s);
+        QCOMPARE(textAt(page, u"Applications"_s, 1, 4), u"—"_s);
+        QCOMPARE(textAt(page, u"Applications"_s, 0, 4), u"≥ 10"_s);
+        QCOMPARE(page.findChild<ui::Headline*>()->word(), u"Unknown"_s);
     }
     void offsets_are_deleted_only_in_a_topic_without_a_member() {
         GroupPagesFixture rig;
@@ -406,7 +432,7 @@ private slots:
         group.offsets.push_back({"retired", 0, 7});
         rig.respondWith({group});
 
-        rig::button(page, u"Delete offsets…"_s)->click();
+        page.findChild<QAction*>(u"deleteOffsets"_s)->trigger();
         auto* dialog = page.findChild<QDialog*>();
         auto* topic = dialog->findChild<ui::Choice*>();
         QCOMPARE(topic->text(), std::string("retired"));
@@ -465,7 +491,7 @@ private slots:
         page.open({u"billing"_s});
         rig.respondWith({emptyGroup()});
 
-        rig::button(page, u"Delete…"_s)->click();
+        page.findChild<QAction*>(u"deleteGroup"_s)->trigger();
         VERIFY_EMPTY(rig.sent<api::DeleteGroups>());
         auto* dialog = page.findChild<QDialog*>();
         QVERIFY(dialog);

@@ -349,20 +349,6 @@ private slots:
         QVERIFY2(table.simplified().contains(u"170 % · Broker 3"_s), qPrintable(table));
     }
 
-    void the_clients_page_does_not_list_a_cut_off_broker_as_connected() {
-        MonitoringFixture f(u"clients"_s);
-        const auto namesUnreachableBroker = [&] {
-            const QAbstractItemModel* model = f.find<ui::TableCard>("clients")->table().model();
-            return !model->match(model->index(0, 8), Qt::ToolTipRole, u"Unreachable brokers: 2"_s).isEmpty();
-        };
-
-        QVERIFY(!namesUnreachableBroker());
-
-        f.cluster.bridge().submit(api::CutAz{"b"});
-        support::settle(f);
-        QTRY_VERIFY(namesUnreachableBroker());
-    }
-
     void a_failing_producer_is_explained_within_two_clicks_of_the_overview_and_recovers() {
         MonitoringFixture f(u"home"_s);
         auto* banner = f.find<ui::Banner>("worstProblem");
@@ -377,7 +363,7 @@ private slots:
 
         banner->findChild<QPushButton*>()->click();
         support::settle(f);
-        VERIFY_STARTS_WITH(f.find<QLabel>("clientCause")->text(), u"Denied: shop may not write");
+        VERIFY_STARTS_WITH(f.find<QLabel>("applicationCause")->text(), u"Cause: shop may not write");
 
         f.press("showDenied");
         QVERIFY(f.find<QWidget>("refusals")->isVisible());
@@ -385,25 +371,6 @@ private slots:
         f.cluster.bridge().submit(api::DeleteTopics{{"restricted"}});
         f.cluster.go(u"home"_s);
         QTRY_VERIFY(!banner->isVisible());
-    }
-
-    void clients_are_listed_worst_first_and_internal_ones_on_request() {
-        MonitoringFixture f(u"clients"_s);
-        f.session().add_topic("restricted", 1, 0);
-        const QAbstractItemModel* model = f.find<ui::TableCard>("clients")->table().model();
-        QTRY_COMPARE(model->rowCount(), 4);
-        QCOMPARE(model->index(0, 1).data().toString(), u"Denied"_s);
-        QCOMPARE(model->index(1, 1).data().toString(), u"Lagging"_s);
-
-        f.cluster.go(u"clients"_s, {u"reports"_s});
-        support::settle(f);
-        VERIFY_CONTAINS(f.find<QLabel>("clientCause")->text(), u"group billing");
-        QVERIFY(f.find<QPushButton>("showGroup")->isVisible());
-
-        ui::InternalItems::instance().setShown(true);
-        const int withInternal = model->rowCount();
-        ui::InternalItems::instance().setShown(false);
-        QCOMPARE(withInternal, 5);
     }
 
     void log_segments_clears_the_previous_partition_at_once() {
@@ -514,8 +481,8 @@ private slots:
     }
 
     void a_client_links_to_its_requests_and_a_byte_selects_its_field() {
-        MonitoringFixture f(u"clients"_s);
-        f.select("clients", 1);
+        MonitoringFixture f(u"groups"_s);
+        f.cluster.go(u"groups"_s, {u"client"_s, u"orders-producer"_s});
         f.press("inspectClient");
         QCOMPARE(f.last<api::StartCapture>().scope.client, "orders-producer");
 

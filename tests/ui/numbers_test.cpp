@@ -73,7 +73,7 @@ class NumbersTest : public QObject {
         return sum;
     }
 
-    /// The Data flow page's edge between a topic and the node of this name.
+    /// The data flow graph's edge between a topic and the node of this name.
     ui::FlowEdge edge(const QString& name, const QString& topic) {
         const ui::FlowGraph& graph = reference_->window().findChild<ui::FlowView*>()->graph();
         for (const auto& [key, found] : graph.edges) {
@@ -120,7 +120,7 @@ private slots:
     void data_flow_shows_the_rates_that_the_clients_count() {
         constexpr int window_ms = 15'000;
         reference_->commandClients("resume");
-        reference_->cluster().go(u"dataflow"_s);
+        reference_->cluster().go(u"groups"_s, {u"graph"_s});
         reference_->window().findChild<ui::Choice*>(u"flowWindow"_s)->choose(window_ms / 1000);
 
         QElapsedTimer clock;
@@ -164,7 +164,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(cell(name, u"Failed"_s), 1, long_wait_ms);
         QCOMPARE(cell(name, u"Delivered"_s), 0);
 
-        reference_->cluster().go(u"dataflow"_s);
+        reference_->cluster().go(u"groups"_s, {u"graph"_s});
         QTRY_COMPARE_WITH_TIMEOUT(edge(name, orders_).recordsRate.value_or(-1), 0.0, long_wait_ms);
     }
 
@@ -196,7 +196,7 @@ private slots:
             QTRY_COMPARE(total(u"End"_s), acknowledged(topicOf(group)));
             QTRY_COMPARE(total(u"Lag"_s), lagOf(group));
 
-            reference_->cluster().go(u"dataflow"_s);
+            reference_->cluster().go(u"groups"_s, {u"graph"_s});
             QTRY_COMPARE(edge(group, topicOf(group)).lag.value_or(-1), lagOf(group));
 
             for (const QString& page : {u"home"_s, u"dashboards"_s}) {

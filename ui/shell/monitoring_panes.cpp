@@ -6,7 +6,6 @@
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/alarms_page.h"
 #include "ui/features/dashboards/dashboards_page.h"
-#include "ui/features/inspector/clients_page.h"
 #include "ui/features/inspector/log_segments_page.h"
 #include "ui/features/inspector/rule_dialog.h"
 #include "ui/features/inspector/wire_page.h"
@@ -45,16 +44,6 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .create = makePage<AlarmsPage>,
                           .section = PaneSection::monitoring,
                           .keywords = u"alerts, CloudWatch, threshold"_s});
-
-    registry.add(PaneInfo{.id = u"clients"_s,
-                          .title = WatchPanes::tr("Clients"),
-                          .help = "monitoring.md#see-who-is-connected",
-                          .order = 21,
-                          .icon = u"client"_s,
-                          .create = makePage<ClientsPage>,
-                          .section = PaneSection::applications,
-                          .keywords = u"connections, client.id, producers, consumers"_s,
-                          .needs = &api::Capabilities::local_cluster});
 
     registry.add(PaneInfo{.id = u"wire"_s,
                           .title = WatchPanes::tr("Requests"),

@@ -1,9 +1,9 @@
 #include "ui/shell/standard_panes.h"
 
+#include "ui/features/applications/applications_page.h"
 #include "ui/features/brokers/broker_panes.h"
 #include "ui/features/configuration/configuration_panes.h"
 #include "ui/features/connectors/connectors_page.h"
-#include "ui/features/dataflow/data_flow_page.h"
 #include "ui/features/faults/fault_panes.h"
 #include "ui/features/groups/group_panes.h"
 #include "ui/features/home/home_panes.h"
@@ -58,7 +58,7 @@ void addStandardPanes(PaneRegistry& registry) {
 
     addMonitoringPanes(registry);
     addTimelinePanes(registry);
-    addDataFlowPanes(registry);
+    addApplicationPanes(registry);
 
     addMskPanes(registry);
     addPipelinePanes(registry);

@@ -5,7 +5,7 @@
 #include "support/test_program.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/empty_state.h"
-#include "ui/features/connectors/connector_detail.h"
+#include "ui/features/applications/application_inspector.h"
 #include "ui/features/connectors/connector_flow.h"
 #include "ui/features/dataflow/flow_painter.h"
 #include "ui/features/dataflow/flow_view.h"
@@ -359,14 +359,14 @@ private slots:
 
         cluster.navigator().back();
         f.find<QPushButton>("traceRecord")->click();
-        QCOMPARE(cluster.navigator().current().page, u"trace"_s);
+        QCOMPARE(cluster.navigator().current().page, u"search"_s);
         QCOMPARE(cluster.navigator().current().path, (QStringList{u"invoices"_s, u"orders"_s}));
     }
     void the_filter_and_the_time_window_change_the_graph() {
         support::WindowFixture f;
         const ui::FlowView& view = playFlowScene(f, "flow");
 
-        f.find<QLineEdit>("flowFilter")->setText(u"CHECK"_s);
+        f.find<QLineEdit>("applicationFilter")->setText(u"CHECK"_s);
         QTRY_COMPARE(flowEdges(view.graph()), u"checkout>orders 680"_s);
 
         f.session().traffic.clear();
@@ -380,7 +380,7 @@ private slots:
     void a_selected_connector_shows_its_details() {
         support::WindowFixture f;
         ui::FlowView& view = playFlowScene(f, "flow-connector");
-        const auto* detail = f.window().findChild<ui::ConnectorDetail*>();
+        const auto* detail = f.window().findChild<ui::ApplicationInspector*>();
         QVERIFY(detail);
         QVERIFY(detail->isVisible());
         QTest::keyClick(&view, Qt::Key_Escape);

@@ -3,7 +3,7 @@
 #include "support/test_program.h"
 #include "tables.h"
 #include "ui/context.h"
-#include "ui/features/groups/consumers_tab.h"
+#include "ui/features/applications/consumers_tab.h"
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/reset_group_dialog.h"
 

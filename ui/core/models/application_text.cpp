@@ -16,7 +16,9 @@ ClientHealthText textOf(const api::ClientHealth& health) {
 }
 
 QStringList clientPath(const api::ClientName& name) {
-    return {qt(name.id), qt(name.host), QString::number(name.process), qt(name.listener), qt(name.principal)};
+    return {qt(name.id),       qt(name.host),      QString::number(name.process),
+            qt(name.listener), qt(name.principal), qt(name.software),
+            qt(name.version)};
 }
 
 } // namespace ui

@@ -15,7 +15,7 @@ struct ClientHealthText {
 };
 ClientHealthText textOf(const api::ClientHealth& health);
 
-/// The path that selects the client on the Clients page.
+/// After "client", this path selects the client on the page "groups".
 QStringList clientPath(const api::ClientName& name);
 
 } // namespace ui

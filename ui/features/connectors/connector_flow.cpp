@@ -3,7 +3,6 @@
 #include "features/kafka_connect/api/connect_row.h"
 #include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_config.h"
-#include "ui/features/connectors/connector_detail.h"
 #include "ui/features/connectors/connector_text.h"
 
 #include <QUrl>
@@ -78,12 +77,12 @@ FlowHealth flowHealthOf(api::ConnectorHealth health) {
 class ConnectorFlow final : public FlowContributor {
 public:
     explicit ConnectorFlow(FlowSources& sources) : FlowContributor(sources) {
-        poller_ = sources.addPoller(listed_, [this] {
+        const Poller* poller = sources.addPoller(listed_, [this] {
             const auto& row = cluster_.bridge().cluster().features.get<api::ConnectRow>();
             return queryIf(row.state != api::ServiceState::off || row.workers + row.connectors > 0,
                            api::ListConnectors{});
         });
-        sources.reportFailuresOf(poller_);
+        sources.reportFailuresOf(poller);
     }
 
     void fillAddMenu(QMenu& menu) override {
@@ -99,21 +98,8 @@ public:
         }
     }
 
-    QWidget* detailOf(const QString& nodeId, QWidget* parent) override {
-        const auto found = std::ranges::find(listed_.connectors, nodeId, connectorNodeId);
-        if (found == listed_.connectors.end()) return nullptr;
-        if (!detail_) {
-            detail_ = new ConnectorDetail(cluster_, parent);
-            connect(detail_, &ConnectorDetail::changed, poller_, &Poller::poll);
-        }
-        detail_->setConnector(*found);
-        return detail_;
-    }
-
 private:
     api::ConnectorsResponse listed_;
-    Poller* poller_;
-    ConnectorDetail* detail_ = nullptr;
 };
 
 } // namespace

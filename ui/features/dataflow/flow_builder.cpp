@@ -42,8 +42,8 @@ FlowNode clientNode(const api::TopicTraffic& traffic) {
             .name = id.isEmpty() ? DataFlow::tr("(no client ID)") : id,
             .status = joinFacts({traffic.produced ? acks : DataFlow::tr("no group"),
                                  qt(traffic.software + ' ' + traffic.version).trimmed()}),
-            .page = u"clients"_s,
-            .path = {id}};
+            .page = u"groups"_s,
+            .path = {u"client"_s, id}};
 }
 
 FlowNode groupNode(const QString& id, const FlowGroup& group) {

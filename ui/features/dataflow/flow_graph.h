@@ -61,6 +61,8 @@ struct FlowFilter {
     QString text;              ///< Keeps the nodes whose names contain it, and their neighbors.
     QString focus;             ///< Keeps this node's lineage.
     bool problemsOnly = false; ///< Keeps the unhealthy nodes, and their neighbors.
+
+    bool operator==(const FlowFilter&) const = default;
 };
 FlowGraph filterGraph(FlowGraph graph, const FlowFilter& filter);
 

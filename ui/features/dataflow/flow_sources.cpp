@@ -6,29 +6,11 @@
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/monotonic_time.h"
 #include "ui/core/style/format.h"
+#include "ui/features/dataflow/rising_lag.h"
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// Lag swings between commits, so the lows are compared: those of the last three periods of ten seconds.
-bool isLagRising(const GroupLags::Line* line) {
-    constexpr std::ptrdiff_t period = 10'000 / GroupLags::interval_ms;
-    if (!line || std::ssize(*line) < 3 * period) return false;
-
-    const auto low = [&](std::ptrdiff_t ago) {
-        return std::ranges::min_element(line->end() - (ago + 1) * period, line->end() - ago * period, {},
-                                        &LagPoint::lag)
-            ->lag;
-    };
-    const qint64 oldestHigh =
-        std::ranges::max_element(line->end() - 3 * period, line->end() - 2 * period, {}, &LagPoint::lag)->lag;
-    return low(0) > low(1) && low(1) > low(2) && low(0) > oldestHigh;
-}
-
-} // namespace
 
 std::map<int, FlowContributorFactory>& flowContributors() {
     static std::map<int, FlowContributorFactory> all;
@@ -80,12 +62,8 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
 
     std::map<std::string, FlowGroup> all;
     for (const auto& [key, row] : bridge.groups()) {
-        // The health of a group's members decides, where there is one, so that all pages agree.
-        const auto isBehind = [&row](const api::Client& it) { return it.health.group == row.id; };
-        const bool isRising = row.members > 0 && !cluster_.isExternal()
-                                  ? std::ranges::any_of(Health::of(bridge).clients(), isBehind)
-                                  : isLagRising(lags.find(row.id));
-        FlowGroup& group = all[row.id] = {.members = row.members, .isLagRising = isRising};
+        FlowGroup& group =
+            all[row.id] = {.members = row.members, .isLagRising = isFallingBehind(bridge, row)};
         if (const api::StalledGroup* stalled = Health::of(bridge).stalledGroup(row.id))
             group.stall = stalled->state;
 
@@ -154,12 +132,6 @@ void FlowSources::fillAddMenu(QMenu& menu) {
     menu.addAction(DataFlow::tr("Producer…"), this, [this] { cluster_.run(u"application.produce"_s); });
     menu.addAction(DataFlow::tr("Consumer group…"), this, [this] { cluster_.run(u"application.consume"_s); });
     for (FlowContributor* contributor : contributors_) contributor->fillAddMenu(menu);
-}
-
-QWidget* FlowSources::detailOf(const QString& nodeId) {
-    for (FlowContributor* contributor : contributors_)
-        if (QWidget* detail = contributor->detailOf(nodeId, &page_)) return detail;
-    return nullptr;
 }
 
 } // namespace ui

@@ -29,8 +29,6 @@ public:
     FlowInputs inputs();
     /// Sentences that say what the graph lacks, and why.
     QStringList limitations() const;
-    /// See FlowContributor::detailOf().
-    QWidget* detailOf(const QString& nodeId);
     void fillAddMenu(QMenu& menu);
 
     // For contributors:
@@ -68,7 +66,7 @@ private:
     std::vector<FlowContributor*> contributors_;
 };
 
-/// A feature's part of the graph. Each Data flow page has its own, which its FlowSources owns.
+/// A feature's part of the graph. Each FlowPanel has its own, which its FlowSources owns.
 class FlowContributor : public QObject {
 public:
     explicit FlowContributor(FlowSources& sources)
@@ -76,8 +74,6 @@ public:
 
     /// `inputs` already has the groups.
     virtual void addTo(FlowInputs& inputs) const = 0;
-    /// Returns a widget that now shows the node, or null to use the generic one.
-    virtual QWidget* detailOf(const QString& /*nodeId*/, QWidget* /*parent*/) { return nullptr; }
     virtual void fillAddMenu(QMenu& /*menu*/) {}
 
 protected:

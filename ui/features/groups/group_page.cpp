@@ -5,6 +5,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/menu_item.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/groups/delete_offsets_dialog.h"
 #include "ui/features/groups/group_page_text.h"
@@ -12,8 +13,10 @@
 #include "ui/features/groups/rebalances_tab.h"
 #include "ui/features/groups/reset_group_dialog.h"
 
+#include <QButtonGroup>
 #include <QDialog>
 #include <QStackedWidget>
+#include <QTextDocument>
 
 namespace ui {
 
@@ -25,63 +28,62 @@ GroupPage::GroupPage(ClusterContext& cluster, QWidget* parent)
           if (name_.isEmpty()) return std::nullopt;
           return api::DescribeGroups{name_.toStdString()};
       })) {
-    resetButton_ = makeButton(tr("Reset offsets…"), "resetGroup", this, [this] { reset(); });
-    deleteOffsetsButton_ =
-        makeButton(tr("Delete offsets…"), "deleteOffsets", this, [this] { deleteOffsets(); });
-    deleteButton_ = makeButton(tr("Delete…"), "deleteGroup", this, [this] { confirmDelete(); });
-
     QVBoxLayout* column = beginColumn(this);
-    column->addLayout(lineOf(
-        {title_ = makeItemTitle(this), state_ = new StatusPill(this), summaryLabel_ = makeSummary(this)},
-        {resetButton_, deleteOffsetsButton_, deleteButton_}));
+    column->addWidget(headline_ = new Headline(this));
+    column->addLayout(buildControls());
 
     stack_ = new QStackedWidget(this);
-    tabs_ = makeTabs("groupTabs", stack_);
-    partitionsTab_ = new GroupPartitionsTab(cluster_, tabs_);
-    rebalances_ = new RebalancesTab(cluster_, tabs_);
-    tabs_->addTab(partitionsTab_, tr("Partitions"));
-    tabs_->addTab(rebalances_, tr("Rebalances"));
-
-    configTab_ = new QStackedWidget(tabs_);
+    stack_->addWidget(partitionsTab_ = new GroupPartitionsTab(cluster_, stack_));
+    stack_->addWidget(rebalances_ = new RebalancesTab(cluster_, stack_));
+    stack_->addWidget(configTab_ = new QStackedWidget(stack_));
     configTab_->setObjectName(u"groupConfiguration"_s);
-    tabs_->addTab(configTab_, tr("Configuration"));
-    connect(tabs_, &QTabWidget::currentChanged, this, &GroupPage::showConfigEditor);
-
-    if (cluster_.isExternal()) {
-        tabs_->setTabEnabled(rebalancesTab, false);
-        tabs_->setTabToolTip(rebalancesTab, tr("Kafka's APIs do not report the rebalance history."));
-    }
 
     emptyState_ = new EmptyState(stack_);
     connect(emptyState_, &EmptyState::triggered, this, [this] { cluster_.go(u"groups"_s); });
 
-    stack_->addWidget(tabs_);
     stack_->addWidget(emptyState_);
     column->addWidget(stack_, 1);
 
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
     connect(partitionsTab_, &GroupPartitionsTab::timeLagChanged, this, &GroupPage::showFacts);
-    connect(rebalances_, &RebalancesTab::countChanged, this, [this] {
-        const int count = rebalances_->count();
-        tabs_->setTabText(rebalancesTab,
-                          count > 0 ? tr("Rebalances %1").arg(format::number(count)) : tr("Rebalances"));
-    });
     connect(rebalances_, &RebalancesTab::eventReceived, poller_, &Poller::poll);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &GroupPage::refresh);
+}
+
+QLayout* GroupPage::buildControls() {
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    viewSwitch_ = addSegments(*row,
+                              {{partitionsView, tr("Partitions")},
+                               {rebalancesView, tr("Rebalances")},
+                               {configurationView, tr("Configuration")}},
+                              partitionsView, this);
+    connect(viewSwitch_, &QButtonGroup::idClicked, this, &GroupPage::refresh);
+    if (cluster_.isExternal())
+        enableUnless(viewSwitch_->button(rebalancesView),
+                     tr("Kafka's APIs do not report the rebalance history."));
+
+    resetButton_ = makeButton(tr("Reset offsets…"), "resetGroup", this, [this] { reset(); });
+    deleteOffsetsItem_ =
+        makeMenuItem(tr("Delete offsets…"), "deleteOffsets", this, [this] { deleteOffsets(); });
+    deleteItem_ = makeMenuItem(tr("Delete group…"), "deleteGroup", this, [this] { confirmDelete(); });
+    auto* more = new MenuButton(tr("More"), "groupMenu", this,
+                                [this](QMenu& menu) { menu.addActions({deleteOffsetsItem_, deleteItem_}); });
+
+    row->addLayout(lineOf({}, {resetButton_, more}), 1);
+    return row;
 }
 
 void GroupPage::open(const QStringList& path) {
     if (path.isEmpty()) return;
     const bool isOther = std::exchange(name_, path.front()) != path.front();
-    title_->setText(name_);
     rebalances_->setGroup(name_);
     if (isOther) poller_->restart();
 
-    showConfigEditor();
-    if (path.value(1) == "configuration"_L1)
-        tabs_->setCurrentWidget(configTab_);
-    else if (path.size() > 1 && !cluster_.isExternal())
-        tabs_->setCurrentIndex(path[1] == "rebalances"_L1 ? rebalancesTab : readingTab);
+    if (isOther) viewSwitch_->button(partitionsView)->setChecked(true);
+    if (path.value(1) == "configuration"_L1) viewSwitch_->button(configurationView)->setChecked(true);
+    if (path.value(1) == "rebalances"_L1 && !cluster_.isExternal())
+        viewSwitch_->button(rebalancesView)->setChecked(true);
     refresh();
 }
 
@@ -96,11 +98,10 @@ void GroupPage::refresh() {
     refreshActions(it);
 
     // The rebalance history remains available after the group is deleted.
-    const bool isGone = !it && poller_->hasResponse();
-    const bool hasContent = it || (isGone && rebalances_->count() > 0);
-    tabs_->setTabEnabled(readingTab, !isGone || !hasContent);
-    tabs_->setTabToolTip(readingTab, isGone ? tr("There is no such group now.") : QString());
-    stack_->setCurrentWidget(hasContent ? static_cast<QWidget*>(tabs_) : emptyState_);
+    const int view = viewSwitch_->checkedId();
+    const bool hasContent = it || (view == rebalancesView && rebalances_->count() > 0);
+    stack_->setCurrentWidget(hasContent ? stack_->widget(view) : emptyState_);
+    showConfigEditor();
 
     if (it)
         partitionsTab_->setGroup(*it);
@@ -111,12 +112,12 @@ void GroupPage::refresh() {
 
 void GroupPage::showFacts() {
     const api::Group* it = group();
-    const LineCell state =
-        it ? groupStateCell(cluster_.bridge(), *it) : LineCell{.pill = &style::colors().neutral};
-    state_->set(state.text, *state.pill);
-    state_->setToolTip(state.toolTip);
-    if (!it) return summaryLabel_->clear();
+    const QString title =
+        fontMetrics().elidedText(name_, Qt::ElideMiddle, 36 * fontMetrics().averageCharWidth());
+    headline_->setToolTip(Qt::convertFromPlainText(name_));
+    if (!it) return headline_->set(title, style::Tone::normal, {});
 
+    const LineCell state = groupStateCell(cluster_.bridge(), *it);
     const api::LagSum lag = api::lag_of(cluster_.bridge().rows(), *it);
     QString behind = totalLagText(lag);
     if (const auto ms = partitionsTab_->behindMs(); ms && lag.records() > 0) {
@@ -124,18 +125,20 @@ void GroupPage::showFacts() {
         behind = tr("%1, %2").arg(behind, sumText(time, partitionsTab_->isTimeLagPartial()));
     }
 
-    QStringList summaryParts{memberCount(it->members.size()), behind};
+    QStringList summaryParts{state.text, memberCount(it->members.size()), behind};
     if (const auto unknown = groupOffsetsOf(cluster_, *it).size() - it->offsets.size(); unknown > 0)
         summaryParts << tr("partitions without a commit, not counted: %1").arg(unknown);
     if (!it->assignor.empty()) summaryParts << tr("assignor %1").arg(qt(it->assignor));
 
-    summaryLabel_->setText(summaryParts.join(u" · "_s));
+    const bool hasStalled = state.pill == &style::colors().warning;
+    headline_->set(title, hasStalled ? style::Tone::warning : style::Tone::normal,
+                   summaryParts.join(u" · "_s));
 }
 
 void GroupPage::refreshActions(const api::Group* group) {
     const QString unknown = tr("This group is not known now.");
     const QString reason = group ? groupEditDisabledReason(cluster_, *group) : unknown;
-    enableUnless(deleteButton_, reason, tr("Delete the group and its committed offsets"));
+    enableItemUnless(deleteItem_, reason, tr("Delete the group and its committed offsets"));
     const bool never = group && reason.isEmpty() && group->offsets.empty();
     enableUnless(resetButton_, never ? tr("The group has no committed offsets.") : reason,
                  tr("Change the group's committed offsets"));
@@ -144,8 +147,8 @@ void GroupPage::refreshActions(const api::Group* group) {
     QString offsetsReason = group ? topicAdminDisabledReason(cluster_) : unknown;
     if (offsetsReason.isEmpty() && group->offsets.empty())
         offsetsReason = tr("The group has no committed offsets.");
-    enableUnless(deleteOffsetsButton_, offsetsReason,
-                 tr("Delete the group's committed offsets in one topic"));
+    enableItemUnless(deleteOffsetsItem_, offsetsReason,
+                     tr("Delete the group's committed offsets in one topic"));
 }
 
 void GroupPage::showEmptyState() {
@@ -177,7 +180,7 @@ void GroupPage::deleteOffsets() {
 }
 
 void GroupPage::showConfigEditor() {
-    if (tabs_->currentWidget() != configTab_ || name_.isEmpty()) return;
+    if (viewSwitch_->checkedId() != configurationView || name_.isEmpty()) return;
 
     QWidget*& editor = configEditors_[name_];
     if (!editor) {

@@ -5,6 +5,7 @@
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
 
+class QButtonGroup;
 class QStackedWidget;
 
 namespace ui {
@@ -21,8 +22,9 @@ public:
     void open(const QStringList& path) override;
 
 private:
-    enum Tab { readingTab, rebalancesTab };
+    enum View { partitionsView, rebalancesView, configurationView };
 
+    QLayout* buildControls();
     void refresh();
     void showFacts();
     void refreshActions(const api::Group* group);
@@ -39,14 +41,12 @@ private:
     Poller* poller_;
     std::vector<api::Group> groups_;
     QString name_;
-    QLabel* title_ = nullptr;
-    StatusPill* state_ = nullptr;
-    ElidedLabel* summaryLabel_ = nullptr;
+    Headline* headline_ = nullptr;
+    QButtonGroup* viewSwitch_ = nullptr;
     QPushButton* resetButton_ = nullptr;
-    QPushButton* deleteOffsetsButton_ = nullptr;
-    QPushButton* deleteButton_ = nullptr;
+    QAction* deleteOffsetsItem_ = nullptr;
+    QAction* deleteItem_ = nullptr;
     QStackedWidget* stack_ = nullptr;
-    QTabWidget* tabs_ = nullptr;
     GroupPartitionsTab* partitionsTab_ = nullptr;
     RebalancesTab* rebalances_ = nullptr;
     QStackedWidget* configTab_ = nullptr;

@@ -28,13 +28,8 @@ QString groupStateText(const std::string& state) {
     return moves ? GroupPageText::tr("Rebalancing") : qt(state);
 }
 
-const style::StateColors& groupStateColors(const std::string& state) {
-    if (state == "Stable") return style::colors().ok;
-    return state == "Empty" || state == "Dead" ? style::colors().neutral : style::colors().info;
-}
-
 QString groupStateHelp(const std::string& state) {
-    if (state == "Stable") return GroupPageText::tr("All members have their assignments and are consuming.");
+    if (state == "Stable") return GroupPageText::tr("All members have their assignments.");
     if (state == "Empty")
         return GroupPageText::tr("The group has no members. Its committed offsets are kept.");
     if (state == "NotReady") {
@@ -55,7 +50,7 @@ LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group) {
     const QString state = groupStateText(group.state);
     const Health* health = Health::find(bridge);
     const api::StalledGroup* stalled = health ? health->stalledGroup(group.id) : nullptr;
-    if (!stalled) return pillCell(state, groupStateColors(group.state), groupStateHelp(group.state));
+    if (!stalled) return {state, {}, groupStateHelp(group.state)};
 
     const api::Description text = api::group_state_text(stalled->state);
     const bool isNotice = stalled->state == api::StalledGroup::State::abandoned;

@@ -10,7 +10,7 @@
 
 namespace ui {
 
-/// A pill with an explanation, such as "Rebalancing" for Kafka's PreparingRebalance. It also says if the
+/// The state with an explanation, such as "Rebalancing" for Kafka's PreparingRebalance. It is a pill if the
 /// group has stalled, because Kafka calls a group stable even if its members consume nothing.
 LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group);
 

@@ -4,7 +4,6 @@
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/groups/group_page.h"
-#include "ui/features/groups/groups_page.h"
 
 #include <QCoreApplication>
 
@@ -20,20 +19,9 @@ struct GroupPanes {
 } // namespace
 
 void addGroupPanes(PaneRegistry& registry) {
-    registry.add(
-        PaneInfo{.id = u"groups"_s,
-                 .title = GroupPanes::tr("Consumer groups"),
-                 .help = "groups.md",
-                 .order = 20,
-                 .icon = u"groups"_s,
-                 .create = makePage<GroupsPage>,
-                 .section = PaneSection::applications,
-                 .keywords = u"lag, consumer lag, committed offsets, members, assignment, share groups"_s,
-                 .needs = &api::Capabilities::consume,
-                 .data = {api::DataKind::groups, api::DataKind::offsets}});
 
     registry.add(PaneInfo{.id = u"group"_s,
-                          .title = GroupPanes::tr("Consumer group"),
+                          .title = GroupPanes::tr("Group"),
                           .help = "groups.md#check-consumer-lag",
                           .tabHelp = {{"ui::RebalancesTab", "groups.md#find-out-why-a-group-rebalanced"},
                                       {"groupConfiguration", "groups.md#configure-a-group"}},

@@ -47,7 +47,8 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
                                  {GroupPartitionColumn::timeLag, tr("Time lag"), true},
                                  {GroupPartitionColumn::member, tr("Member")}},
                                 this);
-    for (TableCard* card : {members_, partitions_}) card->showTitle();
+    members_->showTitle();
+    members_->table().setOptionalColumns({GroupMemberColumn::host, GroupMemberColumn::az});
 
     partitions_->empty().offer(u"partition"_s, tr("No assignments or committed offsets"));
     partitions_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -61,7 +62,7 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
     connect(charts_, &ChartSet::spanChosen, this, &GroupPartitionsTab::openDashboard);
 
     QSplitter* top = makeSplitter(Qt::Horizontal, chartHolder, 1, members_, 1);
-    beginTab(this)->addWidget(makeSplitter(Qt::Vertical, top, 2, partitions_, 3));
+    beginColumn(this)->addWidget(makeSplitter(Qt::Vertical, top, 2, partitions_, 3));
 }
 
 void GroupPartitionsTab::showLagChart(const std::string& group) {

@@ -38,13 +38,16 @@ RebalancesTab::RebalancesTab(ClusterContext& cluster, QWidget* parent) : QWidget
         u"groups"_s, tr("No rebalances yet"),
         tr("When a consumer joins or leaves, this tab shows the reason, the new assignments and how "
            "long the rebalance took."));
-    detail_ = new DetailPane(this);
-    detail_->body()->addWidget(details_ = makeNote({}, this));
-    detail_->body()->addWidget(scroll_ = makeScrollArea(diagram_ = new RebalanceDiagram, this), 1000);
-    detail_->body()->addStretch(1); // Used while the diagram is hidden.
-    beginTab(this)->addWidget(makeSplitter(Qt::Vertical, list_, 1, detail_, 2));
+    list_->table().setOptionalColumns({RebalanceColumn::members});
 
-    connect(list_->table().selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+    detail_ = new Inspector(this);
+    detail_->body()->addWidget(details_ = makeNote({}, this));
+    detail_->body()->addWidget(diagram_ = new RebalanceDiagram);
+    detail_->body()->addStretch(1);
+    beginColumn(this)->addWidget(withInspector(list_, detail_, InspectorWidth::wide));
+
+    connect(detail_, &Inspector::closed, list_, &TableCard::clearSelection);
+    connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &RebalancesTab::showCurrent);
     connect(&History::of(cluster_.bridge()), &History::appended, this, &RebalancesTab::onEventsAppended);
 }
@@ -72,8 +75,6 @@ void RebalancesTab::onEventsAppended(int eventCount) {
 void RebalancesTab::refresh() {
     const History& history = History::of(cluster_.bridge());
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    // If the newest row was selected, select the row that is now the newest.
-    const bool follows = list_->table().currentRow() <= 0;
     std::vector<Line> lines;
     for (std::size_t i = history.events().size(); i > 0 && lines.size() < max_rebalance_rows; --i) {
         const api::Event& event = history.events()[i - 1];
@@ -96,22 +97,21 @@ void RebalancesTab::refresh() {
         lines.push_back(std::move(line));
     }
     list_->set(std::move(lines));
-    detail_->setVisible(count() > 0);
-    if (follows) list_->table().clearSelection();
-    list_->ensureSelection();
-    emit countChanged();
+    showCurrent();
 }
 
 void RebalancesTab::showCurrent() {
     const History& history = History::of(cluster_.bridge());
-    const quint64 number = static_cast<quint64>(rowKeyAt(list_->table().currentIndex()).number().value_or(0));
+    const quint64 number = static_cast<quint64>(list_->key().number().value_or(0));
     const auto at = number - history.firstNumber();
-    if (!list_->table().currentIndex().isValid() || at >= history.events().size()) return;
+    detail_->setVisible(!list_->key().isEmpty() && at < history.events().size());
+    if (detail_->isHidden()) return;
 
     const api::Event& event = history.events()[at];
     const auto* rebalance = std::get_if<api::GroupRebalanced>(&event.body);
-    detail_->setHeading(eventMessage(event));
-    scroll_->setVisible(rebalance != nullptr);
+    detail_->setHeading(format::timeWithDate(event.time_ms, QDateTime::currentMSecsSinceEpoch()),
+                        eventMessage(event));
+    diagram_->setVisible(rebalance != nullptr);
 
     if (!rebalance) {
         details_->setText(tr("Members discover the new coordinator and keep their partitions. A member that "

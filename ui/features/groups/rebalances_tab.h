@@ -17,7 +17,6 @@ public:
     int count() const { return list_->count(); }
 
 signals:
-    void countChanged();
     /// A new event arrived for this group.
     void eventReceived();
 
@@ -29,10 +28,9 @@ private:
     ClusterContext& cluster_;
     std::string group_;
     TableCard* list_ = nullptr; ///< Newest first. The row key is the event's number in History.
-    DetailPane* detail_ = nullptr;
+    Inspector* detail_ = nullptr;
     QLabel* details_ = nullptr;
     RebalanceDiagram* diagram_ = nullptr;
-    QScrollArea* scroll_ = nullptr;
 };
 
 } // namespace ui

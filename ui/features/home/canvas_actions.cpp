@@ -134,7 +134,7 @@ private:
         if (client.loadGenerator)
             cluster_.go(u"applications"_s, {format::id(*client.loadGenerator)});
         else
-            cluster_.go(u"clients"_s, {qt(client.clientId)});
+            cluster_.go(u"groups"_s, {u"client"_s, qt(client.clientId)});
     }
 
     void openBroker(std::int32_t id) { cluster_.go(u"partitions"_s, {u"broker"_s, format::id(id)}); }

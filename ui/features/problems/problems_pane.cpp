@@ -163,7 +163,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::keys:
         return cluster.go(u"security"_s, {u"keys"_s});
     case Remedy::client:
-        return cluster.go(u"clients"_s, clientPath(problem.client->name));
+        return cluster.go(u"groups"_s, QStringList{u"client"_s} + clientPath(problem.client->name));
     case Remedy::denied:
         return cluster.go(u"security"_s,
                           {u"refusals"_s, problem.client ? qt(problem.client->name.id) : QString()});

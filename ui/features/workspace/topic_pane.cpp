@@ -2,8 +2,8 @@
 
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/applications/consumers_tab.h"
 #include "ui/features/configuration/config_editor.h"
-#include "ui/features/groups/consumers_tab.h"
 #include "ui/features/partitions/partitions_tab.h"
 #include "ui/features/records/analysis/analysis_tab.h"
 #include "ui/features/records/records_tab.h"

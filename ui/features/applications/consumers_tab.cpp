@@ -1,6 +1,7 @@
-#include "ui/features/groups/consumers_tab.h"
+#include "ui/features/applications/consumers_tab.h"
 
 #include "analysis/progress.h"
+#include "ui/features/applications/application_inspector.h"
 #include "ui/features/groups/group_page_text.h"
 
 #include <set>
@@ -25,11 +26,15 @@ ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidge
                            {TopicConsumerColumn::partitions, tr("Partitions"), true},
                            {TopicConsumerColumn::lag, tr("Lag"), true}},
                           this)),
-      openButton_(makeButton(tr("Open group"), "openGroup", this, [this] { openGroup(); })) {
-    QVBoxLayout* column = beginTab(this);
-    column->addWidget(list_, 1);
-    column->addLayout(lineOf({}, {openButton_}));
+      inspector_(new ApplicationInspector(cluster, this)) {
+    list_->table().setOptionalColumns({TopicConsumerColumn::partitions, TopicConsumerColumn::members});
+    beginTab(this)->addWidget(withInspector(list_, inspector_), 1);
 
+    connect(inspector_, &Inspector::closed, list_, &TableCard::clearSelection);
+    connect(inspector_, &ApplicationInspector::clientChosen, this, [this](const QStringList& path) {
+        shownClient_ = path;
+        refresh();
+    });
     connect(&list_->table(), &DataTable::rowActivated, this, &ConsumersTab::openGroup);
     connect(list_, &TableCard::selectionChanged, this, &ConsumersTab::refresh);
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
@@ -37,8 +42,12 @@ ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidge
 }
 
 void ConsumersTab::refresh() {
+    const Applications all = listApplications(cluster_.bridge(), groups_);
     std::vector<Line> lines;
-    for (const api::Group& group : groups_) {
+    for (const auto& [key, application] : all) {
+        if (!application.group) continue;
+
+        const api::Group& group = *application.group;
         std::set<std::string_view> members;
         std::set<std::int32_t> partitions;
         for (const api::GroupMember& member : group.members) {
@@ -54,7 +63,7 @@ void ConsumersTab::refresh() {
 
         Line line(qt(group.id));
         line[TopicConsumerColumn::group] = {qt(group.id)};
-        line[TopicConsumerColumn::state] = groupStateCell(cluster_.bridge(), group);
+        line[TopicConsumerColumn::state] = application.status.cell();
         line[TopicConsumerColumn::members] =
             countCell(std::ssize(members), tr("Members that are assigned partitions of this topic"));
         line[TopicConsumerColumn::partitions] =
@@ -66,7 +75,11 @@ void ConsumersTab::refresh() {
     }
     if (lines.empty()) showEmptyState();
     list_->set(std::move(lines));
-    enableUnless(openButton_, list_->key().isEmpty() ? tr("Select a group first.") : QString());
+
+    const Application* selected =
+        list_->key().isEmpty() ? nullptr : findApplication(all, {u"group"_s, list_->key().name()});
+    if (selected) inspector_->set(selected, shownClient_, nullptr, {});
+    inspector_->setVisible(selected != nullptr);
 }
 
 void ConsumersTab::showEmptyState() {
@@ -80,7 +93,7 @@ void ConsumersTab::showEmptyState() {
                 cluster_.isExternal()
                     ? tr("Kafka lists only the groups on which you have the permission Describe.")
                     : tr("A group appears here when it is assigned a partition or commits an offset."),
-                tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
+                tr("Connect a client…"), [this] { cluster_.run(u"cluster.connect"_s); });
 }
 
 void ConsumersTab::openGroup() {

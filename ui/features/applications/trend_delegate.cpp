@@ -1,8 +1,9 @@
-#include "ui/features/groups/trend_delegate.h"
+#include "ui/features/applications/trend_delegate.h"
 
 #include "ui/core/models/lines_model.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
+#include "ui/features/applications/application_list.h"
 
 #include <QPainter>
 #include <QPainterPath>
@@ -61,13 +62,14 @@ QString trendText(const GroupLags::Line* line) {
 
 void TrendDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem& option,
                                  const QModelIndex& index) const {
-    const GroupLags::Line* line = lags_.find(rowKeyAt(index).name().toStdString());
+    const auto key = rowKeyAt(index).as<ApplicationKey>();
+    const GroupLags::Line* line = key && key->group ? lags_.find(*key->group) : nullptr;
     const auto change = line ? GroupLags::trend(*line) : std::nullopt;
     if (!change) return;
 
     const style::Colors& c = style::colors();
     const int way = direction(*line, *change);
-    const style::StateColors& colors = way > 0 ? c.warning : way < 0 ? c.ok : c.neutral;
+    const style::StateColors& colors = way > 0 ? c.warning : c.neutral;
     QRectF box = option.rect.adjusted(padding, 7, -padding, -7);
 
     painter.setRenderHint(QPainter::Antialiasing);

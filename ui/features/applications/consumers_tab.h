@@ -6,6 +6,8 @@
 
 namespace ui {
 
+class ApplicationInspector;
+
 class ConsumersTab : public QWidget {
     Q_OBJECT
 public:
@@ -21,7 +23,8 @@ private:
     Poller* poller_;
     std::vector<api::Group> groups_;
     TableCard* list_;
-    QPushButton* openButton_;
+    ApplicationInspector* inspector_;
+    QStringList shownClient_; ///< The path of the client that the user chose in the inspector.
 };
 
 } // namespace ui

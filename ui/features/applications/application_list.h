@@ -1,0 +1,82 @@
+// Joins consumer groups and clients into applications, and words what the rules for client health, stalled
+// groups and rising lag say about each. UI thread.
+#pragma once
+
+#include "analysis/progress.h"
+#include "api/commands/wire_commands.h"
+#include "ui/core/bridge/session_bridge.h"
+#include "ui/core/models/lines_model.h"
+#include "ui/core/style/colors.h"
+#include "ui/core/style/theme.h"
+
+namespace ui {
+
+struct ApplicationKey {
+    std::optional<std::string> group;
+    api::ClientName client; ///< Set if there is no group.
+
+    auto operator<=>(const ApplicationKey&) const = default;
+};
+
+struct ApplicationStatus {
+    /// In the order of the list.
+    enum class Level { failing, degraded, unknown, normal, inactive };
+
+    Level level = Level::normal;
+    QString label;         ///< A word or two.
+    QString cause, remedy; ///< Sentences, which may be empty.
+
+    bool isProblem() const { return level <= Level::degraded; }
+    const style::StateColors& colors() const;
+    /// A pill for a problem, and otherwise plain text.
+    LineCell cell() const;
+};
+
+/// A consumer group with its clients, or one client without a group.
+struct Application {
+    ApplicationKey key;
+    QString name, kind;
+    std::optional<api::Group> group;
+    std::vector<api::Client> clients; ///< The least healthy first. An external cluster reports none.
+    api::LagSum lag;
+    ApplicationStatus status;
+
+    /// {"group", ID}, or "client" and the clientPath().
+    QStringList path() const;
+    /// The first client whose path begins with `wanted`, or null.
+    const api::Client* clientAt(const QStringList& wanted) const;
+    /// Searches the name, and the IDs, libraries, listeners and principals of the clients.
+    bool matches(const QString& text) const;
+};
+
+using Applications = std::map<ApplicationKey, Application>;
+
+/// Omits internal clients, unless they are shown or have a problem.
+Applications listApplications(SessionBridge& bridge, const std::vector<api::Group>& groups);
+
+/// Does the same for internal groups.
+void removeHiddenGroups(SessionBridge& bridge, Applications& all);
+
+/// Rates cover one second. A client that was silent in it keeps the kind that it had `before`.
+void keepClientKinds(Applications& all, const Applications& before);
+
+/// Null if there is none. If several clients match the path, the least healthy one decides.
+const Application* findApplication(const Applications& all, const QStringList& path);
+
+/// "client" and the clientPath().
+QStringList applicationPath(const api::ClientName& client);
+
+ApplicationStatus clientStatus(const api::Client& client);
+
+struct ApplicationsHeadline {
+    QString word;
+    style::Tone tone = style::Tone::normal;
+    QString sentence;
+};
+
+/// Names the worst application and its cause. `doubt` says why the list may be incomplete or out of date, or
+/// is empty.
+ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applications& all,
+                                          const QString& doubt);
+
+} // namespace ui

@@ -1,0 +1,16 @@
+// Whether a consumer group falls further behind. The graph and the list of applications both ask here. UI
+// thread.
+#pragma once
+
+#include "ui/core/bridge/group_lags.h"
+
+namespace ui {
+
+/// Whether the lag has risen for 30 seconds. `line` may be null.
+bool isLagRising(const GroupLags::Line* line);
+
+/// The health of the group's members decides where it is known, so that all pages agree. Otherwise
+/// isLagRising() does.
+bool isFallingBehind(SessionBridge& bridge, const api::GroupRow& group);
+
+} // namespace ui
