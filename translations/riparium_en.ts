@@ -576,6 +576,40 @@
     </message>
 </context>
 <context>
+    <name>ui::ApplicationInspector</name>
+    <message numerus="yes">
+        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
+        <translation>
+            <numerusform>Bootstrapped %1 time in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
+            <numerusform>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</source>
+        <translation>
+            <numerusform>Group %1 rebalanced %2 time in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
+            <numerusform>Group %1 rebalanced %2 times in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
+        <translation>
+            <numerusform>Commits every 5 s while group %1 lags by %2 record. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
+            <numerusform>Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationList</name>
+    <message numerus="yes">
+        <source>%n other application(s) have a problem.</source>
+        <translation>
+            <numerusform>%n other application has a problem.</numerusform>
+            <numerusform>%n other applications have a problem.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ApplyDialog</name>
     <message numerus="yes">
         <source>Apply with %n deletion(s)…</source>
@@ -750,30 +784,6 @@
     </message>
 </context>
 <context>
-    <name>ui::ClientsPage</name>
-    <message numerus="yes">
-        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>
-            <numerusform>Bootstrapped %1 time in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
-            <numerusform>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Group %1 rebalanced %2 time(s) in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</source>
-        <translation>
-            <numerusform>Group %1 rebalanced %2 time in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
-            <numerusform>Group %1 rebalanced %2 times in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
-        <translation>
-            <numerusform>Commits every 5 s while group %1 lags by %2 record. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
-            <numerusform>Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::CloneDialog</name>
     <message numerus="yes">
         <source>%n AZ(s)</source>
@@ -807,6 +817,34 @@
         <translation>
             <numerusform>%n AZ</numerusform>
             <numerusform>%n AZs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 of %2 broker online</numerusform>
+            <numerusform>%1 of %2 brokers online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 of %2 controller</numerusform>
+            <numerusform>%1 of %2 controllers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+            <numerusform>%n controllers</numerusform>
         </translation>
     </message>
 </context>
@@ -949,20 +987,6 @@
 <context>
     <name>ui::DataFlow</name>
     <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n member(s)</source>
         <translation>
             <numerusform>%n member</numerusform>
@@ -1093,16 +1117,6 @@
         <translation>
             <numerusform>%1 record behind</numerusform>
             <numerusform>%1 records behind</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::GroupsPage</name>
-    <message numerus="yes">
-        <source>%1 group(s)</source>
-        <translation>
-            <numerusform>%1 group</numerusform>
-            <numerusform>%1 groups</numerusform>
         </translation>
     </message>
 </context>
@@ -1425,6 +1439,16 @@
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message numerus="yes">
         <source>%1 of %2 broker(s) done</source>
@@ -1465,6 +1489,16 @@
         <translation>
             <numerusform>= %1 byte</numerusform>
             <numerusform>= %1 bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::QuotasPage</name>
+    <message numerus="yes">
+        <source>%n client(s) throttled</source>
+        <translation>
+            <numerusform>%n client throttled</numerusform>
+            <numerusform>%n clients throttled</numerusform>
         </translation>
     </message>
 </context>
@@ -1815,44 +1849,6 @@
         <translation>
             <numerusform>The minimum record size is %1 byte.</numerusform>
             <numerusform>The minimum record size is %1 bytes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-            <numerusform>%n brokers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-            <numerusform>%n controllers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 of %2 broker online</numerusform>
-            <numerusform>%1 of %2 brokers online</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 of %2 controller</numerusform>
-            <numerusform>%1 of %2 controllers</numerusform>
         </translation>
     </message>
 </context>

@@ -1305,10 +1305,6 @@ Records live in a **topic**. A topic is split into **partitions**, and each part
 Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, và mỗi partition có nhiều **replica**.</translation>
     </message>
     <message>
-        <source>The button is on **Overview** and on **Topics**.</source>
-        <translation>Nút này có ở **Tổng quan** và **Topic**.</translation>
-    </message>
-    <message>
         <source>Topics</source>
         <translation>Topic</translation>
     </message>
@@ -1421,24 +1417,12 @@ Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, 
         <translation>**Controller**, thành phần quản lý cluster, chọn leader mới trong các **replica đồng bộ** (ISR). Ở đây việc này mất sáu giây, còn với thời gian chờ mặc định của Kafka là khoảng chín giây. Client có thể khựng lại tới khi yêu cầu của nó hết hạn.</translation>
     </message>
     <message>
-        <source>On **Overview**, right-click AZ b and choose **Cut off**. Watch the leaders move.</source>
-        <translation>Trong **Tổng quan**, bấm chuột phải vào AZ b và chọn **Cắt rời**. Hãy xem các leader di chuyển.</translation>
-    </message>
-    <message>
-        <source>The **Faults** menu has the same action. Cut off only one AZ.</source>
-        <translation>Menu **Sự cố** cũng có thao tác này. Chỉ cắt rời một AZ thôi.</translation>
-    </message>
-    <message>
         <source>AZ that is cut off</source>
         <translation>AZ bị cắt rời</translation>
     </message>
     <message>
         <source>b</source>
         <translation>b</translation>
-    </message>
-    <message>
-        <source>That fault does not cut off a whole AZ. Choose **Faults → Undo all faults**, and right-click the heading of the AZ.</source>
-        <translation>Sự cố đó không cắt rời cả AZ. Hãy chọn **Sự cố → Hoàn tác mọi sự cố**, rồi bấm chuột phải vào tiêu đề của AZ.</translation>
     </message>
     <message>
         <source>Without two of its three AZs, the cluster cannot elect leaders. Undo all faults, and cut off only one.</source>
@@ -1465,18 +1449,6 @@ Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, 
         <translation>Xem cluster phục hồi</translation>
     </message>
     <message>
-        <source>The cluster works, but each partition is one replica short: it is **under-replicated**. **Dashboards** shows that with MSK&apos;s own metrics, and **Problems** in the bottom panel explains the cause.
-
-When the AZ returns, its broker fetches what it has missed.</source>
-        <translation>Cluster vẫn chạy, nhưng mỗi partition đang **thiếu replica** (under-replicated). **Bảng theo dõi** cho thấy điều đó bằng chính các chỉ số của MSK, còn **Vấn đề** ở bảng phía dưới giải thích nguyên nhân.
-
-Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</translation>
-    </message>
-    <message>
-        <source>Choose **Faults → Undo all faults**, and watch the charts.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố** và quan sát các biểu đồ.</translation>
-    </message>
-    <message>
         <source>**Undo** in **Problems** works too.</source>
         <translation>Bạn cũng có thể bấm **Hoàn tác** trong **Vấn đề**.</translation>
     </message>
@@ -1497,10 +1469,6 @@ Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</trans
         <translation>Kết nối một ứng dụng khác</translation>
     </message>
     <message>
-        <source>Any Kafka client on this machine can connect. It needs only the **bootstrap servers**, the addresses that it tries first. Press Ctrl+K and open **Client configuration…** for settings to paste into Java, Python, Go or Node.js.</source>
-        <translation>Mọi client Kafka trên máy này đều kết nối được. Nó chỉ cần **bootstrap server**, tức các địa chỉ nó thử đầu tiên. Nhấn Ctrl+K và mở **Cấu hình client…** để lấy cấu hình cho Java, Python, Go hoặc Node.js.</translation>
-    </message>
-    <message>
         <source>One group has already read your first record. Can a new group still read it?</source>
         <translation>Một group đã đọc bản ghi đầu tiên của bạn. Group mới có còn đọc được nó không?</translation>
     </message>
@@ -1519,10 +1487,6 @@ Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</trans
     <message>
         <source>Read `orders` as the group `my-app`. Use your own client, or click **Start consumers…** and enter that **Group**.</source>
         <translation>Đọc `orders` bằng group `my-app`. Hãy dùng client của bạn, hoặc bấm **Khởi động consumer…** và nhập tên đó vào **Group**.</translation>
-    </message>
-    <message>
-        <source>The button is on **Clients → Load generators**.</source>
-        <translation>Nút này ở **Client → Bộ tạo tải**.</translation>
     </message>
     <message>
         <source>Consumer groups</source>
@@ -1945,10 +1909,6 @@ A **consumer group** saves its position in each partition by committing an offse
         <translation>Khởi động một consumer đọc `orders` trong group `billing`, rồi chờ độ trễ về 0.</translation>
     </message>
     <message>
-        <source>On **Clients → Load generators**, click **Start consumers…** and enter the group. The first commit can take a few seconds.</source>
-        <translation>Ở trang **Client → Bộ tạo tải**, bấm **Khởi động consumer…** rồi nhập tên group. Lần commit đầu có thể mất vài giây.</translation>
-    </message>
-    <message>
         <source>billing</source>
         <translation>billing</translation>
     </message>
@@ -1999,10 +1959,6 @@ A **consumer group** saves its position in each partition by committing an offse
     <message>
         <source>Start more consumers of `orders`, until `billing` has four members.</source>
         <translation>Khởi động thêm consumer đọc `orders` cho đến khi `billing` có bốn thành viên.</translation>
-    </message>
-    <message>
-        <source>Click **Start consumers…** again, with the same group. Then open `billing` on **Consumer groups** to see the assignment.</source>
-        <translation>Bấm lại **Khởi động consumer…** với cùng group. Sau đó mở `billing` ở trang **Consumer group** để xem phân công.</translation>
     </message>
     <message>
         <source>Members of billing</source>
@@ -2079,10 +2035,6 @@ Kafka chỉ cho phép điều này khi group không có thành viên.</translati
     <message>
         <source>Reset the offsets of `billing` to the earliest record of every partition.</source>
         <translation>Đặt lại offset của `billing` về bản ghi sớm nhất của mọi partition.</translation>
-    </message>
-    <message>
-        <source>On **Consumer groups**, double-click `billing`, click **Reset offsets…** and choose **Earliest**.</source>
-        <translation>Ở trang **Consumer group**, nhấp đúp `billing`, bấm **Đặt lại offset…** rồi chọn **Sớm nhất**.</translation>
     </message>
     <message>
         <source>Committed offsets</source>
@@ -2225,10 +2177,6 @@ Topic có `min.insync.replicas=2`, đúng như mặc định của MSK với ba 
         <translation>Dừng hoặc giết broker 3.</translation>
     </message>
     <message>
-        <source>On **Overview**, right-click broker 3 and choose **Stop gracefully**.</source>
-        <translation>Ở trang **Tổng quan**, nhấp chuột phải vào broker 3 rồi chọn **Dừng êm**.</translation>
-    </message>
-    <message>
         <source>States of the brokers</source>
         <translation>Trạng thái các broker</translation>
     </message>
@@ -2305,10 +2253,6 @@ Topic có `min.insync.replicas=2`, đúng như mặc định của MSK với ba 
         <translation>Khởi động lại cả hai broker và xem ISR lớn dần ở trang **Partition**.</translation>
     </message>
     <message>
-        <source>Choose **Faults → Undo all faults**.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố**.</translation>
-    </message>
-    <message>
         <source>Lose the leader&apos;s AZ</source>
         <translation>Mất AZ của leader</translation>
     </message>
@@ -2339,10 +2283,6 @@ Follower luôn chậm hơn leader một chút. Để bạn thấy rõ điều đ
     <message>
         <source>Cut off AZ a.</source>
         <translation>Cắt rời AZ a.</translation>
-    </message>
-    <message>
-        <source>On **Overview**, right-click AZ a and choose **Cut off**.</source>
-        <translation>Ở trang **Tổng quan**, nhấp chuột phải vào AZ a rồi chọn **Cắt rời**.</translation>
     </message>
     <message>
         <source>a</source>
@@ -2395,10 +2335,6 @@ Follower luôn chậm hơn leader một chút. Để bạn thấy rõ điều đ
     <message>
         <source>Reconnect AZ a. The lab then compares the acknowledgements with the topics.</source>
         <translation>Nối lại AZ a. Sau đó bài thực hành sẽ đối chiếu các xác nhận với dữ liệu trong topic.</translation>
-    </message>
-    <message>
-        <source>Choose **Faults → Undo all faults**. **Timeline** then shows the truncation.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố**. **Dòng thời gian** sẽ cho thấy log bị cắt bớt.</translation>
     </message>
     <message>
         <source>Records lost with acks=1</source>
@@ -2517,10 +2453,6 @@ Producer `shop` đang ghi vào `orders`, topic có ba replica. Topic `legacy` ch
         <translation>Các follower tiếp quản `orders` và producer gửi lại tới leader mới. Không broker nào tiếp quản được `legacy`. Trên MSK, nó sẽ ngừng hoạt động trong suốt mấy phút broker của nó khởi động lại.</translation>
     </message>
     <message>
-        <source>Choose **Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.</source>
-        <translation>Chọn **Sự cố → Khởi động lại luân phiên (bảo trì MSK)…**, và cho mỗi broker ngừng **trong 10 giây**.</translation>
-    </message>
-    <message>
         <source>each restarts in turn</source>
         <translation>lần lượt khởi động lại</translation>
     </message>
@@ -2557,10 +2489,6 @@ Replica đầu tiên của partition là **leader ưu tiên**. Cứ năm phút K
         <translation>Bầu các leader ưu tiên.</translation>
     </message>
     <message>
-        <source>Choose **Cluster → Elect preferred leaders**. No data is copied.</source>
-        <translation>Chọn **Cluster → Bầu leader ưu tiên**. Không có dữ liệu nào phải sao chép.</translation>
-    </message>
-    <message>
         <source>brokers 1, 2 and 3</source>
         <translation>broker 1, 2 và 3</translation>
     </message>
@@ -2575,10 +2503,6 @@ Replica đầu tiên của partition là **leader ưu tiên**. Cứ năm phút K
     <message>
         <source>Give `legacy` three replicas.</source>
         <translation>Tăng `legacy` lên ba replica.</translation>
-    </message>
-    <message>
-        <source>Choose **Cluster → Reassign partitions…**, and the goal **Change the replication factor**. Click **Apply now**.</source>
-        <translation>Chọn **Cluster → Gán lại partition…** với mục tiêu **Đổi hệ số sao chép**. Bấm **Áp dụng ngay**.</translation>
     </message>
     <message>
         <source>`min.insync.replicas` adds no replicas. It only refuses writes while there are too few.</source>
@@ -2655,10 +2579,6 @@ Hãy giữ mỗi AZ một replica. Trên môi trường thật, hãy giới hạ
     <message>
         <source>Reassign `orders`, so that brokers 4, 5 and 6 each have replicas of it.</source>
         <translation>Gán lại `orders` sao cho các broker 4, 5 và 6 đều có replica của nó.</translation>
-    </message>
-    <message>
-        <source>Choose **Cluster → Reassign partitions…**, and the goal **Balance across all brokers**. Click **Apply now**.</source>
-        <translation>Chọn **Cluster → Gán lại partition…** với mục tiêu **Cân bằng trên mọi broker**. Bấm **Áp dụng ngay**.</translation>
     </message>
     <message>
         <source>Replicas of orders</source>
@@ -4165,10 +4085,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
         <translation>Broker và producer không bao giờ chờ consumer, nên cluster khỏe mạnh vẫn có thể che khuất một ứng dụng đã chết. MSK không báo độ trễ khi group đang rebalance, nên hãy chọn cả cách cảnh báo xử lý dữ liệu bị thiếu.</translation>
     </message>
     <message>
-        <source>Right-click `billing` on **Clients → Load generators**. The lag must exceed the threshold in each of the alarm&apos;s periods.</source>
-        <translation>Bấm chuột phải vào `billing` trong **Client → Bộ tạo tải**. Độ trễ phải vượt ngưỡng trong từng chu kỳ của cảnh báo.</translation>
-    </message>
-    <message>
         <source>State of billing</source>
         <translation>Trạng thái của billing</translation>
     </message>
@@ -4301,10 +4217,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
         <translation>Mỗi partition vẫn có leader và hai replica đồng bộ, nên nó chỉ mất phần dự phòng. Việc vá lỗi cũng gây ra điều này, vì thế cảnh báo `under-replicated` chờ 15 phút.</translation>
     </message>
     <message>
-        <source>Choose **Faults → Brokers**, then broker 3 and **Kill**. The controller fences a broker whose heartbeats stop.</source>
-        <translation>Chọn **Sự cố → Broker**, rồi broker 3 và **Giết**. Controller sẽ fence broker ngừng gửi heartbeat.</translation>
-    </message>
-    <message>
         <source>That was a controller, which stores no partitions. Undo all faults, and kill a broker.</source>
         <translation>Đó là controller, không lưu partition nào. Hãy hoàn tác mọi sự cố và kill một broker.</translation>
     </message>
@@ -4403,10 +4315,6 @@ The lab has started PostgreSQL with two orders. **Debezium** is a source that co
         <translation>**Kafka Connect** chuyển dữ liệu chỉ bằng cấu hình: **source** connector ghi vào topic, còn **sink** đọc từ topic. MSK Connect vận hành các worker cho bạn.
 
 Bài đã khởi động PostgreSQL với hai đơn hàng. **Debezium** là source sao chép một bảng, rồi theo dõi transaction log của cơ sở dữ liệu. Đó là **change data capture** (CDC).</translation>
-    </message>
-    <message>
-        <source>On **Connectors**, click **Create connector…** and **Paste a configuration**.</source>
-        <translation>Trong **Connector**, bấm **Tạo connector…** rồi **Dán cấu hình**.</translation>
     </message>
     <message>
         <source>Health of the connectors</source>
@@ -4791,10 +4699,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
     <message>
         <source>Click **Start consumers…**, and read `orders` as the group `billing`. It should get exactly 30 records.</source>
         <translation>Bấm **Khởi động consumer…** và đọc `orders` bằng group `billing`. Group sẽ nhận đúng 30 bản ghi.</translation>
-    </message>
-    <message>
-        <source>The button is on **Clients → Load generators** of the cluster `migration`.</source>
-        <translation>Nút này ở **Client → Bộ tạo tải** của cluster `migration`.</translation>
     </message>
     <message>
         <source>Move the producers</source>
@@ -6159,10 +6063,6 @@ This step really writes 1 GiB to your temporary folder. **Problems** warns that 
 Bước này thực sự ghi 1 GiB vào thư mục tạm của bạn. **Vấn đề** cảnh báo rằng `video` chỉ có một replica; ở đây điều đó giúp tiết kiệm dung lượng.</translation>
     </message>
     <message>
-        <source>Produce 500 records of 100000 bytes a second to `video`. Watch the volume fill on **Brokers → Storage**.</source>
-        <translation>Ghi vào `video` 500 bản ghi mỗi giây, mỗi bản ghi 100000 byte. Xem ổ đĩa đầy dần trong **Broker → Lưu trữ**.</translation>
-    </message>
-    <message>
         <source>Look at the role `checkout` in the **Policy simulator**. Its policy allows deleting clusters, so clear the text on the **Policy** tab and save it.</source>
         <translation>Xem role `checkout` trong **Mô phỏng chính sách**. Policy của nó cho phép xóa cluster, nên hãy xóa hết nội dung trong thẻ **Chính sách** rồi lưu lại.</translation>
     </message>
@@ -6177,14 +6077,6 @@ Bước này thực sự ghi 1 GiB vào thư mục tạm của bạn. **Vấn đ
     <message>
         <source>Threshold</source>
         <translation>Ngưỡng</translation>
-    </message>
-    <message>
-        <source>Select the load generator `billing` and choose **Pause**. Wait until your alarm appears in the status bar.</source>
-        <translation>Chọn bộ tạo tải `billing` rồi chọn **Tạm dừng**. Chờ tới khi cảnh báo của bạn hiện trên thanh trạng thái.</translation>
-    </message>
-    <message>
-        <source>Kill one broker from the **Faults** menu. Then search **Logs** for `fenced`.</source>
-        <translation>Giết một broker từ menu **Sự cố**. Sau đó tìm `fenced` trong **Log**.</translation>
     </message>
     <message>
         <source>only one broker is down</source>
@@ -8446,6 +8338,114 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
             <numerusform>Broker %1 còn %n replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The button is on **Topics**.</source>
+        <translation>Nút này nằm ở **Topic**.</translation>
+    </message>
+    <message>
+        <source>On the canvas of **Cluster**, right-click AZ b and choose **Cut off**. Watch the leaders move.</source>
+        <translation>Trong sơ đồ của **Cluster**, bấm chuột phải vào AZ b và chọn **Cắt rời**. Hãy xem các leader di chuyển.</translation>
+    </message>
+    <message>
+        <source>The **Faults** button has the same action. Cut off only one AZ.</source>
+        <translation>Nút **Sự cố** cũng có thao tác này. Chỉ cắt rời một AZ.</translation>
+    </message>
+    <message>
+        <source>That fault does not cut off a whole AZ. Choose **Cluster → Faults → Undo all faults**, and right-click the heading of the AZ.</source>
+        <translation>Sự cố đó không cắt rời cả AZ. Hãy chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**, rồi bấm chuột phải vào tiêu đề của AZ.</translation>
+    </message>
+    <message>
+        <source>The cluster works, but each partition is one replica short: it is **under-replicated**. **Dashboards** shows that with MSK&apos;s own metrics, and **Problems** at the foot of the sidebar explains the cause.
+
+When the AZ returns, its broker fetches what it has missed.</source>
+        <translation>Cluster vẫn chạy, nhưng mỗi partition đang **thiếu replica** (under-replicated). **Bảng theo dõi** cho thấy điều đó bằng chính các chỉ số của MSK, còn **Vấn đề** ở cuối thanh bên giải thích nguyên nhân.
+
+Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Undo all faults**, and watch **Under-replicated partitions** return to 0.</source>
+        <translation>Chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**, và xem **Partition thiếu replica** trở về 0.</translation>
+    </message>
+    <message>
+        <source>Any Kafka client on this machine can connect. It needs only the **bootstrap servers**, the addresses that it tries first. Click **Connect a client…** for settings to paste into Java, Python, Go or Node.js.</source>
+        <translation>Mọi client Kafka trên máy này đều kết nối được. Nó chỉ cần **bootstrap server**, tức các địa chỉ nó thử đầu tiên. Bấm **Kết nối client…** để lấy cấu hình cho Java, Python, Go hoặc Node.js.</translation>
+    </message>
+    <message>
+        <source>The button is on **Applications → Load generators**.</source>
+        <translation>Nút này ở **Ứng dụng → Bộ tạo tải**.</translation>
+    </message>
+    <message>
+        <source>On **Applications → Load generators**, click **Start consumers…** and enter the group. The first commit can take a few seconds.</source>
+        <translation>Ở trang **Ứng dụng → Bộ tạo tải**, bấm **Khởi động consumer…** rồi nhập tên group. Lần commit đầu có thể mất vài giây.</translation>
+    </message>
+    <message>
+        <source>Click **Start consumers…** again, with the same group. Then open `billing` on **Applications → Groups and clients** to see the assignment.</source>
+        <translation>Bấm lại **Khởi động consumer…** với cùng group. Sau đó mở `billing` ở trang **Ứng dụng → Group và client** để xem phân công.</translation>
+    </message>
+    <message>
+        <source>On **Applications → Groups and clients**, double-click `billing`, click **Reset offsets…** and choose **Earliest**.</source>
+        <translation>Ở trang **Ứng dụng → Group và client**, nhấp đúp `billing`, bấm **Đặt lại offset…** rồi chọn **Sớm nhất**.</translation>
+    </message>
+    <message>
+        <source>On the canvas of **Cluster**, right-click broker 3 and choose **Stop gracefully**.</source>
+        <translation>Ở trang sơ đồ của **Cluster**, nhấp chuột phải vào broker 3 rồi chọn **Dừng êm**.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Undo all faults**.</source>
+        <translation>Chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**.</translation>
+    </message>
+    <message>
+        <source>On the canvas of **Cluster**, right-click AZ a and choose **Cut off**.</source>
+        <translation>Ở trang sơ đồ của **Cluster**, nhấp chuột phải vào AZ a rồi chọn **Cắt rời**.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Undo all faults**. **Monitoring → Events** then shows the truncation.</source>
+        <translation>Chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**. Sau đó **Giám sát → Sự kiện** cho thấy log bị cắt bớt.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.</source>
+        <translation>Chọn **Cluster → Sự cố → Khởi động lại luân phiên (bảo trì MSK)…**, và cho mỗi broker ngừng **trong 10 giây**.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **Elect preferred leaders**. No data is copied.</source>
+        <translation>Nhấn Ctrl+K và chọn **Bầu leader ưu tiên**. Không có dữ liệu nào phải sao chép.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **Change the replication factor…**. Click **Add to planned changes**, then **Apply…**.</source>
+        <translation>Nhấn Ctrl+K và chọn **Đổi hệ số sao chép…**. Bấm **Thêm vào thay đổi dự kiến**, rồi **Áp dụng…**.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **Balance topics…**. Click **Add to planned changes**, then **Apply…**.</source>
+        <translation>Nhấn Ctrl+K và chọn **Cân bằng các topic…**. Bấm **Thêm vào thay đổi dự kiến**, rồi **Áp dụng…**.</translation>
+    </message>
+    <message>
+        <source>Produce 500 records of 100000 bytes a second to `video`. Watch the volume fill on **Cluster → Brokers → Storage**.</source>
+        <translation>Ghi vào `video` 500 bản ghi mỗi giây, mỗi bản ghi 100000 byte. Xem ổ đĩa đầy dần trong **Cluster → Broker → Lưu trữ**.</translation>
+    </message>
+    <message>
+        <source>Select the load generator `billing` and choose **Pause**. Wait until your alarm appears at the foot of the sidebar.</source>
+        <translation>Chọn bộ tạo tải `billing` rồi chọn **Tạm dừng**. Chờ tới khi cảnh báo của bạn hiện ở cuối thanh bên.</translation>
+    </message>
+    <message>
+        <source>Right-click `billing` on **Applications → Load generators**. The lag must exceed the threshold in each of the alarm&apos;s periods.</source>
+        <translation>Bấm chuột phải vào `billing` trong **Ứng dụng → Bộ tạo tải**. Độ trễ phải vượt ngưỡng trong từng chu kỳ của cảnh báo.</translation>
+    </message>
+    <message>
+        <source>Kill one broker from the **Cluster → Faults** menu. Then search **Logs** for `fenced`.</source>
+        <translation>Giết một broker từ menu **Cluster → Sự cố**. Sau đó tìm `fenced` trong **Log**.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Brokers**, then broker 3 and **Kill**. The controller fences a broker whose heartbeats stop.</source>
+        <translation>Chọn **Cluster → Sự cố → Broker**, rồi broker 3 và **Giết**. Controller sẽ fence broker ngừng gửi heartbeat.</translation>
+    </message>
+    <message>
+        <source>On **Pipelines → Connectors**, click **Create connector…** and **Paste a configuration**.</source>
+        <translation>Trong **Pipeline → Connector**, bấm **Tạo connector…** rồi **Dán cấu hình**.</translation>
+    </message>
+    <message>
+        <source>The button is on **Applications → Load generators** of the cluster `migration`.</source>
+        <translation>Nút này ở **Ứng dụng → Bộ tạo tải** của cluster `migration`.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -9442,6 +9442,371 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::ApplicationInspector</name>
+    <message>
+        <source>Produces with acks=%1, so records are lost if the leader fails. Set acks=all.</source>
+        <translation>Ghi với acks=%1 nên bản ghi sẽ mất nếu leader hỏng. Hãy đặt acks=all.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
+        <translation>
+            <numerusform>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
+        <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
+    </message>
+    <message>
+        <source>Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.</source>
+        <translation>Gửi nhiều lô chỉ %1. Hãy tăng linger.ms để giảm số yêu cầu và nén tốt hơn.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</source>
+        <translation>
+            <numerusform>Group %1 đã cân bằng lại %2 lần trong một phút. Hãy xem nguyên nhân trong các lần cân bằng lại, và kiểm tra max.poll.interval.ms cùng group.instance.id.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
+        <translation>
+            <numerusform>Commit mỗi 5 giây trong khi group %1 trễ %2 bản ghi. Với enable.auto.commit, sự cố có thể làm lặp hoặc bỏ sót bản ghi. Hãy commit offset sau khi xử lý.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Trend</source>
+        <translation>Xu hướng</translation>
+    </message>
+    <message>
+        <source>Slowest in</source>
+        <translation>Chậm nhất ở</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Thành viên</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>Giao thức</translation>
+    </message>
+    <message>
+        <source>Problem began</source>
+        <translation>Bắt đầu lỗi</translation>
+    </message>
+    <message>
+        <source>Last seen</source>
+        <translation>Lần cuối</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>Thư viện</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>Principal</translation>
+    </message>
+    <message>
+        <source>Listener</source>
+        <translation>Listener</translation>
+    </message>
+    <message>
+        <source>AZ</source>
+        <translation>AZ</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Không tới được</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>Kết nối</translation>
+    </message>
+    <message>
+        <source>Requests/s</source>
+        <translation>Yêu cầu/s</translation>
+    </message>
+    <message>
+        <source>Throttle time</source>
+        <translation>Thời gian điều tiết</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Mở</translation>
+    </message>
+    <message>
+        <source>Create topic…</source>
+        <translation>Tạo topic…</translation>
+    </message>
+    <message>
+        <source>Show denied requests</source>
+        <translation>Hiện yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Capture requests</source>
+        <translation>Bắt yêu cầu</translation>
+    </message>
+    <message>
+        <source>Focus</source>
+        <translation>Tập trung</translation>
+    </message>
+    <message>
+        <source>Show only what is upstream and downstream of the selected node</source>
+        <translation>Chỉ hiện thượng nguồn và hạ nguồn của node đã chọn</translation>
+    </message>
+    <message>
+        <source>Trace…</source>
+        <translation>Truy vết…</translation>
+    </message>
+    <message>
+        <source>Open group</source>
+        <translation>Mở group</translation>
+    </message>
+    <message>
+        <source>Follow a record through the topics upstream and downstream of the selected node</source>
+        <translation>Lần theo một bản ghi qua các topic phía trước và phía sau node đã chọn</translation>
+    </message>
+    <message>
+        <source>Cause: %1</source>
+        <translation>Nguyên nhân: %1</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>Client %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationList</name>
+    <message>
+        <source>Connected</source>
+        <translation>Đã kết nối</translation>
+    </message>
+    <message>
+        <source>Its members and offsets have not been read.</source>
+        <translation>Chưa đọc được thành viên và offset của nó.</translation>
+    </message>
+    <message>
+        <source>Share group</source>
+        <translation>Share group</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>Đang nghỉ</translation>
+    </message>
+    <message>
+        <source>No application is running.</source>
+        <translation>Không có ứng dụng nào đang chạy.</translation>
+    </message>
+    <message>
+        <source>No errors</source>
+        <translation>Không có lỗi</translation>
+    </message>
+    <message>
+        <source>No active group has committed offsets, so there is no lag to show.</source>
+        <translation>Chưa có group đang hoạt động nào commit offset, nên chưa có độ trễ để hiển thị.</translation>
+    </message>
+    <message>
+        <source>The slowest group is %1: %2.</source>
+        <translation>Group chậm nhất là %1: %2.</translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation>Đang chậm</translation>
+    </message>
+    <message>
+        <source>Keeping up</source>
+        <translation>Theo kịp</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other application(s) have a problem.</source>
+        <translation>
+            <numerusform>%n ứng dụng khác có vấn đề.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationsPage</name>
+    <message>
+        <source>Records that the group has not consumed yet</source>
+        <translation>Bản ghi mà group chưa đọc</translation>
+    </message>
+    <message>
+        <source>Groups and clients</source>
+        <translation>Group và client</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Danh sách</translation>
+    </message>
+    <message>
+        <source>Graph</source>
+        <translation>Sơ đồ</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Lọc theo tên</translation>
+    </message>
+    <message>
+        <source>Problems only</source>
+        <translation>Chỉ vấn đề</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Thành viên</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Trend</source>
+        <translation>Xu hướng</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>Ghi</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>Đọc</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Phát hiện</translation>
+    </message>
+    <message>
+        <source>Could not list consumer groups: %1</source>
+        <translation>Không liệt kê được consumer group: %1</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>Groups may be missing: a coordinator is offline.</source>
+        <translation>Có thể thiếu group: một coordinator đang ngoại tuyến.</translation>
+    </message>
+    <message>
+        <source>The offsets are out of date.</source>
+        <translation>Các offset đã cũ.</translation>
+    </message>
+    <message>
+        <source>No matching applications</source>
+        <translation>Không có ứng dụng nào khớp</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Hiện tất cả</translation>
+    </message>
+    <message>
+        <source>No applications to show</source>
+        <translation>Không có ứng dụng để hiển thị</translation>
+    </message>
+    <message>
+        <source>Could not list consumer groups</source>
+        <translation>Không thể liệt kê các consumer group</translation>
+    </message>
+    <message>
+        <source>No applications yet</source>
+        <translation>Chưa có ứng dụng</translation>
+    </message>
+    <message>
+        <source>Kafka lists only the groups on which you have the permission Describe.</source>
+        <translation>Kafka chỉ liệt kê các group mà bạn có quyền Describe.</translation>
+    </message>
+    <message>
+        <source>A client appears here when it connects. Consumers with the same group.id appear as one group.</source>
+        <translation>Client xuất hiện ở đây khi nó kết nối. Các consumer có cùng group.id hiện thành một group.</translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is nothing to export.</source>
+        <translation>Không có gì để xuất.</translation>
+    </message>
+    <message>
+        <source>Export the graph as SVG</source>
+        <translation>Xuất sơ đồ thành SVG</translation>
+    </message>
+    <message>
+        <source>Export the lag of the listed groups, with one line for each partition</source>
+        <translation>Xuất lag của các group trong danh sách, mỗi partition một dòng</translation>
+    </message>
+    <message>
+        <source>Export an incomplete list?</source>
+        <translation>Xuất danh sách chưa đầy đủ?</translation>
+    </message>
+    <message>
+        <source>Groups may be missing, because a coordinator is offline.</source>
+        <translation>Có thể thiếu một số group vì một coordinator đang ngoại tuyến.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Xuất</translation>
+    </message>
+</context>
+<context>
     <name>ui::ApplyDialog</name>
     <message>
         <source>Apply a document to %1</source>
@@ -9670,10 +10035,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::AwsAccountPage</name>
-    <message>
-        <source>AWS account</source>
-        <translation>Tài khoản AWS</translation>
-    </message>
     <message>
         <source>Accept any credentials</source>
         <translation>Chấp nhận mọi thông tin xác thực</translation>
@@ -9964,21 +10325,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The rest is not shown.</source>
         <translation>Phần còn lại không được hiển thị.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::BottomPanel</name>
-    <message>
-        <source>Bottom panel</source>
-        <translation>Bảng dưới</translation>
-    </message>
-    <message>
-        <source>Collapse the panel</source>
-        <translation>Thu gọn bảng</translation>
-    </message>
-    <message>
-        <source>Expand the panel</source>
-        <translation>Mở rộng bảng</translation>
     </message>
 </context>
 <context>
@@ -10947,159 +11293,6 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::ClientsPage</name>
-    <message>
-        <source>Filter clients</source>
-        <translation>Lọc client</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Client</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>Client</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Phát hiện</translation>
-    </message>
-    <message>
-        <source>Library</source>
-        <translation>Thư viện</translation>
-    </message>
-    <message>
-        <source>Requests/s</source>
-        <translation>Yêu cầu/s</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>Ghi</translation>
-    </message>
-    <message>
-        <source>Reads</source>
-        <translation>Đọc</translation>
-    </message>
-    <message>
-        <source>Throttled</source>
-        <translation>Bị hãm</translation>
-    </message>
-    <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
-        <source>AZ</source>
-        <translation>AZ</translation>
-    </message>
-    <message>
-        <source>Listener</source>
-        <translation>Listener</translation>
-    </message>
-    <message>
-        <source>Principal</source>
-        <translation>Principal</translation>
-    </message>
-    <message>
-        <source>Connections: %1</source>
-        <translation>Số kết nối: %1</translation>
-    </message>
-    <message>
-        <source>No clients</source>
-        <translation>Không có client</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>không</translation>
-    </message>
-    <message>
-        <source>Unreachable brokers: %1. Requests to them time out.</source>
-        <translation>Broker không kết nối được: %1. Yêu cầu gửi đến chúng bị hết thời gian chờ.</translation>
-    </message>
-    <message>
-        <source>Produces with acks=%1, so records are lost if the leader fails. Set acks=all.</source>
-        <translation>Ghi với acks=%1 nên bản ghi sẽ mất nếu leader hỏng. Hãy đặt acks=all.</translation>
-    </message>
-    <message>
-        <source>Uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
-        <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
-    </message>
-    <message>
-        <source>Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.</source>
-        <translation>Gửi nhiều lô chỉ %1. Hãy tăng linger.ms để giảm số yêu cầu và nén tốt hơn.</translation>
-    </message>
-    <message>
-        <source>offline</source>
-        <translation>ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>Capture requests</source>
-        <translation>Bắt yêu cầu</translation>
-    </message>
-    <message>
-        <source>Clients are listed while connected and for five minutes afterwards.</source>
-        <translation>Client được liệt kê khi đang kết nối và năm phút sau đó.</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <translation>Tình trạng</translation>
-    </message>
-    <message>
-        <source>Show denied requests</source>
-        <translation>Hiện yêu cầu bị từ chối</translation>
-    </message>
-    <message>
-        <source>Show group</source>
-        <translation>Xem group</translation>
-    </message>
-    <message>
-        <source>began %1</source>
-        <translation>bắt đầu %1</translation>
-    </message>
-    <message>
-        <source>Failing</source>
-        <translation>Đang lỗi</translation>
-    </message>
-    <message>
-        <source>Degraded</source>
-        <translation>Suy giảm</translation>
-    </message>
-    <message>
-        <source>No errors, and no findings about its configuration.</source>
-        <translation>Không có lỗi, và không có nhận xét nào về cấu hình.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>
-            <numerusform>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Group %1 rebalanced %2 time(s) in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</source>
-        <translation>
-            <numerusform>Group %1 tái cân bằng %2 lần trong một phút. Xem nguyên nhân ở Consumer group, và kiểm tra max.poll.interval.ms, group.instance.id.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
-        <translation>
-            <numerusform>Commit mỗi 5 giây trong khi group %1 trễ %2 bản ghi. Với enable.auto.commit, sự cố có thể làm lặp hoặc bỏ sót bản ghi. Hãy commit offset sau khi xử lý.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create topic…</source>
-        <translation>Tạo topic…</translation>
-    </message>
-    <message>
-        <source>Exited</source>
-        <translation>Đã thoát</translation>
-    </message>
-</context>
-<context>
     <name>ui::CloneDialog</name>
     <message>
         <source>Clone %1 locally</source>
@@ -11400,6 +11593,50 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect to %1</source>
         <translation>Kết nối tới %1</translation>
     </message>
+    <message>
+        <source>External cluster</source>
+        <translation>Cluster bên ngoài</translation>
+    </message>
+    <message>
+        <source>Local cluster</source>
+        <translation>Cluster cục bộ</translation>
+    </message>
+    <message>
+        <source>Attached</source>
+        <translation>Gắn vào</translation>
+    </message>
+    <message>
+        <source>Running in another process</source>
+        <translation>Đang chạy trong tiến trình khác</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 broker(s) online</source>
+        <translation>
+            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 controller</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Memory: this process %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterTotals</name>
@@ -11616,10 +11853,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Search pages, actions, topics, groups and configuration keys</source>
         <translation>Tìm trang, thao tác, topic, group và khóa cấu hình</translation>
-    </message>
-    <message>
-        <source>Panel</source>
-        <translation>Bảng</translation>
     </message>
     <message>
         <source>Topic configuration</source>
@@ -12158,10 +12391,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPage</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>All brokers</source>
         <translation>Mọi broker</translation>
     </message>
@@ -12189,12 +12418,12 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPanes</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>Configuration of broker %1</source>
         <translation>Cấu hình của broker %1</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
     </message>
 </context>
 <context>
@@ -13319,10 +13548,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Độ trễ</translation>
     </message>
     <message>
-        <source>Open group</source>
-        <translation>Mở group</translation>
-    </message>
-    <message>
         <source>Members that are assigned partitions of this topic</source>
         <translation>Các thành viên được gán partition của topic này</translation>
     </message>
@@ -13333,10 +13558,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Records of this topic that the group has not consumed yet</source>
         <translation>Các bản ghi của topic này mà group chưa đọc</translation>
-    </message>
-    <message>
-        <source>Select a group first.</source>
-        <translation>Hãy chọn một group trước.</translation>
     </message>
     <message>
         <source>No groups to show</source>
@@ -13359,8 +13580,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Một group xuất hiện ở đây khi được gán partition hoặc commit một offset.</translation>
     </message>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14626,10 +14847,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::DashboardsPage</name>
     <message>
-        <source>Dashboards</source>
-        <translation>Bảng theo dõi</translation>
-    </message>
-    <message>
         <source>Last %1</source>
         <translation>%1 qua</translation>
     </message>
@@ -14919,10 +15136,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Xuất luồng dữ liệu ra SVG…</translation>
     </message>
     <message>
-        <source>Filter by name</source>
-        <translation>Lọc theo tên</translation>
-    </message>
-    <message>
         <source>Time window</source>
         <translation>Khoảng thời gian</translation>
     </message>
@@ -14941,14 +15154,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Last 15 minutes</source>
         <translation>15 phút qua</translation>
-    </message>
-    <message>
-        <source>Problems only</source>
-        <translation>Chỉ vấn đề</translation>
-    </message>
-    <message>
-        <source>Add</source>
-        <translation>Thêm</translation>
     </message>
     <message>
         <source>Topic…</source>
@@ -14979,10 +15184,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Firehose stream…</translation>
     </message>
     <message>
-        <source>Open</source>
-        <translation>Mở</translation>
-    </message>
-    <message>
         <source>Zoom out</source>
         <translation>Thu nhỏ</translation>
     </message>
@@ -14995,32 +15196,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Vừa khung</translation>
     </message>
     <message>
-        <source>Export SVG…</source>
-        <translation>Xuất SVG…</translation>
-    </message>
-    <message>
         <source>The graph is too large to show in full. Use the filter, or focus on a node.</source>
         <translation>Sơ đồ quá lớn để hiện đầy đủ. Hãy dùng bộ lọc hoặc tập trung vào một node.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
     </message>
     <message>
         <source>No data flow yet</source>
         <translation>Chưa có luồng dữ liệu</translation>
-    </message>
-    <message>
-        <source>Start cluster</source>
-        <translation>Khởi động cluster</translation>
     </message>
     <message>
         <source>No matching nodes</source>
@@ -15037,26 +15218,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
-    </message>
-    <message>
-        <source>Select a node first.</source>
-        <translation>Hãy chọn một node trước.</translation>
-    </message>
-    <message>
-        <source>Focus</source>
-        <translation>Tập trung</translation>
-    </message>
-    <message>
-        <source>Show only what is upstream and downstream of the selected node</source>
-        <translation>Chỉ hiện thượng nguồn và hạ nguồn của node đã chọn</translation>
-    </message>
-    <message>
-        <source>This system is outside Riparium.</source>
-        <translation>Hệ thống này nằm ngoài Riparium.</translation>
-    </message>
-    <message>
-        <source>The graph is empty.</source>
-        <translation>Sơ đồ đang trống.</translation>
     </message>
     <message>
         <source>Producer</source>
@@ -15117,38 +15278,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Downstream</source>
         <translation>Hạ nguồn</translation>
-    </message>
-    <message>
-        <source>Connected nodes</source>
-        <translation>Các node được nối</translation>
-    </message>
-    <message>
-        <source>Direction</source>
-        <translation>Hướng</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Tên</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
-    </message>
-    <message>
-        <source>Throughput</source>
-        <translation>Thông lượng</translation>
-    </message>
-    <message>
-        <source>Lag</source>
-        <translation>Độ trễ</translation>
-    </message>
-    <message>
-        <source>Errors</source>
-        <translation>Lỗi</translation>
-    </message>
-    <message>
-        <source>No traffic in this time window</source>
-        <translation>Không có lưu lượng trong khoảng thời gian này</translation>
     </message>
     <message>
         <source>Upstream: %1</source>
@@ -15233,14 +15362,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>%1 topic không có producer hay consumer đang bị ẩn. Bộ lọc sẽ tìm thấy chúng.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Trace…</source>
-        <translation>Truy vết…</translation>
-    </message>
-    <message>
-        <source>Follow a record through the topics upstream and downstream of the selected node</source>
-        <translation>Lần theo một bản ghi qua các topic phía trước và phía sau node đã chọn</translation>
     </message>
 </context>
 <context>
@@ -17092,10 +17213,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đặt lại offset…</translation>
     </message>
     <message>
-        <source>Delete…</source>
-        <translation>Xóa…</translation>
-    </message>
-    <message>
         <source>Partitions</source>
         <translation>Partition</translation>
     </message>
@@ -17138,14 +17255,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Rebalances</source>
         <translation>Chia lại</translation>
-    </message>
-    <message>
-        <source>Rebalances %1</source>
-        <translation>Chia lại %1</translation>
-    </message>
-    <message>
-        <source>There is no such group now.</source>
-        <translation>Giờ không có group như vậy.</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -17191,6 +17300,14 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Delete the group&apos;s committed offsets in one topic</source>
         <translation>Xóa các offset đã commit của group trong một topic</translation>
     </message>
+    <message>
+        <source>Delete group…</source>
+        <translation>Xóa group…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPageText</name>
@@ -17213,10 +17330,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Rebalancing</source>
         <translation>Đang cân bằng lại</translation>
-    </message>
-    <message>
-        <source>All members have their assignments and are consuming.</source>
-        <translation>Mọi thành viên đã được phân công và đang đọc.</translation>
     </message>
     <message>
         <source>The group has no members. Its committed offsets are kept.</source>
@@ -17266,17 +17379,13 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>chậm %1 bản ghi</numerusform>
         </translation>
     </message>
+    <message>
+        <source>All members have their assignments.</source>
+        <translation>Mọi thành viên đã được gán partition.</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPanes</name>
-    <message>
-        <source>Consumer groups</source>
-        <translation>Consumer group</translation>
-    </message>
-    <message>
-        <source>Consumer group</source>
-        <translation>Consumer group</translation>
-    </message>
     <message>
         <source>Reset offsets…</source>
         <translation>Đặt lại offset…</translation>
@@ -17296,6 +17405,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Group configuration</source>
         <translation>Cấu hình group</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
     </message>
 </context>
 <context>
@@ -17403,107 +17516,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Show in Dashboards</source>
         <translation>Xem trong Bảng theo dõi</translation>
-    </message>
-</context>
-<context>
-    <name>ui::GroupsPage</name>
-    <message>
-        <source>Group</source>
-        <translation>Group</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Trạng thái</translation>
-    </message>
-    <message>
-        <source>Protocol</source>
-        <translation>Giao thức</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>Thành viên</translation>
-    </message>
-    <message>
-        <source>Lag</source>
-        <translation>Độ trễ</translation>
-    </message>
-    <message>
-        <source>Consumer groups</source>
-        <translation>Consumer group</translation>
-    </message>
-    <message>
-        <source>No groups to show</source>
-        <translation>Không có group để hiện</translation>
-    </message>
-    <message>
-        <source>No consumer groups yet</source>
-        <translation>Chưa có consumer group</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Loại</translation>
-    </message>
-    <message>
-        <source>Trend</source>
-        <translation>Xu hướng</translation>
-    </message>
-    <message>
-        <source>Records that the group has not consumed yet</source>
-        <translation>Bản ghi mà group chưa đọc</translation>
-    </message>
-    <message>
-        <source>Could not list consumer groups</source>
-        <translation>Không thể liệt kê các consumer group</translation>
-    </message>
-    <message>
-        <source>Kafka lists only the groups on which you have the permission Describe.</source>
-        <translation>Kafka chỉ liệt kê các group mà bạn có quyền Describe.</translation>
-    </message>
-    <message>
-        <source>A group is created when a consumer with a group.id subscribes to a topic. Its members share the partitions and commit their offsets.</source>
-        <translation>Group được tạo khi một consumer có group.id đăng ký topic. Các thành viên chia nhau partition và commit offset.</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
-        <source>Filter groups</source>
-        <translation>Lọc group</translation>
-    </message>
-    <message>
-        <source>Groups may be missing: a coordinator is offline.</source>
-        <translation>Có thể thiếu group: một coordinator đang ngoại tuyến.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 group(s)</source>
-        <translation>
-            <numerusform>%1 group</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Export CSV…</source>
-        <translation>Xuất CSV…</translation>
-    </message>
-    <message>
-        <source>Export an incomplete list?</source>
-        <translation>Xuất danh sách chưa đầy đủ?</translation>
-    </message>
-    <message>
-        <source>Groups may be missing, because a coordinator is offline.</source>
-        <translation>Có thể thiếu một số group vì một coordinator đang ngoại tuyến.</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>Xuất</translation>
-    </message>
-    <message>
-        <source>There is nothing to export.</source>
-        <translation>Không có gì để xuất.</translation>
-    </message>
-    <message>
-        <source>Export the lag of the listed groups, with one line for each partition</source>
-        <translation>Xuất lag của các group trong danh sách, mỗi partition một dòng</translation>
     </message>
 </context>
 <context>
@@ -17678,20 +17690,24 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::HomePanes</name>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Tổng quan</translation>
-    </message>
-    <message>
         <source>Show a topic on the canvas</source>
         <translation>Xem một topic trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17791,10 +17807,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy and close</source>
         <translation>Sao chép và đóng</translation>
-    </message>
-    <message>
-        <source>IAM</source>
-        <translation>IAM</translation>
     </message>
     <message>
         <source>IAM users and roles</source>
@@ -17936,6 +17948,17 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Inspector</name>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Đóng (Esc)</translation>
     </message>
 </context>
 <context>
@@ -18569,6 +18592,26 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Installing the plugin…</source>
         <translation>Đang cài đặt plugin…</translation>
+    </message>
+    <message>
+        <source>Lab</source>
+        <translation>Bài thực hành</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Thời lượng</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Tiến độ</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>No labs</source>
+        <translation>Không có bài thực hành</translation>
     </message>
 </context>
 <context>
@@ -19210,10 +19253,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Bộ tạo tải</translation>
     </message>
     <message>
-        <source>No client errors.</source>
-        <translation>Không có lỗi client.</translation>
-    </message>
-    <message>
         <source>Client errors</source>
         <translation>Lỗi client</translation>
     </message>
@@ -19482,10 +19521,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Go to offset</source>
         <translation>Đến offset</translation>
-    </message>
-    <message>
-        <source>Log segments</source>
-        <translation>Segment log</translation>
     </message>
     <message>
         <source>Base offset</source>
@@ -19880,10 +19915,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mở &amp;gần đây</translation>
     </message>
     <message>
-        <source>Reset &amp;layout</source>
-        <translation>Đặt lại &amp;bố cục</translation>
-    </message>
-    <message>
         <source>Open a cluster first.</source>
         <translation>Hãy mở một cluster trước.</translation>
     </message>
@@ -19908,12 +19939,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dữ &amp;liệu</translation>
     </message>
     <message>
-        <source>&amp;Page</source>
-        <translation>&amp;Trang</translation>
-    </message>
-    <message>
         <source>This cluster</source>
         <translation>Cluster này</translation>
+    </message>
+    <message>
+        <source>C&amp;hange</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -21529,25 +21560,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PageList</name>
-    <message>
-        <source>Data</source>
-        <translation>Dữ liệu</translation>
-    </message>
-    <message>
-        <source>Pipelines</source>
-        <translation>Pipeline</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Giám sát</translation>
-    </message>
-    <message>
-        <source>Favourites</source>
-        <translation>Yêu thích</translation>
-    </message>
-</context>
-<context>
     <name>ui::PageParts</name>
     <message>
         <source>Export</source>
@@ -21573,8 +21585,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PageTabs</name>
     <message>
-        <source>Related pages</source>
-        <translation>Các trang liên quan</translation>
+        <source>Pages of the section</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -23017,10 +23029,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 </context>
 <context>
     <name>ui::PlanStatusButton</name>
-    <message>
-        <source>Show it on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
-    </message>
     <message numerus="yes">
         <source>%n planned change(s)</source>
         <translation>
@@ -23986,6 +23994,39 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
+    </message>
+    <message>
+        <source>Monitoring degraded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Không có vấn đề</translation>
+    </message>
+    <message>
+        <source>Show problems and injected faults</source>
+        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsPane</name>
     <message>
         <source>Undo all</source>
@@ -24092,6 +24133,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some data cannot be read from the cluster, so problems may be missing.</source>
         <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
+    </message>
+    <message>
+        <source>Show alarms</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -24535,10 +24580,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>(không có client.id)</translation>
     </message>
     <message>
-        <source>Select a quota first.</source>
-        <translation>Hãy chọn một quota trước.</translation>
-    </message>
-    <message>
         <source>No quotas to show</source>
         <translation>Không có quota để hiện</translation>
     </message>
@@ -24593,6 +24634,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>No client is throttled.</source>
         <translation>Không client nào bị hãm.</translation>
+    </message>
+    <message>
+        <source>Limits</source>
+        <translation>Giới hạn</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) throttled</source>
+        <translation>
+            <numerusform>%n client bị giới hạn tốc độ</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -27417,10 +27468,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <translation>Các topic đầu ra</translation>
     </message>
     <message>
-        <source>Separate several with commas. For a database, see the Output tab.</source>
-        <translation>Phân tách bằng dấu phẩy. Với cơ sở dữ liệu, hãy xem thẻ Đầu ra.</translation>
-    </message>
-    <message>
         <source>ID field</source>
         <translation>Trường ID</translation>
     </message>
@@ -27620,6 +27667,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <source>A shell runs it with KAFKA_BOOTSTRAP_SERVERS. Leave it empty if it already runs on the chosen cluster.</source>
         <translation>Shell chạy lệnh với KAFKA_BOOTSTRAP_SERVERS. Để trống nếu ứng dụng đang chạy trên cluster đã chọn.</translation>
     </message>
+    <message>
+        <source>Separate several with commas. For a database, see Output.</source>
+        <translation>Phân cách bằng dấu phẩy. Với cơ sở dữ liệu, xem mục Đầu ra.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ScenarioSection</name>
@@ -27763,14 +27814,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <translation>Mọi kịch bản có sẵn áp dụng được cho ứng dụng.</translation>
     </message>
     <message>
-        <source>The faults affect all its clients, and the records stay in it.</source>
-        <translation>Sự cố ảnh hưởng đến mọi client của cluster, và các bản ghi sẽ ở lại trong đó.</translation>
-    </message>
-    <message>
-        <source>It has Kafka&apos;s timeouts, and is deleted unless a check fails.</source>
-        <translation>Cluster dùng thời gian chờ của Kafka, và bị xóa trừ khi có kiểm tra không đạt.</translation>
-    </message>
-    <message>
         <source>Open a local cluster first.</source>
         <translation>Hãy mở một cluster cục bộ trước.</translation>
     </message>
@@ -27785,6 +27828,22 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>Skip those scenarios</source>
         <translation>Bỏ qua các kịch bản đó</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>The faults affect all clients of %1, and the records stay in it.</source>
+        <translation>Sự cố ảnh hưởng đến mọi client của %1, và các bản ghi được giữ lại trong đó.</translation>
+    </message>
+    <message>
+        <source>The temporary cluster has Kafka&apos;s timeouts, and is deleted unless a check fails.</source>
+        <translation>Cluster tạm dùng thời gian chờ của Kafka, và bị xóa trừ khi có kiểm tra thất bại.</translation>
+    </message>
+    <message>
+        <source>Open a scenario file…</source>
+        <translation>Mở tệp kịch bản…</translation>
     </message>
 </context>
 <context>
@@ -28386,6 +28445,41 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SectionList</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Bảo mật</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Test and learn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>ui::SecurityList</name>
     <message>
         <source>Select a row first.</source>
@@ -28402,10 +28496,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 </context>
 <context>
     <name>ui::SecurityPage</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
     <message>
         <source>Listeners</source>
         <translation>Listener</translation>
@@ -29018,13 +29108,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show all settings</source>
         <translation>Hiện mọi thiết lập</translation>
-    </message>
-</context>
-<context>
-    <name>ui::Sidebar</name>
-    <message>
-        <source>Pages of the cluster</source>
-        <translation>Các trang của cluster</translation>
     </message>
 </context>
 <context>
@@ -30054,103 +30137,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The template determines this.</source>
         <translation>Mục này do mẫu quyết định.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::StatusLine</name>
-    <message>
-        <source>Attached</source>
-        <translation>Gắn vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 local time</source>
-        <translation>%1 giờ địa phương</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>this process %1, %2 core</source>
-        <translation>tiến trình này %1, %2 lõi</translation>
-    </message>
-    <message>
-        <source>%1 in ALARM</source>
-        <translation>%1 đang ALARM</translation>
-    </message>
-    <message>
-        <source>Local cluster</source>
-        <translation>Cluster cục bộ</translation>
-    </message>
-    <message>
-        <source>Running in another process</source>
-        <translation>Đang chạy trong tiến trình khác</translation>
-    </message>
-    <message>
-        <source>Show problems and injected faults</source>
-        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
-    </message>
-    <message>
-        <source>monitoring is degraded</source>
-        <translation>giám sát bị suy giảm</translation>
-    </message>
-    <message>
-        <source>A fault is active</source>
-        <translation>Đang có sự cố</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>Không có vấn đề</translation>
-    </message>
-    <message>
-        <source>External cluster</source>
-        <translation>Cluster bên ngoài</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>metadata read %1</source>
-        <translation>metadata được đọc %1</translation>
-    </message>
-    <message>
-        <source>Show internal</source>
-        <translation>Hiện mục nội bộ</translation>
-    </message>
-    <message>
-        <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
-        <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 trên %2 controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Applications: %1</source>
-        <translation>Ứng dụng: %1</translation>
     </message>
 </context>
 <context>
@@ -31188,10 +31174,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TimelinePanes</name>
     <message>
-        <source>Timeline</source>
-        <translation>Dòng thời gian</translation>
-    </message>
-    <message>
         <source>Set log levels…</source>
         <translation>Đặt mức log…</translation>
     </message>
@@ -31199,28 +31181,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Configure log delivery…</source>
         <translation>Cấu hình chuyển log…</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopBar</name>
     <message>
         <source>Go to…  Ctrl+K</source>
         <translation>Đi tới…  Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Back (Alt+Left)</source>
-        <translation>Lùi (Alt+Trái)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Lùi</translation>
-    </message>
-    <message>
-        <source>Forward (Alt+Right)</source>
-        <translation>Tới (Alt+Phải)</translation>
-    </message>
-    <message>
-        <source>Forward</source>
-        <translation>Tới</translation>
     </message>
     <message>
         <source>Go to a page, a topic or an action</source>
@@ -31235,44 +31205,32 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đang dừng…</translation>
     </message>
     <message>
-        <source>Stop every broker cleanly</source>
-        <translation>Dừng gọn mọi broker</translation>
-    </message>
-    <message>
         <source>Start every broker (Ctrl+R)</source>
         <translation>Khởi động mọi broker (Ctrl+R)</translation>
-    </message>
-    <message>
-        <source>What if…</source>
-        <translation>Giả sử…</translation>
-    </message>
-    <message>
-        <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cluster trước.</translation>
-    </message>
-    <message>
-        <source>Stop cluster…</source>
-        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Start cluster</source>
         <translation>Khởi động cluster</translation>
     </message>
     <message>
-        <source>Client config…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Client configuration: bootstrap servers and example settings</source>
         <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
     </message>
     <message>
-        <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+        <source>Copy the bootstrap servers</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Predict the effect of an AZ or node failure (Ctrl+Shift+W)</source>
-        <translation>Dự đoán tác động khi một AZ hoặc node hỏng (Ctrl+Shift+W)</translation>
+        <source>Copied %1</source>
+        <translation>Đã sao chép %1</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -32625,14 +32583,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Cảnh báo</translation>
     </message>
     <message>
-        <source>Clients</source>
-        <translation>Client</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Log</translation>
     </message>
@@ -32651,6 +32601,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add chart…</source>
         <translation>Thêm biểu đồ…</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
     </message>
 </context>
 <context>
@@ -32962,10 +32916,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chuyển tới vùng kế tiếp</translation>
     </message>
     <message>
-        <source>Toggle the bottom panel</source>
-        <translation>Mở hoặc thu gọn bảng dưới</translation>
-    </message>
-    <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
@@ -32976,10 +32926,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
         <translation>Bản sao của tệp cluster, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
-    </message>
-    <message>
-        <source>Next related page</source>
-        <translation>Trang liên quan tiếp theo</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -33021,16 +32967,24 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
         <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
     </message>
+    <message>
+        <source>Go to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ui::WirePage</name>
     <message>
         <source>Fault rule…</source>
         <translation>Quy tắc lỗi…</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Client</source>
