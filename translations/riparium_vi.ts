@@ -9805,6 +9805,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Export</source>
         <translation>Xuất</translation>
     </message>
+    <message>
+        <source>Consumer groups</source>
+        <translation>Consumer group</translation>
+    </message>
 </context>
 <context>
     <name>ui::ApplyDialog</name>

@@ -2,11 +2,13 @@
 #include "features/scenarios/api/lab_events.h"
 #include "support/scenes.h"
 #include "ui/core/bridge/history.h"
+#include "ui/core/widgets/table_card.h"
 #include "ui/features/scenarios/ctl_process.h"
 #include "ui/shell/labs/lab_dock.h"
 #include "ui/shell/scenarios/scenario_dock.h"
 
 #include <QTabWidget>
+#include <QtCore/qtestsupport_core.h>
 
 using namespace Qt::StringLiterals;
 
@@ -117,7 +119,12 @@ std::vector<Scene> scenarioScenes() {
              headings.at(2)->click();
          }},
         {"scenarios-failed", [](WindowFixture& f) { showFailedScenario(f); }},
-        {"labs", [](WindowFixture& f) { f.openRunning().run(u"help.labs"_s); }},
+        {"labs",
+         [](WindowFixture& f) {
+             f.openRunning().run(u"help.labs"_s);
+             auto* labs = f.find<ui::TableCard>("labs");
+             if (QTest::qWaitFor([labs] { return labs->count() > 0; })) labs->table().selectRow(0);
+         }},
         {"labs-card", showLabAttempt},
     };
 }

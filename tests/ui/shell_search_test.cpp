@@ -51,19 +51,19 @@ class ShellSearchTest : public QObject {
 private slots:
     void kafka_terms_find_their_page_or_action() {
         ShellSearch f;
-        for (const auto& [term, title] : std::initializer_list<std::pair<QString, QString>>{
-                 {u"lag"_s, u"Groups and clients"_s},
-                 {u"consumer group"_s, u"Groups and clients"_s},
-                 {u"rebalance"_s, u"Rebalance history"_s},
-                 {u"IAM"_s, u"IAM"_s},
-                 {u"bootstrap"_s, u"Client configuration…"_s},
-                 {u"reset offsets"_s, u"Reset offsets…"_s},
-                 {u"reassign"_s, u"Reassign partitions…"_s},
-                 {u"isr"_s, u"Partitions"_s},
-                 {u"acl"_s, u"Show ACLs"_s},
-                 {u"bill"_s, u"Cost"_s},
-                 {u"billi"_s, u"billing"_s},
-                 {u"retention.ms"_s, u"retention.ms"_s}}) {
+        for (const auto& [term, title] :
+             std::initializer_list<std::pair<QString, QString>>{{u"lag"_s, u"Groups and clients"_s},
+                                                                {u"consumer group"_s, u"Consumer groups"_s},
+                                                                {u"rebalance"_s, u"Rebalance history"_s},
+                                                                {u"IAM"_s, u"IAM"_s},
+                                                                {u"bootstrap"_s, u"Client configuration…"_s},
+                                                                {u"reset offsets"_s, u"Reset offsets…"_s},
+                                                                {u"reassign"_s, u"Reassign partitions…"_s},
+                                                                {u"isr"_s, u"Partitions"_s},
+                                                                {u"acl"_s, u"Show ACLs"_s},
+                                                                {u"bill"_s, u"Cost"_s},
+                                                                {u"billi"_s, u"billing"_s},
+                                                                {u"retention.ms"_s, u"retention.ms"_s}}) {
             QCOMPARE(f.search(term), title);
             f.palette->reject();
         }

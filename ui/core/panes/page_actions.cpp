@@ -73,9 +73,10 @@ void pressWhenEnabled(Control* button, void (Control::*press)(), QWidget* window
 void openTarget(ClusterContext& cluster, QWidget* window, const PageTarget& target) {
     cluster.navigator().open({cluster.key(), target.page, target.path});
     if (target.button.isEmpty()) return;
-    for (QAbstractButton* button : window->findChildren<QAbstractButton*>(target.button))
+    for (QAbstractButton* button : window->findChildren<QAbstractButton*>(target.button)) {
         if (button->isVisible())
             return pressWhenEnabled(button, &QAbstractButton::click, window, cluster.navigator());
+    }
 
     for (QAction* item : window->findChildren<QAction*>(target.button)) {
         const auto* page = qobject_cast<QWidget*>(item->parent());

@@ -270,9 +270,10 @@ void ApplicationInspector::showClient(const Application* application, const QStr
     if (application && !application->clients.empty()) {
         const api::Client* named = application->clientAt(path);
         client_ = named ? *named : application->clients.front();
-        for (const api::Client& client : application->clients)
+        for (const api::Client& client : application->clients) {
             items.emplaceBack(tr("Client %1").arg(translated(api::client_title(client.name))),
                               applicationPath(client.name));
+        }
 
         const ApplicationStatus status = clientStatus(*client_);
         if (status.isProblem() && status.cause != application->status.cause)

@@ -74,9 +74,10 @@ ApplicationStatus statusOfGroup(SessionBridge& bridge, const Application& applic
     }
 
     const LineCell state = groupStateCell(bridge, group);
-    if (group.details_unknown)
+    if (group.details_unknown) {
         return {ApplicationLevel::unknown, state.text,
                 ApplicationList::tr("Its members and offsets have not been read.")};
+    }
     if (application.lag.is_partial())
         return {ApplicationLevel::unknown, state.text, totalLagCell(application.lag, {}).toolTip};
     return {ApplicationLevel::normal, state.text, state.toolTip};
@@ -123,12 +124,14 @@ QString titleInSentence(const Application& application) {
 
 /// For a list in which no rule has found anything. `slowest` has the largest lag.
 ApplicationsHeadline quietApplicationsHeadline(SessionBridge& bridge, const Application& slowest) {
-    if (slowest.status.level == ApplicationLevel::inactive)
+    if (slowest.status.level == ApplicationLevel::inactive) {
         return {ApplicationList::tr("Idle"), style::Tone::muted,
                 ApplicationList::tr("No application is running.")};
-    if (!slowest.lag.records())
+    }
+    if (!slowest.lag.records()) {
         return {ApplicationList::tr("No errors"), style::Tone::normal,
                 ApplicationList::tr("No active group has committed offsets, so there is no lag to show.")};
+    }
 
     const QString sentence = ApplicationList::tr("The slowest group is %1: %2.")
                                  .arg(titleInSentence(slowest), totalLagText(slowest.lag));
@@ -247,9 +250,10 @@ ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applicati
 
     const auto others =
         std::ranges::count_if(all, [](const auto& entry) { return entry.second.status.isProblem(); }) - 1;
-    if (others > 0)
+    if (others > 0) {
         sentences << ApplicationList::tr("%n other application(s) have a problem.", nullptr,
                                          static_cast<int>(others));
+    }
     if (!doubt.isEmpty()) sentences << doubt;
 
     const bool fails = worst.status.level == ApplicationLevel::failing;

@@ -98,20 +98,20 @@ QString flowNodeIdOf(const Application& application, const FlowGraph& graph) {
 
 void addApplicationPanes(PaneRegistry& registry) {
     const QString page = u"groups"_s;
-    registry.add(PaneInfo{
-        .id = page,
-        .title = ApplicationsPage::tr("Groups and clients"),
-        .help = "groups.md#find-the-slowest-application",
-        .tabHelp = {{"ui::FlowPanel", "data-flow.md#read-the-graph"}},
-        .order = 20,
-        .icon = u"groups"_s,
-        .create = makePage<ApplicationsPage>,
-        .section = PaneSection::applications,
-        .keywords =
-            u"consumer groups, lag, consumer lag, committed offsets, members, assignment, share groups, connections, client.id, producers, consumers"_s,
-        .needs = &api::Capabilities::consume,
-        .data = {api::DataKind::groups, api::DataKind::offsets}});
+    registry.add(PaneInfo{.id = page,
+                          .title = ApplicationsPage::tr("Groups and clients"),
+                          .help = "groups.md#find-the-slowest-application",
+                          .tabHelp = {{"ui::FlowPanel", "data-flow.md#read-the-graph"}},
+                          .order = 20,
+                          .icon = u"groups"_s,
+                          .create = makePage<ApplicationsPage>,
+                          .section = PaneSection::applications,
+                          .keywords = u"lag, consumer lag, connections, client.id, producers, consumers"_s,
+                          .needs = &api::Capabilities::consume,
+                          .data = {api::DataKind::groups, api::DataKind::offsets}});
 
+    registry.add(pageAction(u"group.list"_s, ApplicationsPage::tr("Consumer groups"),
+                            u"committed offsets, members, assignment, share groups"_s, {page, {}, {}}));
     registry.add(pageAction(u"dataflow.show"_s, DataFlow::tr("Data flow"),
                             u"graph, stream lineage, topology, upstream, downstream"_s,
                             {page, {u"graph"_s}, {}}));
@@ -336,9 +336,10 @@ void ApplicationsPage::showList() {
 
 void ApplicationsPage::showEmptyState() {
     EmptyState& empty = list_->empty();
-    if (!applications_.empty())
+    if (!applications_.empty()) {
         return empty.offer(u"search"_s, tr("No matching applications"), {}, tr("Show all"),
                            [this] { clearFilter(); });
+    }
 
     const QString reason = cluster_.isExternal() ? readDisabledReason(cluster_, api::DataKind::groups)
                                                  : consumeDisabledReason(cluster_);

@@ -59,9 +59,10 @@ QLayout* GroupPage::buildControls() {
                                {configurationView, tr("Configuration")}},
                               partitionsView, this);
     connect(viewSwitch_, &QButtonGroup::idClicked, this, &GroupPage::refresh);
-    if (cluster_.isExternal())
+    if (cluster_.isExternal()) {
         enableUnless(viewSwitch_->button(rebalancesView),
                      tr("Kafka's APIs do not report the rebalance history."));
+    }
 
     resetButton_ = makeButton(tr("Reset offsets…"), "resetGroup", this, [this] { reset(); });
     deleteOffsetsItem_ =
