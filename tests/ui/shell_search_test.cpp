@@ -52,7 +52,7 @@ private slots:
     void kafka_terms_find_their_page_or_action() {
         ShellSearch f;
         for (const auto& [term, title] :
-             std::initializer_list<std::pair<QString, QString>>{{u"lag"_s, u"Consumer groups"_s},
+             std::initializer_list<std::pair<QString, QString>>{{u"lag"_s, u"Groups and clients"_s},
                                                                 {u"consumer group"_s, u"Consumer groups"_s},
                                                                 {u"rebalance"_s, u"Rebalance history"_s},
                                                                 {u"IAM"_s, u"IAM"_s},
