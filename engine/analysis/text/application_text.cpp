@@ -66,7 +66,7 @@ ClientHealthText client_health_text(const ClientHealth& health) {
 
     case ClientCause::retrying:
         return {Text("Retrying"), Text("its requests keep reaching brokers that are not the leader"),
-                Text("Look for repeated leader changes in the Timeline.")};
+                Text("Look for repeated leader changes in the events.")};
 
     case ClientCause::throttled:
         return {Text("Throttled"), Text("a quota delays its requests by %1", Text::duration(health.amount)),

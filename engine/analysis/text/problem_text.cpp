@@ -110,7 +110,7 @@ Description describe_node_problem(const Problem& problem, std::int64_t now_ms) {
         out.detail =
             problem.fault ? Text("its disk is too slow") : reason_text(problem.reason, problem.session_ms);
         if (problem.node->kind == NodeKind::controller)
-            out.detail = Text("its metadata log has failed; see the Timeline for the cause");
+            out.detail = Text("its metadata log has failed; see the events for the cause");
         if (out.detail.empty())
             out.detail = Text("it cannot write, or its heartbeats do not reach the controller");
     }

@@ -76,13 +76,6 @@ bool isPartitionHidden(const api::PartitionRow& row, const api::Reach& reach) {
     return isTopicHidden(row.key.topic) && api::state_of(row, reach) == api::PartitionState::healthy;
 }
 
-std::pair<std::int64_t, std::int64_t> underReplicatedCounts(const api::Summary& summary) {
-    constexpr auto state = api::PartitionState::under_replicated;
-    const std::int64_t hidden =
-        InternalItems::instance().areShown() ? 0 : summary.internal_partitions.count(state);
-    return {summary.partitions.count(state) - hidden, hidden};
-}
-
 QString readableName(std::string_view name) {
     constexpr std::size_t max_topic_name = 249; // A longer ID is not ours, and would make matching slow.
     const QString text = qt(name);

@@ -36,9 +36,6 @@ bool isClientHidden(std::string_view id);
 /// A partition that is not healthy is never hidden.
 bool isPartitionHidden(const api::PartitionRow& row, const api::Reach& reach);
 
-/// The under-replicated partitions of the topics that are shown, and of those that are hidden.
-std::pair<std::int64_t, std::int64_t> underReplicatedCounts(const api::Summary& summary);
-
 /// "SQL query TOTALS: changelog" for the name of an internal topic, group or client. Any other name is
 /// returned as it is. Show the real name in a tooltip.
 QString readableName(std::string_view name);

@@ -8,7 +8,6 @@
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/choice.h"
-#include "ui/core/widgets/detail_pane.h"
 #include "ui/core/widgets/feature_switch.h"
 #include "ui/core/widgets/headline.h"
 #include "ui/core/widgets/inspector.h"

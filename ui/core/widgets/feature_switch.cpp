@@ -66,9 +66,4 @@ void FeatureSwitch::setState(bool on, const QString& url) {
     url_->setVisible(!url.isEmpty());
 }
 
-void FeatureSwitch::showOff(EmptyState& empty, const QString& icon, const QString& title,
-                            const QString& message) {
-    empty.offer(icon, title, message, toggle_->text(), [this] { emit requested(true); });
-}
-
 } // namespace ui

@@ -9,7 +9,6 @@ class QCheckBox;
 namespace ui {
 
 class CopyField;
-class EmptyState;
 
 class FeatureSwitch : public QWidget {
     Q_OBJECT
@@ -22,8 +21,6 @@ public:
     void setState(bool on, const QString& url = {});
     /// The switch itself, to disable or hide it.
     QCheckBox* toggle() { return toggle_; }
-    /// Says in `empty` that the feature is off, with a button that turns it on.
-    void showOff(EmptyState& empty, const QString& icon, const QString& title, const QString& message);
 
 signals:
     void requested(bool on);

@@ -88,11 +88,6 @@ QString tieredSavingText(const aws::riparium::TieredSaving& tiered) {
                     moneyText(tiered.volume_cost));
 }
 
-QString totalsText(const aws::riparium::CostReport& cost) {
-    return CostPage::tr("Monthly AWS cost. Provisioned: %1 · Serverless: %2")
-        .arg(moneyText(cost.provisioned->total), moneyText(cost.serverless->total));
-}
-
 } // namespace
 
 CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
@@ -300,34 +295,6 @@ void CostPage::editRate(const QString& item) {
         if (!typed.isEmpty()) request.input["rate"] = typed.toStdString(); // The account parses the text.
         return request;
     });
-}
-
-QWidget* makeCostCard(ClusterContext& cluster, QWidget* parent) {
-    auto* card = new Card(parent);
-    card->body()->setContentsMargins(16, 4, 8, 4);
-
-    auto* totals = new ElidedLabel(card);
-    totals->setText(CostPage::tr("What would this cluster cost on AWS?"));
-    style::setTone(totals, style::Tone::muted);
-
-    QPushButton* more =
-        makeLinkButton(CostPage::tr("Cost"), "showCost", card, [&cluster] { cluster.go(u"cost"_s); });
-    card->body()->addLayout(lineOf({totals}, {more}));
-
-    const auto callAws = [&cluster, totals] {
-        if (!totals->isVisible() || !cluster.account().isOpen()) return;
-        const auto show = [totals](const auto& cost) { totals->setText(totalsText(cost)); };
-        cluster.account().adopt(
-            cluster.document(), cluster.dataDir(), totals, [=, &cluster](const QString& arn) {
-                cluster.account().call(aws::riparium::GetCost{arn.toStdString()}, totals, show);
-            });
-    };
-
-    auto* clock = new QTimer(card);
-    QObject::connect(clock, &QTimer::timeout, card, callAws);
-    QObject::connect(&cluster.navigator(), &Navigator::moved, card, callAws, Qt::QueuedConnection);
-    clock->start(10'000);
-    return card;
 }
 
 } // namespace ui

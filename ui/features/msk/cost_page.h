@@ -40,7 +40,4 @@ private:
     QString ratesDate_, ratesRegion_;
 };
 
-/// A one-line cost summary for Home that links to the page. It does not open the account.
-QWidget* makeCostCard(ClusterContext& cluster, QWidget* parent);
-
 } // namespace ui
