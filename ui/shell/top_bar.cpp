@@ -57,7 +57,7 @@ void TopBar::refreshIcons() {
 }
 
 void TopBar::refresh() {
-    const bool isNarrow = width() < 54 * fontMetrics().height();
+    const bool isNarrow = width() < 62 * fontMetrics().height();
     connectButton_->setText(isNarrow ? tr("Connect…") : tr("Connect a client…"));
     paletteButton_->setText(isNarrow ? QString() : tr("Go to…  Ctrl+K"));
 

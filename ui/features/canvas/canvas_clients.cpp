@@ -94,7 +94,7 @@ private:
 
     /// A generator is known even while it sends nothing.
     void addGenerator(std::int32_t id, const api::LoadGeneratorRow& generator) {
-        if (api::has_ended(generator.state)) return;
+        if (generator.state == api::LoadGeneratorState::stopped) return;
 
         const auto* writes = std::get_if<api::ProducerPlan>(&generator.plan);
         const auto* reads = std::get_if<api::ConsumerPlan>(&generator.plan);
@@ -102,10 +102,11 @@ private:
 
         Entry& entry = writes ? entryOf(Kind::producer, generator.name) : entryOf(Kind::group, reads->group);
         entry.clientIds.insert(generator.name);
+        entry.client.loadGenerator = id;
         if (!writes) return;
 
         CanvasClient& client = entry.client;
-        client.loadGenerator = id;
+
         if (client.status.isEmpty()) client.status = format::recordRate(generator.rate);
         if (generator.state != api::LoadGeneratorState::running) client.status = displayName(generator.state);
         if (api::is_stuck(rows_, generator)) {

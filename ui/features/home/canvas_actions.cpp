@@ -131,12 +131,11 @@ private:
     }
 
     void openClient(const CanvasClient& client) {
-        if (client.loadGenerator)
-            cluster_.go(u"applications"_s, {format::id(*client.loadGenerator)});
-        else if (client.kind == CanvasClient::Kind::group)
-            cluster_.go(u"group"_s, {qt(client.name)});
-        else
-            cluster_.go(u"groups"_s, {u"client"_s, qt(client.name)});
+        const bool isGroup = client.kind == CanvasClient::Kind::group;
+        if (client.loadGenerator && !isGroup)
+            return cluster_.go(u"applications"_s, {format::id(*client.loadGenerator)});
+
+        cluster_.go(u"groups"_s, {isGroup ? u"group"_s : u"client"_s, qt(client.name)});
     }
 
     void openPartition(const api::PartitionKey& key) {

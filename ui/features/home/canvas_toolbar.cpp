@@ -88,6 +88,16 @@ CanvasToolbar::NextStep CanvasToolbar::nextStep() {
                 [this, key = fault.key] { submitOrReport(cluster_, api::LiftFault{key}, window()); }};
     }
 
+    const api::Problem* leading = leadingProblem(Health::of(cluster_.bridge()).problems());
+    if (leading && api::is_application_problem(*leading)) {
+        const std::vector<ProblemLink> links =
+            textOf(*leading, rows, Replay::of(cluster_.bridge()).timeMs()).links;
+        if (!links.empty())
+            return {links.front().text, [this, problem = *leading, link = links.front()] {
+                        applyRemedy(cluster_, problem, link, window());
+                    }};
+    }
+
     if (currentProblemCount(cluster_) > 0)
         return {tr("Show problems"), [this] { showInInspector(this, u"problems"_s); }};
     if (cluster_.isExternal() || !busiestTopic(rows).empty()) return {};

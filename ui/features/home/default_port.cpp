@@ -17,20 +17,26 @@ struct DefaultPort {
     Q_DECLARE_TR_FUNCTIONS(ui::DefaultPort)
 };
 
+QString defaultPortText(const api::DefaultPortRow& port) {
+    if (!port.problem.empty())
+        return DefaultPort::tr("This cluster cannot answer on localhost:9092. %1").arg(qt(port.problem));
+    return DefaultPort::tr("This cluster also answers on localhost:9092, the default of most clients.");
+}
+
 } // namespace
 
-QWidget* makeDefaultPortWarning(ClusterContext& cluster, QWidget* parent) {
+QWidget* makeDefaultPortLabel(ClusterContext& cluster, QWidget* parent) {
     auto* label = new QLabel(parent);
     label->setObjectName(u"defaultPort"_s);
     label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
-    style::styleLabel(label, style::Text::caption, style::Tone::warning);
+    label->setFont(style::font(style::Text::caption));
 
     const auto refresh = [label, &cluster] {
         const api::DefaultPortRow& port = cluster.bridge().cluster().default_port;
-        label->setVisible(!port.problem.empty());
-        label->setText(
-            DefaultPort::tr("This cluster cannot answer on localhost:9092. %1").arg(qt(port.problem)));
+        label->setVisible(port.listening || !port.problem.empty());
+        label->setText(defaultPortText(port));
+        style::setTone(label, port.problem.empty() ? style::Tone::muted : style::Tone::warning);
     };
 
     QObject::connect(&cluster.bridge(), &SessionBridge::clusterChanged, label, refresh);

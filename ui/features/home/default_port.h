@@ -5,8 +5,9 @@
 
 namespace ui {
 
-/// A label that is hidden unless the cluster should answer on the port and cannot.
-QWidget* makeDefaultPortWarning(ClusterContext& cluster, QWidget* parent);
+/// A label that says that the cluster has the port, or why it cannot listen there. It is hidden while the
+/// port is not assigned to the cluster.
+QWidget* makeDefaultPortLabel(ClusterContext& cluster, QWidget* parent);
 
 /// The checkable action "cluster.default_port".
 ActionInfo defaultPortAction();

@@ -9,7 +9,6 @@
 #include "ui/features/canvas/az_canvas.h"
 #include "ui/features/home/canvas_actions.h"
 #include "ui/features/home/canvas_toolbar.h"
-#include "ui/features/home/default_port.h"
 #include "ui/features/home/msk_status.h"
 #include "ui/features/partitions/partition_inspector.h"
 #include "ui/features/planning/plan_panel.h"
@@ -57,7 +56,6 @@ void HomePage::build() {
     page->addWidget(toolbar_);
     page->addWidget(middle, 1);
     if (!cluster_.isExternal()) page->addWidget(makeMskStatus(cluster_, this));
-    page->addWidget(makeDefaultPortWarning(cluster_, this));
     page->addWidget(new ReplayBar(cluster_, this));
 }
 

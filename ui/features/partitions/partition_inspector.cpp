@@ -1,10 +1,10 @@
 #include "ui/features/partitions/partition_inspector.h"
 
 #include "api/commands/fault_commands.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
-#include "ui/core/models/record_text.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/partitions/replica_sync.h"

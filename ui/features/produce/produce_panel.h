@@ -2,6 +2,7 @@
 // Edits and sends the draft of one tab. It shares nothing with other panels but the history. UI thread.
 // Rationale: decision 0166.
 
+#include "ui/core/panes/cluster_context.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/card.h"
 #include "ui/features/produce/draft_records.h"
