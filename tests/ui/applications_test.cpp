@@ -11,7 +11,7 @@
 #include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/applications/application_inspector.h"
-#include "ui/features/canvas/client_strip.h"
+#include "ui/features/canvas/client_row.h"
 #include "ui/features/dataflow/flow_view.h"
 #include "ui/features/load_generators/load_generator_actions.h"
 #include "ui/features/load_generators/start_dialog.h"
@@ -154,8 +154,8 @@ private slots:
         QCOMPARE(started.size(), std::size_t{2});
         QCOMPARE(std::get<api::ConsumerPlan>(started[1].plan).delay_ms, 0);
 
-        QTRY_COMPARE(f.window().findChildren<ui::ClientChip*>().size(), 2);
-        QVERIFY(f.window().findChild<ui::ClientChip*>()->isVisible());
+        QTRY_COMPARE(f.window().findChildren<ui::ClientCard*>().size(), 2);
+        QVERIFY(f.window().findChild<ui::ClientCard*>()->isVisible());
 
         const ui::ActionInfo* sample = f.window().registry().action(u"application.sample"_s);
         QCOMPARE(sample->disabledReason(&f.cluster), u"The sample is already running."_s);
@@ -298,10 +298,10 @@ private slots:
         f.cluster.go(u"home"_s);
         f.settle();
 
-        auto* chip = f.window().findChild<ui::ClientChip*>();
+        auto* chip = f.window().findChild<ui::ClientCard*>();
         QVERIFY(chip);
         QVERIFY(chip->isVisible());
-        VERIFY_CONTAINS(chip->accessibleName(), u"lag"_s);
+        VERIFY_CONTAINS(chip->accessibleDescription(), u"lag"_s);
 
         QTest::keyClick(chip, Qt::Key_Space);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());

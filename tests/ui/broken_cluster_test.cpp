@@ -3,8 +3,10 @@
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/replay.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/canvas/az_canvas.h"
 #include "ui/features/problems/problems_pane.h"
+#include "ui/features/replay/replay_bar.h"
 #include "ui/shell/menus.h"
 #include "ui/shell/window_inspector.h"
 
@@ -66,13 +68,13 @@ private slots:
         const ui::WindowInspector& panel = f.window().inspector();
         QCOMPARE(line->text(), u"No problems"_s);
         QVERIFY(line->isVisible());
-        QVERIFY(!panel.isExpanded());
+        QVERIFY(!panel.isVisible());
 
         line->click();
-        QVERIFY(panel.isExpanded());
+        QVERIFY(panel.isVisible());
 
         f.cluster.go(u"topics"_s);
-        QVERIFY(panel.isExpanded()); // The user expanded it.
+        QVERIFY(panel.isVisible()); // The user expanded it.
     }
     void a_problem_is_counted_but_does_not_open_the_panel() {
         FaultInjectionFixture f;
@@ -130,7 +132,7 @@ private slots:
         TRY_VERIFY_CONTAINS(f.visibleText(), u"AZ b is cut off"_s);
         VERIFY_CONTAINS(f.visibleText(), u"6 partitions have 2 of 3 replicas in sync"_s);
         VERIFY_CONTAINS(f.visibleText(), u"Losing one more broker would block writes"_s);
-        TRY_VERIFY_CONTAINS(f.find<QWidget>("az.b")->accessibleDescription(), u"cut off 0"_s);
+        TRY_VERIFY_CONTAINS(f.find<QWidget>("az.b")->accessibleDescription(), u"Cut off for"_s);
 
         QPushButton* heal = nullptr;
         for (QPushButton* button : f.window().findChildren<QPushButton*>())
@@ -203,7 +205,7 @@ private slots:
         f.session().add_topic("scratch", 3, 100);
         f.settle();
 
-        f.named<QPushButton>(u"whatIfButton"_s)->click();
+        f.cluster.run(u"cluster.what_if"_s);
         auto* dialog = f.find<QDialog>("whatIf");
         QVERIFY(dialog);
 
@@ -240,10 +242,10 @@ private slots:
 
         const ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
         auto* axis = f.named<QWidget>(u"replayAxis"_s);
-        while (replay.canStepBack() && !f.named<QLabel>(u"replaySentence"_s)->text().contains(u"new leader"))
+        while (replay.canStepBack() && !ui::shownStepSentence(replay).contains(u"new leader"))
             QTest::keyClick(axis, Qt::Key_Left);
 
-        VERIFY_CONTAINS(f.named<QLabel>(u"replaySentence"_s)->text(), u"AZ b is cut off, so"_s);
+        TRY_VERIFY_CONTAINS(f.find<ui::Headline>("clusterHealth")->sentence(), u"AZ b is cut off, so"_s);
         QVERIFY(replay.rows().azs.at("b").cut);
         QCOMPARE(replay.rows().brokers.at({2}).state, api::NodeState::fenced);
         QCOMPARE(replay.rows().partitions.at({"orders", 1}).leader, 3);

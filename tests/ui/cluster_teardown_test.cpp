@@ -46,8 +46,8 @@ class ClusterTeardownTest : public QObject {
 private slots:
     void a_dialog_closes_with_its_cluster_data() {
         QTest::addColumn<QString>("action");
-        for (const auto* id : {"topic.create", "cluster.connect", "cluster.what_if", "cluster.reassign",
-                               "links.latency", "fault.power_all"})
+        for (const auto* id :
+             {"topic.create", "cluster.connect", "cluster.what_if", "links.latency", "fault.power_all"})
             QTest::newRow(id) << QString::fromLatin1(id);
     }
     void a_dialog_closes_with_its_cluster() {
@@ -93,16 +93,16 @@ private slots:
     void stopping_a_cluster_asks_first() {
         support::WindowFixture f;
         f.openRunning();
-        auto* power = f.find<QPushButton>("power");
-        QCOMPARE(power->text(), u"Stop cluster…"_s);
+        auto* stop = f.find<QAction>("cluster.stop");
+        QCOMPARE(stop->text(), u"Stop cluster…"_s);
 
-        QTest::mouseClick(power, Qt::LeftButton);
+        stop->trigger();
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
 
         choose(QDialogButtonBox::RejectRole);
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
 
-        QTest::mouseClick(power, Qt::LeftButton);
+        stop->trigger();
         choose(QDialogButtonBox::AcceptRole);
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
         QCOMPARE(f.window().openClusters().clusters().size(), std::size_t{1});

@@ -31,12 +31,21 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.open();
         auto* button = f.find<QPushButton>("connect");
-        QVERIFY(!button->isEnabled());
+        QVERIFY(!button->isVisible());
         QVERIFY(!button->toolTip().isEmpty());
         cluster.bridge().submit(api::StartCluster{});
         cluster.bridge().drainNow();
-        QVERIFY(button->isEnabled());
+        QVERIFY(button->isVisible());
     }
+    void one_click_on_any_page_copies_the_bootstrap_servers() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = f.openRunning();
+        cluster.go(u"quotas"_s);
+
+        QTest::mouseClick(f.find<QWidget>("copyBootstrap"), Qt::LeftButton);
+        VERIFY_STARTS_WITH(QGuiApplication::clipboard()->text(), u"127.10.1.1:9092,");
+    }
+
     void the_bootstrap_servers_are_copied_exactly() {
         support::WindowFixture f;
         f.openRunning();

@@ -10,7 +10,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/headline.h"
-#include "ui/features/canvas/client_strip.h"
+#include "ui/features/canvas/client_row.h"
 #include "ui/features/produce/produce_panel.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/security/access/access_matrix.h"
@@ -188,8 +188,9 @@ private slots:
         bridge.submit(
             api::AddAcls{{{{api::ResourceKind::topic, "orders"}, "User:*", "*", api::Operation::describe}}});
         QTRY_VERIFY_WITH_TIMEOUT(shows(window, u"Client shop is failing"_s), timeout_ms);
-        QTRY_VERIFY(window.findChild<ui::ClientChip*>()->accessibleName().endsWith(u"Denied"));
-        QCOMPARE(window.findChildren<ui::ClientChip*>().size(), 1);
+        QTRY_VERIFY(window.findChild<ui::ClientCard*>());
+        QTRY_COMPARE(window.findChild<ui::ClientCard*>()->client().status, u"Denied"_s);
+        QCOMPARE(window.findChildren<ui::ClientCard*>().size(), 1);
     }
     void a_killed_producer_of_the_sample_shows_on_the_canvas() {
         ui::PaneRegistry registry;
@@ -206,8 +207,8 @@ private slots:
         const std::int32_t writer = applications.begin()->first.id;
         cluster->bridge().submit(api::ControlLoadGenerator{writer, api::LoadGeneratorAction::kill});
         const auto chipText = [&] {
-            const auto* chip = window.findChild<ui::ClientChip*>(u"application.%1"_s.arg(writer));
-            return chip ? chip->accessibleName() : QString();
+            const auto* chip = window.findChild<ui::ClientCard*>();
+            return chip ? chip->accessibleDescription() : QString();
         };
         TRY_VERIFY_CONTAINS_WITH_TIMEOUT(chipText(), u"killed"_s, timeout_ms);
     }

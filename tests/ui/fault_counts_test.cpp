@@ -1,5 +1,4 @@
-// All views must show the same counts for a fault: the summary on Home, the chips of the Partitions page, the
-// sidebar, the status bar and the Problems dock.
+// All views must show the same counts for a fault: the canvas, Partitions, the sidebar and Problems.
 
 #include "analysis/text/cluster_text.h"
 #include "support/test_program.h"
@@ -9,9 +8,10 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/state_labels.h"
-#include "ui/core/widgets/filter_chip.h"
-#include "ui/features/dashboards/stat_strip.h"
+#include "ui/shell/sidebar/cluster_switcher.h"
+#include "ui/shell/sidebar/sidebar.h"
 #include "ui/shell/window_inspector.h"
 
 #include <QDateTime>
@@ -19,9 +19,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
-#include <QStatusBar>
 #include <QTableView>
-#include <QTreeWidget>
 
 using namespace Qt::StringLiterals;
 using api::PartitionState;
@@ -52,24 +50,11 @@ struct TwoTopicFixture : support::WindowFixture {
     QString home() {
         cluster.go(u"home"_s);
         settle();
-        return window().findChild<ui::StatStrip*>()->accessibleName();
+        return find<ui::Headline>("clusterHealth")->word();
     }
-    QString chip(PartitionState state) {
-        return window().findChild<ui::FilterChip*>(u"chip."_s + ui::keyOf(state))->accessibleName();
-    }
-    /// The count next to "Partitions" in the sidebar.
-    QString tree() {
-        for (auto* tree : window().findChildren<QTreeWidget*>()) {
-            for (QTreeWidgetItem* line :
-                 tree->findItems(u"Partitions"_s, Qt::MatchExactly | Qt::MatchRecursive))
-                return line->data(0, Qt::UserRole + 20).toString();
-        }
-        return u"no such line"_s;
-    }
-    QString statusLine() {
-        QString all;
-        for (QLabel* label : window().statusBar()->findChildren<QLabel*>()) all += label->text();
-        return all;
+    QString partitionCounts() {
+        cluster.go(u"partitions"_s);
+        return find<QLabel>("partitionCounts")->text();
     }
 };
 
@@ -111,16 +96,14 @@ private slots:
         QCOMPARE(f.summary().partitions.count(PartitionState::offline), offline);
         QCOMPARE(static_cast<int>(f.summary().verdict), verdict);
 
-        QTRY_VERIFY2(f.home().contains(u"Under-replicated %1"_s.arg(missing)), qPrintable(f.home()));
-        QTRY_VERIFY2(f.home().contains(u"Brokers %1 of 3"_s.arg(online)), qPrintable(f.home()));
         VERIFY_CONTAINS(f.home(), ui::translated(api::verdict_text(f.summary().verdict)));
-        QCOMPARE(f.tree(), missing == 0 ? QString() : u"⚠ %1"_s.arg(missing));
-        if (online < 3) VERIFY_CONTAINS(f.statusLine(), u"%1 of 3 brokers online"_s.arg(online));
+        if (online < 3)
+            VERIFY_CONTAINS(f.window().sidebar().switcher().details(),
+                            u"%1 of 3 brokers online"_s.arg(online));
 
         f.cluster.go(u"partitions"_s);
-        QTRY_COMPARE(f.chip(PartitionState::under_replicated), u"%1 under-replicated"_s.arg(missing));
-        QTRY_COMPARE(f.chip(PartitionState::offline), u"%1 offline"_s.arg(offline));
-        QTRY_COMPARE(f.chip(PartitionState::healthy), u"%1 healthy"_s.arg(9 - missing));
+        QTRY_COMPARE(f.partitionCounts().contains(u"under-replicated: %1"_s.arg(missing)), missing > 0);
+        QTRY_COMPARE(f.partitionCounts().contains(u"offline: %1"_s.arg(offline)), offline > 0);
         f.cluster.go(u"partitions"_s, {u"state"_s, u"under_replicated"_s});
         for (QTableView* table : f.window().findChildren<QTableView*>()) {
             if (table->isVisible() && table->accessibleName() == u"Partitions"_s)
@@ -138,8 +121,7 @@ private slots:
         QCOMPARE(prediction.first(), u"9 partitions + 2 internal go offline"_s);
 
         f.submit(api::LosePower{});
-        QTRY_VERIFY2(f.home().contains(u"Under-replicated 9 + 2 internal"_s), qPrintable(f.home()));
-        QCOMPARE(f.tree(), u"⚠ 9 + 2"_s);
+        TRY_VERIFY_CONTAINS(f.partitionCounts(), u"under-replicated: 9 + 2 internal"_s);
 
         QStringList titles;
         for (const api::Problem& problem : ui::Health::of(f.cluster.bridge()).problems())

@@ -132,13 +132,13 @@ private slots:
         QCOMPARE(ui::GuideWindow::showFor(&f.window(), ui::guideIndex()), guide);
     }
 
-    void f1_in_the_bottom_panel_opens_the_topic_of_its_tab() {
+    void f1_in_the_inspector_opens_the_topic_of_its_pane() {
         support::WindowFixture f;
         f.openRunning();
         f.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
 
-        ui::showInInspector(&f.window(), u"timeline"_s);
+        ui::showInInspector(&f.window(), u"problems"_s);
         QTest::keyClick(&f.window(), Qt::Key_F1);
         auto* guide = f.window().findChild<ui::GuideWindow*>();
         QVERIFY(guide);

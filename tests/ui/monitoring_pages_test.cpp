@@ -13,14 +13,15 @@
 #include "ui/core/editors/hex_view.h"
 #include "ui/core/models/log_source.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/table_card.h"
+#include "ui/features/brokers/disk_outlook.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
 #include "ui/features/dashboards/chart_grid.h"
 #include "ui/features/dashboards/chart_legend.h"
 #include "ui/features/dashboards/dashboards_page.h"
-#include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/inspector/log_segments_page.h"
 #include "ui/features/timeline/logs_page.h"
 #include "ui/features/timeline/timeline_page.h"
@@ -358,11 +359,11 @@ private slots:
         QCOMPARE(f.charts().size(), 7U);
     }
 
-    void the_disk_forecast_on_home_follows_the_produce_rate_and_retention() {
-        MonitoringFixture f(u"home"_s);
+    void the_disk_forecast_follows_the_produce_rate_and_retention() {
+        MonitoringFixture f(u"brokers"_s);
 
-        const auto homeShows = [&](const QString& text) {
-            return f.window().findChild<ui::StatStrip*>()->accessibleName().contains(text);
+        const auto warns = [&](const QString& text) {
+            return ui::DiskOutlook::of(f.cluster.bridge()).warning().contains(text);
         };
 
         api::ClusterRow cluster = f.cluster.bridge().cluster();
@@ -380,18 +381,18 @@ private slots:
         };
 
         produceAt(1e8); // Only a flood is forecast without a wait.
-        QTRY_VERIFY(homeShows(u"full in"_s));
+        QTRY_VERIFY(warns(u"full in"_s));
 
         topic.retention_bytes = 1000;
         produceAt(1e8);
-        QTRY_VERIFY(!homeShows(u"full in"_s));
+        QTRY_VERIFY(!warns(u"full in"_s));
 
         topic.retention_bytes = -1;
         produceAt(1e8);
-        QTRY_VERIFY(homeShows(u"full in"_s));
+        QTRY_VERIFY(warns(u"full in"_s));
 
         produceAt(0); // A pause between two batches is not the end of the load.
-        QVERIFY(homeShows(u"full in"_s));
+        QVERIFY(warns(u"full in"_s));
     }
 
     void an_alarm_shows_the_latest_sample_as_its_current_value() {
@@ -404,18 +405,17 @@ private slots:
 
     void a_failing_producer_is_explained_within_two_clicks_of_the_overview_and_recovers() {
         MonitoringFixture f(u"home"_s);
-        auto* banner = f.find<ui::Banner>("worstProblem");
-        QVERIFY(!banner->isVisible());
+        const auto* health = f.find<ui::Headline>("clusterHealth");
+        VERIFY_NOT_CONTAINS(health->sentence(), u"shop");
 
         f.session().add_topic("restricted", 1, 0);
-        QTRY_VERIFY(banner->isVisible());
-        QCOMPARE(banner->message(),
-                 u"Client shop is failing: shop may not write to topic restricted: no ACL allows it"_s);
-        QCOMPARE(banner->findChild<QLabel*>()->textFormat(), Qt::PlainText);
+        TRY_VERIFY_CONTAINS(
+            health->sentence(),
+            u"Client shop is failing: shop may not write to topic restricted: no ACL allows it");
+        QCOMPARE(health->findChild<QLabel*>(u"headlineSentence"_s)->textFormat(), Qt::PlainText);
         QCOMPARE(ui::Health::of(f.cluster.bridge()).summary().applications, api::ApplicationState::failing);
 
-        banner->findChild<QPushButton*>()->click();
-        support::settle(f);
+        f.press("canvasNextStep");
         VERIFY_STARTS_WITH(f.find<QLabel>("applicationCause")->text(), u"Cause: shop may not write");
 
         f.press("showDenied");
@@ -423,7 +423,7 @@ private slots:
 
         f.cluster.bridge().submit(api::DeleteTopics{{"restricted"}});
         f.cluster.go(u"home"_s);
-        QTRY_VERIFY(!banner->isVisible());
+        QTRY_VERIFY(!health->sentence().contains(u"shop"));
     }
 
     void log_segments_clears_the_previous_partition_at_once() {

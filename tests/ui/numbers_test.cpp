@@ -8,7 +8,6 @@
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/time_chart.h"
-#include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/dataflow/flow_view.h"
 
 #include <QElapsedTimer>
@@ -172,19 +171,12 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(edge(name, orders_).recordsRate.value_or(-1), 0.0, long_wait_ms);
     }
 
-    void topics_and_overview_count_the_acknowledged_records() {
+    void topics_count_the_acknowledged_records() {
         counts_ = reference_->commandClients("pause");
         reference_->cluster().go(u"topics"_s);
         for (const QString& topic : {orders_, payments_, topicOf(u"legacy-ledger-exporter"_s)})
             QTRY_COMPARE(cell(topic, u"Records"_s), acknowledged(topic));
         QCOMPARE(cell(orders_, u"Partitions"_s), 6);
-
-        const QString totals = u"Topics %1 .*Partitions %2 .*Records %3 "_s.arg(
-            ui::format::number(column(u"Records"_s).size()), ui::format::number(total(u"Partitions"_s)),
-            ui::format::shortNumber(static_cast<double>(total(u"Records"_s))));
-        reference_->cluster().go(u"home"_s);
-        const QString shown = reference_->window().findChild<ui::StatStrip*>()->accessibleName();
-        QVERIFY2(shown.contains(QRegularExpression(totals)), qPrintable(shown + u" is not "_s + totals));
     }
 
     void every_page_shows_the_lag_that_the_clients_count() {

@@ -5,8 +5,8 @@
 #include "ui/features/timeline/timeline_model.h"
 
 #include "support/test_program.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/filter_chip.h"
 #include "ui/features/partitions/partition_matrix.h"
 
 #include <QElapsedTimer>
@@ -66,14 +66,13 @@ private slots:
         f.cluster.bridge().drainNow();
         QCOMPARE(f.first(), u"clicks-1"_s);
     }
-    void a_state_chip_filters_and_counts_its_partitions() {
+    void partitions_are_filtered_and_counted_by_state() {
         PartitionsPageFixture f;
-        auto* chip = f.window().findChild<ui::FilterChip*>(u"chip.at_min_isr"_s);
-        QVERIFY(chip);
-        QTRY_COMPARE(chip->accessibleName(), u"1 at min ISR"_s);
-        chip->click();
+        TRY_VERIFY_CONTAINS(f.find<QLabel>("partitionCounts")->text(), u"at min ISR: 1"_s);
+
+        f.find<ui::Choice>("partitionState")->choose(u"at_min_isr"_s);
         QCOMPARE(f.table()->model()->rowCount(), 1);
-        chip->click();
+        f.find<ui::Choice>("partitionState")->setCurrentIndex(0);
         QCOMPARE(f.table()->model()->rowCount(), 9);
     }
     void the_filter_requires_every_word() {
@@ -217,6 +216,7 @@ private slots:
 
         f.window().resize(1600, 1000);
         cluster.go(u"partitions"_s);
+        f.find<QPushButton>("showMatrix")->click();
         auto* matrix = f.find<ui::PartitionMatrix>("matrix");
         QTRY_COMPARE(matrix->replicas(), 30'000);
 
@@ -263,27 +263,21 @@ private slots:
 
         QTest::keyClick(matrix, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
+        f.find<QPushButton>("showMatrix")->click();
         QCOMPARE(f.table()->currentIndex().siblingAtColumn(0).data().toString(), u"clicks-1"_s);
     }
-    void brokers_are_listed_by_number_and_a_drained_one_stops_filtering() {
+    void a_deleted_topic_stops_filtering() {
         PartitionsPageFixture f;
-        f.session().feed().put(row("clicks", 0, {10}, {10}, 10));
-        f.cluster.bridge().drainNow();
-        f.cluster.go(u"partitions"_s, {u"broker"_s, u"10"_s});
-
-        const auto* brokers = f.window().findChild<QListWidget*>(u"partitionGroups"_s);
+        f.cluster.go(u"partitions"_s, {u"topic"_s, u"clicks"_s});
         const QAbstractItemModel* shown = f.table()->model();
-        QCOMPARE(brokers->currentRow(), brokers->count() - 1);
-        QCOMPARE(shown->rowCount(), 1);
+        QCOMPARE(shown->rowCount(), 3);
 
-        f.session().feed().put(row("clicks", 0, {11}, {11}, 11));
-        f.cluster.bridge().drainNow();
-        QTRY_COMPARE(brokers->currentRow(), -1);
-        QCOMPARE(shown->rowCount(), 9);
+        f.cluster.bridge().submit(api::DeleteTopics{{"clicks"}});
+        QTRY_COMPARE(shown->rowCount(), 6);
     }
     void no_column_is_cut_and_the_export_has_all_of_them() {
         PartitionsPageFixture f;
-        f.find<QPushButton>("showMatrix")->click();
+        f.cluster.go(u"partitions"_s, {u"partition"_s, u"orders"_s, u"3"_s});
         auto* table = qobject_cast<ui::DataTable*>(f.table());
 
         QTRY_VERIFY(table->isColumnHidden(ui::PartitionsModel::logStart));

@@ -1,4 +1,4 @@
-// The sidebar and the bottom panel.
+// The sidebar and the tabs.
 
 #include "support/scenes.h"
 #include "support/test_program.h"
@@ -6,7 +6,7 @@
 #include "ui/features/records/records_tab.h"
 #include "ui/shell/navigation_row_delegate.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
-#include "ui/shell/sidebar/page_list.h"
+#include "ui/shell/sidebar/section_list.h"
 #include "ui/shell/sidebar/sidebar.h"
 #include "ui/shell/window_inspector.h"
 
@@ -31,10 +31,8 @@ struct ShellLayout : support::WindowFixture {
         session().add_topic("orders", 6, 60'000);
         support::settle(*this);
     }
-    ui::PageList& list() { return *find<ui::PageList>("clusterPages"); }
-    QTreeWidgetItem* row(const QString& title) {
-        return list().findItems(title, Qt::MatchExactly | Qt::MatchRecursive).value(0);
-    }
+    ui::SectionList& list() { return *find<ui::SectionList>("sections"); }
+    QListWidgetItem* row(const QString& title) { return list().findItems(title, Qt::MatchExactly).value(0); }
     const ui::Location& location() { return window().navigator().current(); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
         QTest::keyClick(window().focusWidget(), key, modifiers);
@@ -47,14 +45,13 @@ struct ShellLayout : support::WindowFixture {
 class ShellLayoutTest : public QObject {
     Q_OBJECT
 private slots:
-    void the_sidebar_lists_the_current_clusters_pages() {
+    void the_sidebar_has_eight_sections_and_shrinks_in_a_narrow_window() {
         ShellLayout f;
-        const QStringList pages = f.list().pages();
-        QCOMPARE(f.row(u"Topics"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), u"1"_s);
-        f.open("single", u"second"_s);
-        QCOMPARE(f.list().pages(), pages);
-        QCOMPARE(f.row(u"Topics"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), QString());
-        QCOMPARE(f.window().sidebar().switcher().summary().count(u"1 more"_s), 1);
+        QCOMPARE(f.list().count(), 8);
+
+        f.window().resize(960, 520);
+        QTRY_COMPARE(f.window().sidebar().width(), ui::NavigationRowDelegate::icon_only_width);
+        VERIFY_CONTAINS(f.list().viewport()->rect(), f.list().visualItemRect(f.row(u"AWS"_s)));
     }
     void pages_that_need_a_missing_capability_are_not_listed() {
         ShellLayout f;
@@ -64,20 +61,10 @@ private slots:
         row.capabilities.local_cluster = false;
         f.session().feed().put(row);
         f.cluster.bridge().drainNow();
-        VERIFY_CONTAINS(f.list().pages(), u"topics"_s);
         QVERIFY(f.row(u"AWS"_s)->isHidden());
 
-        // The entry stays for its other tabs.
-        emit f.list().itemClicked(f.row(u"Clients"_s), 0);
-        QCOMPARE(f.find<QTabBar>("pageTabs")->count(), 3);
-        QCOMPARE(f.window().registry().pane(f.location().page)->title, u"Load generators"_s);
-    }
-    void the_sidebar_fits_at_1100_by_700() {
-        ShellLayout f;
-        f.window().resize(1100, 700);
-        support::settle(f);
-        QCOMPARE_LE(f.list().pages().size(), 18);
-        VERIFY_CONTAINS(f.list().viewport()->rect(), f.list().visualItemRect(f.row(u"AWS account"_s)));
+        f.cluster.go(u"dashboards"_s);
+        QCOMPARE(f.find<QTabBar>("pageTabs")->count(), 4); // Without Requests.
     }
     void related_pages_are_tabs_that_work_by_keyboard() {
         ShellLayout f;
@@ -86,29 +73,28 @@ private slots:
 
         f.cluster.go(u"quotas"_s);
         QVERIFY(tabs->isVisible());
-        QVERIFY(f.row(u"Clients"_s)->isSelected());
+        QVERIFY(f.row(u"Applications"_s)->isSelected());
 
         f.press(Qt::Key_F6, Qt::ControlModifier);
-        QCOMPARE(f.location().page, u"wire"_s);
-
+        QCOMPARE(f.location().page, u"groups"_s);
         tabs->setFocus();
-        f.press(Qt::Key_Left);
-        f.press(Qt::Key_Left);
+        f.press(Qt::Key_Right);
+        f.press(Qt::Key_Right);
         QCOMPARE(f.location().page, u"transactions"_s);
 
         f.window().navigator().back();
-        QCOMPARE(tabs->tabText(tabs->currentIndex()), u"Quotas"_s);
+        QCOMPARE(tabs->tabText(tabs->currentIndex()), u"Load generators"_s);
 
         f.cluster.go(u"topic"_s, {u"orders"_s});
-        QVERIFY(tabs->isHidden());
+        QCOMPARE(tabs->tabText(tabs->currentIndex()), u"Topics"_s);
     }
-    void the_warning_of_a_tab_shows_on_its_sidebar_entry() {
+    void an_alarm_shows_at_the_foot_of_the_sidebar() {
         ShellLayout f;
         api::ClusterRow row = f.cluster.bridge().cluster();
         row.watch.alarms.emplace_back();
         f.session().feed().put(row);
         f.cluster.bridge().drainNow();
-        QCOMPARE(f.row(u"Dashboards"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), u"⚠ 1"_s);
+        QCOMPARE(f.find<QAbstractButton>("health")->text(), u"1 in ALARM"_s);
     }
     void export_offers_every_format_and_starts_the_chosen_one() {
         ShellLayout f;
@@ -122,7 +108,7 @@ private slots:
 
         f.find<QRadioButton>("msk.export")->click();
         QTest::keyClick(dialog, Qt::Key_Return);
-        QCOMPARE(f.location().page, u"msk"_s);
+        QCOMPARE(f.location().page, u"msk-export"_s);
     }
     void no_menu_has_more_than_12_items() {
         ShellLayout f;
@@ -130,6 +116,7 @@ private slots:
         f.cluster.bridge().drainNow();
 
         for (const QAction* title : f.window().menuBar()->actions()) emit title->menu()->aboutToShow();
+        for (const char* name : {"menu.change", "menu.faults"}) emit f.find<QMenu>(name)->aboutToShow();
         for (const QMenu* menu : f.window().menuBar()->findChildren<QMenu*>()) {
             const auto isItem = [](const QAction* it) { return it->isVisible() && !it->isSeparator(); };
             FOR_CASE(qPrintable(menu->title()),
@@ -168,14 +155,13 @@ private slots:
         QCOMPARE_LE(std::ranges::count(menu->actions(), false, &QAction::isSeparator), 12);
         menu->close();
     }
-    void the_sidebar_works_by_keyboard_and_remembers_collapsed_sections() {
+    void the_sidebar_works_by_keyboard() {
         ShellLayout f;
         f.cluster.go(u"topics"_s);
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         QVERIFY(f.hasFocusIn(*f.window().pageArea()));
         f.press(Qt::Key_F6);
-        QVERIFY(f.hasFocusIn(f.window().inspector()));
-        f.press(Qt::Key_F6);
+
         QVERIFY(f.list().hasFocus());
         f.press(Qt::Key_Down);
         QCOMPARE_NE(f.location().page, "topics"_L1);
@@ -184,87 +170,8 @@ private slots:
         f.press(Qt::Key_Return);
         QCOMPARE(f.location().page, u"topics"_s);
         QVERIFY(f.hasFocusIn(*f.window().pageArea()));
-
-        f.cluster.go(u"home"_s);
-        f.list().setFocus();
-        f.list().setCurrentItem(f.row(u"Topics"_s));
-        f.press(Qt::Key_Left);
-        f.press(Qt::Key_Left);
-        f.renewWindow();
-        QVERIFY(!f.row(u"Data"_s)->isExpanded());
-        f.cluster.go(u"topic"_s, {u"orders"_s});
-        QVERIFY(f.row(u"Data"_s)->isExpanded());
-        QVERIFY(f.row(u"Workspace"_s)->isSelected());
     }
-    void the_panel_collapses_to_its_tabs_and_remembers_its_state() {
-        ShellLayout f;
-        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
-        const int collapsed = f.window().inspector().height();
-        QCOMPARE_LT(collapsed, 3 * f.window().fontMetrics().height());
 
-        auto* tabs = f.find<QTabBar>("panelTabs");
-        QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(1).center());
-        QTRY_COMPARE_GT(f.window().inspector().height(), 4 * collapsed);
-
-        f.renewWindow();
-        QVERIFY(f.window().inspector().isVisible());
-        QCOMPARE(f.window().inspector().currentPane(), u"timeline"_s);
-
-        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
-        f.window().inspector().reveal(u"timeline"_s);
-        QVERIFY(f.hasFocusIn(f.window().inspector()));
-
-        f.press(Qt::Key_J, Qt::ControlModifier);
-        QTRY_COMPARE(f.window().inspector().height(), collapsed);
-        QVERIFY(f.hasFocusIn(*f.window().pageArea()));
-    }
-    void a_problem_is_counted_but_does_not_replace_the_tab_in_use() {
-        ShellLayout f;
-        f.window().inspector().reveal(u"timeline"_s);
-        f.cluster.bridge().submit(api::CutAz{"b"});
-        QTRY_VERIFY(f.find<QTabBar>("panelTabs")->tabText(0).back().isDigit());
-        QCOMPARE(f.window().inspector().currentPane(), u"timeline"_s);
-        QVERIFY(!f.find<QLabel>("latestEvent")->text().isEmpty());
-    }
-    void produce_shows_five_lines_of_the_value_at_1100_by_700() {
-        ShellLayout f;
-        f.window().resize(1100, 700);
-        for (const ui::PaneInfo* visited : f.window().registry().panes(ui::PaneArea::page))
-            f.cluster.go(visited->id);
-
-        f.cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
-        f.cluster.run(u"produce.show"_s);
-        support::settle(f);
-
-        const auto* value = qobject_cast<QPlainTextEdit*>(f.window().focusWidget());
-        QVERIFY(value);
-        QCOMPARE(value->accessibleName(), "Value"_L1);
-        QCOMPARE_GE(value->viewport()->visibleRegion().boundingRect().height(),
-                    5 * value->fontMetrics().lineSpacing());
-    }
-    void ten_records_are_visible_at_1100_by_700_with_the_panel_open() {
-        ShellLayout f;
-        f.window().resize(1100, 700);
-        f.cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
-        auto* table = f.window().findChild<ui::RecordsTab*>()->findChild<ui::DataTable*>();
-        QTRY_COMPARE_GE(table->model()->rowCount(), 10);
-
-        const auto visibleRows = [table] {
-            return table->viewport()->visibleRegion().boundingRect().height() / table->rowHeight(0);
-        };
-
-        for (const bool selected : {false, true}) {
-            for (const QString& tab : {u"problems"_s, u"timeline"_s}) {
-                if (selected) table->setCurrentIndex(table->model()->index(0, 0));
-                f.window().inspector().reveal(tab);
-                support::settle(f);
-
-                QCOMPARE(f.window().size(), QSize(1100, 700));
-                QCOMPARE_GE(f.window().inspector().height(), 160);
-                QTRY_VERIFY2(visibleRows() >= 10, qPrintable(u"%1: %2 rows"_s.arg(tab).arg(visibleRows())));
-            }
-        }
-    }
     void opening_the_data_folder_of_an_open_cluster_returns_that_cluster() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.open();

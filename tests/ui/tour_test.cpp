@@ -8,6 +8,7 @@
 #include "ui/core/bridge/replay.h"
 #include "ui/core/style/language.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/canvas/az_canvas.h"
 #include "ui/features/help/guide_window.h"
 #include "ui/features/replay/replay_axis.h"
 #include "ui/shell/main_window.h"
@@ -140,6 +141,7 @@ private:
 
         expectTraffic();
         expectHealthy();
+        QTRY_COMPARE(routesTo(broker_of_az_b), 2);
     }
 
     void cutOffAz() {
@@ -158,6 +160,12 @@ private:
         QTRY_COMPARE_WITH_TIMEOUT(countPartitions(rows(), isLedInAzB), 0, tour_timeout_ms);
         QTRY_COMPARE_WITH_TIMEOUT(countPartitions(rows(), isInSync), 0, tour_timeout_ms);
         expectTraffic();
+
+        QTRY_COMPARE(routesTo(broker_of_az_b), 0);
+        QTRY_COMPARE(routesTo(1), 2);
+        const ui::BrokerCard* card = window_->findChild<ui::AzCanvas*>()->card(broker_of_az_b);
+        const auto isBehind = [](const ui::CanvasReplica& it) { return it.log && it.log->behind > 0; };
+        QTRY_COMPARE(std::ranges::count_if(card->broker().replicas, isBehind), tour_partitions);
     }
 
     void undoFault() {
@@ -278,6 +286,11 @@ private:
                                const std::function<bool(const api::PartitionRow&)>& matches) {
         const auto counts = [&](const auto& it) { return it.first.topic == "orders" && matches(it.second); };
         return static_cast<int>(std::ranges::count_if(store.partitions, counts));
+    }
+
+    std::ptrdiff_t routesTo(int broker) const {
+        return std::ranges::count(window_->findChild<ui::AzCanvas*>()->routes().routes(), broker,
+                                  &ui::RouteLayer::Route::broker);
     }
 
     void expectHealthy() {

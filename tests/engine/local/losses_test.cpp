@@ -104,6 +104,23 @@ private slots:
         run.report_topic(1, base::Uuid::metadata_topic(), 2);
         QCOMPARE(run.aggregator.rows().brokers.at(0).leaders, 0);
     }
+    void a_former_leader_keeps_its_log_end_until_it_fetches() {
+        local::ReplicaEnds ends;
+        node::PartitionReport current = leader_report(1, 100, 150);
+        current.epoch_starts = {{1, 100}};
+        current.progress = {{.broker = 2, .log_end_offset = -1, .lag = -1}};
+        ends.observe(1, current);
+        QCOMPARE(ends.progress(current, {}).at(0).lag, -1);
+
+        ends.observe(2, leader_report(0, 0, 103));
+        QCOMPARE(ends.progress(current, {}).at(0).log_end_offset, 103);
+        QCOMPARE(ends.progress(current, {}).at(0).lag, 50);
+        QCOMPARE(ends.progress(current, {2}).at(0).lag, -1); // Its volume was lost.
+
+        current.progress = {{.broker = 2, .log_end_offset = 100, .lag = 50}};
+        QCOMPARE(ends.progress(current, {}).at(0).log_end_offset, 100);
+    }
+
     void a_leader_elected_from_the_isr_loses_nothing() {
         QVERIFY(!detect_loss({4, 100}, leader_report(5, 100, 100)));
         // Its log extends beyond the committed offset.

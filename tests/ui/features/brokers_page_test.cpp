@@ -21,6 +21,10 @@ struct BrokersFixture : support::WindowFixture {
         support::settle(*this);
         table = rig::tableNamed(window(), u"Brokers"_s);
     }
+    void openActions() {
+        window().findChild<ui::BrokersPage*>()->findChild<QPushButton*>(u"nodeActions"_s)->click();
+    }
+
     /// Triggers an action of the open menu.
     bool choose(const QString& text) {
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
@@ -55,11 +59,12 @@ private slots:
         QApplication::sendEvent(f.table, &key);
         QVERIFY(f.choose(u"Freeze"_s));
         QCOMPARE(f.session().faults().begin()->second.node->id, 2);
-        QCOMPARE(rig::columnText(*f.table, 3).split(u'|').at(1), u"frozen"_s);
+        QTRY_COMPARE(rig::columnText(*f.table, 3).split(u'|').at(1), u"frozen"_s);
     }
     void buttons_copy_the_address_plan_brokers_and_open_the_configuration() {
         BrokersFixture f;
-        f.find<QPushButton>("copyAddress")->click();
+        f.openActions();
+        QVERIFY(f.choose(u"Copy address"_s));
         QCOMPARE(QGuiApplication::clipboard()->text(), u"127.10.2.1:9092"_s);
 
         f.find<QPushButton>("addBroker")->click();
@@ -67,7 +72,7 @@ private slots:
         QCOMPARE(ui::PlannedChanges::of(f.cluster.bridge()).draft().size(), 1U);
 
         f.window().navigator().back();
-        f.find<QPushButton>("nodeActions")->click();
+        f.openActions();
         QVERIFY(f.choose(u"Configuration"_s));
         QCOMPARE(f.window().navigator().current().page, u"configuration"_s);
         QCOMPARE(f.window().navigator().current().path, QStringList{u"2"_s});
@@ -76,9 +81,9 @@ private slots:
         BrokersFixture f;
         f.cluster.go(u"brokers"_s, {u"102"_s});
         support::settle(f);
-        f.find<QPushButton>("nodeActions")->click();
+        f.openActions();
         QVERIFY(!f.choose(u"Drain and remove"_s));
-        f.find<QPushButton>("nodeActions")->click();
+        f.openActions();
         QVERIFY(f.choose(u"Kill"_s));
         QCOMPARE(f.session().faults().begin()->second.node->id, 102);
     }

@@ -1,12 +1,14 @@
 #include "api/commands/topic_commands.h"
 #include "support/canvas_scenes.h"
 #include "support/test_program.h"
+#include "ui/core/bridge/health.h"
 #include "ui/core/bridge/replay.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/features/canvas/search_popup.h"
-#include "ui/features/dashboards/stat_strip.h"
+#include "ui/features/partitions/partition_inspector.h"
 #include "ui/features/planning/plan_panel.h"
 #include "ui/features/planning/planned_changes.h"
 #include "ui/features/replay/replay_axis.h"
@@ -76,6 +78,26 @@ struct CanvasFixture : support::WindowFixture {
                 all.push_back(it->chipRect(replica.partition));
         }
         return all;
+    }
+
+    std::ptrdiff_t onlineBrokers() const {
+        return std::ranges::count_if(canvas.state().brokers,
+                                     [](const auto& it) { return it.second.isOnline; });
+    }
+
+    /// Reports that the log of orders-0 ends at 1000, and the position of its follower on broker 2.
+    void reportFollower(std::int64_t end, std::int64_t lag) {
+        api::PartitionRow row = cluster.bridge().partitions().at({"orders", 0});
+        row.log_start_offset = 0;
+        row.high_watermark = row.log_end_offset = 1000;
+        row.progress = {{2, end, lag}, {3, 1000, 0}};
+        session().feed().put(row);
+        choose({});
+        choose(u"orders"_s);
+    }
+
+    std::optional<ui::ReplicaLog> logOn(int broker) const {
+        return card(broker)->broker().findReplica(0)->log;
     }
 
     QStringList clippedCards() const {
@@ -151,9 +173,89 @@ private slots:
         }
     }
 
+    void replicas_are_logs_where_there_is_room_and_otherwise_chips() {
+        CanvasFixture f(3);
+        QCOMPARE(f.card(1)->density(), ui::CardDensity::logs);
+        f.choose(u"clicks"_s);
+        QCOMPARE(f.card(1)->density(), ui::CardDensity::rich);
+    }
+
+    void a_log_shows_its_lag_its_tail_and_the_commit_but_no_guess() {
+        CanvasFixture f(3);
+        f.session().feed().put(api::GroupRow{.id = "billing", .members = 1, .offsets = {{"orders", 0, 950}}});
+        f.reportFollower(903, 100);
+        QCOMPARE(f.logOn(2).value().behind, 100);
+        QCOMPARE(f.logOn(2).value().divergent, 3);
+        QCOMPARE(f.logOn(1).value().committed, 950);
+
+        QTest::mouseClick(f.card(2), Qt::LeftButton, {}, f.card(2)->chipRect(0).center());
+        VERIFY_CONTAINS(f.card(2)->accessibleDescription(), u"3 to be truncated");
+        VERIFY_STARTS_WITH(f.find<QLabel>("divergentTails")->text(), u"Broker 2 has 3 records");
+
+        f.reportFollower(-1, -1);
+        QVERIFY(!f.logOn(2));
+    }
+
+    void a_replay_shows_the_logs_of_its_time() {
+        CanvasFixture f(3);
+        ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
+        f.reportFollower(900, 100);
+        const qint64 reportedMs = replay.timeMs();
+        const auto& samples = replay.history().throughput();
+        f.reportFollower(900, 100);
+        QTRY_VERIFY(!samples.empty() && samples.back().timeMs >= reportedMs);
+        const ui::Moment behind = replay.moment();
+
+        f.reportFollower(1000, 0);
+        QCOMPARE(f.logOn(2).value().behind, 0);
+        replay.seek(behind);
+        QCOMPARE(f.logOn(2).value().behind, 100);
+    }
+
+    void a_route_outlasts_a_pause_but_not_its_broker() {
+        api::RowStore rows;
+        for (const int id : {1, 2})
+            rows.brokers[{id}] = {.id = id,
+                                  .state = api::NodeState::online,
+                                  .clients = {{.client_id = "shop", .bytes_in_rate = 10}}};
+
+        ui::ClientRoutes routes;
+        routes.observe(rows, 0);
+        QCOMPARE(routes.brokersOf("shop", true), (Brokers{1, 2}));
+        VERIFY_EMPTY(routes.brokersOf("shop", false));
+
+        rows.brokers.at({1}).clients.clear();
+        rows.brokers.at({2}).state = api::NodeState::offline;
+        routes.observe(rows, 1000);
+        QCOMPARE(routes.brokersOf("shop", true), Brokers{1});
+        routes.observe(rows, ui::ClientRoutes::hold_ms + 1);
+        VERIFY_EMPTY(routes.brokersOf("shop", true));
+    }
+
+    void clients_that_do_not_fit_are_counted_with_their_problems() {
+        ui::ClientRow row(nullptr);
+        row.resize(300, 40);
+        row.setClients({{.name = "a"}, {.name = "b"}, {.name = "c", .alert = &ui::style::colors().bad}}, {});
+        QCOMPARE(row.findChild<QPushButton*>()->text(), u"2 more, 1 unhealthy"_s);
+    }
+
+    void one_inspector_is_open_at_a_time() {
+        CanvasFixture f(3);
+        const auto* partition = f.window().findChild<ui::PartitionInspector*>();
+        const auto* problems = f.find<QWidget>("windowInspector");
+        f.find<QAbstractButton>("health")->click();
+        QVERIFY(problems->isVisible());
+
+        QTest::mouseClick(f.card(2), Qt::LeftButton, {}, f.card(2)->chipRect(0).center());
+        QVERIFY(partition->isVisible());
+        QVERIFY(!problems->isVisible());
+        f.press(Qt::Key_Escape);
+        QVERIFY(!partition->isVisible());
+    }
+
     void an_unknown_measure_has_no_bar() {
         CanvasFixture f(3, 3, true);
-        f.find<ui::Choice>("canvasMeasure")->choose(static_cast<int>(ui::BarMeasure::diskUsage));
+        f.cluster.run(u"canvas.bars.%1"_s.arg(static_cast<int>(ui::BarMeasure::diskUsage)));
         QVERIFY(!f.card(1)->broker().bar.now);
         QCOMPARE(f.card(1)->broker().bar.text.first(), QString(ui::format::none));
     }
@@ -165,7 +267,7 @@ private slots:
         f.cluster.bridge().submit(api::CutAz{"b"});
         TRY_VERIFY_CONTAINS(f.card(3)->accessibleDescription(), u"+13 leaders");
         f.kill(1);
-        QTRY_VERIFY(f.find<ui::Banner>("worstProblem")->isVisible());
+        QTRY_COMPARE(f.find<QPushButton>("canvasNextStep")->text(), u"Undo all faults"_s);
         support::settle(f);
         QCOMPARE(f.places(), before);
     }
@@ -175,13 +277,13 @@ private slots:
         for (int i = 0; i < 1000; ++i) f.session().add_topic("events-" + std::to_string(i), 1, 0);
         support::settle(f);
 
-        f.find<ui::Choice>("canvasTopic")->showPopup();
+        f.find<QPushButton>("canvasTopic")->click();
         f.search(u"ev 731"_s);
         QCOMPARE(f.canvas.state().topic, "events-731");
         QCOMPARE(f.card(1)->broker().replicas.size(), 1U);
 
         f.cluster.bridge().submit(api::DeleteTopics{{"events-731"}});
-        QTRY_COMPARE(f.canvas.state().summary, u"The topic does not exist."_s);
+        QTRY_COMPARE(f.canvas.state().topic, ui::busiestTopic(f.cluster.bridge().rows()));
     }
 
     void each_of_hundreds_of_replicas_can_be_reached_with_its_siblings() {
@@ -260,11 +362,11 @@ private slots:
     void the_keyboard_elects_a_leader_and_removes_and_adds_brokers() {
         CanvasFixture f;
         f.card(2)->setFocus();
-        f.press(Qt::Key_Right);
+        f.press(Qt::Key_Down);
         f.press(Qt::Key_L);
         TRY_VERIFY_CONTAINS(f.card(2)->accessibleName(), u"orders-0, in sync, planned to lead");
 
-        f.press(Qt::Key_Down);
+        for (std::size_t i = 0; i < f.card(2)->broker().replicas.size(); ++i) f.press(Qt::Key_Down);
         f.press(Qt::Key_Right, Qt::ShiftModifier);
         QCOMPARE(f.canvas.input().selection(), (Brokers{5, 6}));
         f.press(Qt::Key_Delete);
@@ -294,24 +396,22 @@ private slots:
 
         f.choose({});
         VERIFY_CONTAINS(f.card(7)->accessibleDescription(), u"copying 1 replica · 50");
-        VERIFY_ENDS_WITH(f.canvas.state().summary, u"1 moving");
     }
 
     void the_past_is_marked_and_cannot_be_edited() {
         CanvasFixture f;
         ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
-        const auto* totals = f.window().findChild<ui::StatStrip*>();
         f.kill(8);
-        TRY_VERIFY_CONTAINS(totals->accessibleName(), u"Brokers 8 of 9");
+        QTRY_COMPARE(f.onlineBrokers(), 8);
         const ui::Moment between = replay.history().steps().back().last;
         f.kill(9);
-        TRY_VERIFY_CONTAINS(totals->accessibleName(), u"Brokers 7 of 9");
+        QTRY_COMPARE(f.onlineBrokers(), 7);
 
         replay.seek(between);
-        TRY_VERIFY_CONTAINS(totals->accessibleName(), u"Brokers 8 of 9");
-        QVERIFY(f.find<ui::Banner>("pastBanner")->isVisible());
+        QTRY_COMPARE(f.onlineBrokers(), 8);
+        VERIFY_STARTS_WITH(f.find<ui::Headline>("clusterHealth")->sentence(), u"Replay of");
         QVERIFY(f.card(9)->broker().isOnline);
-        QVERIFY(!f.find<QWidget>("canvasBalance")->isEnabled());
+        QVERIFY(!f.find<QWidget>("addBroker.a")->isEnabled());
 
         f.drag(0, 1, 7);
         f.drop(1, 7);
@@ -335,9 +435,9 @@ private slots:
         f.session().feed().put(row);
         cluster.bridge().drainNow();
 
-        const QString totals = f.window().findChild<ui::StatStrip*>()->accessibleName();
-        VERIFY_NOT_CONTAINS(totals, u"Topics 0");
-        VERIFY_NOT_CONTAINS(totals, u"Under-replicated 0");
+        cluster.go(u"home"_s, {u"plan"_s});
+        VERIFY_NOT_CONTAINS(f.find<ui::Headline>("clusterHealth")->sentence(), u"no topics");
+        QVERIFY(!f.window().findChild<ui::BrokerCard*>()->broker().counts);
     }
 
     void an_action_in_the_past_is_disabled_or_returns_to_the_present() {
@@ -345,8 +445,8 @@ private slots:
         ui::Replay& replay = ui::Replay::of(f.cluster.bridge());
 
         replay.seek(0);
-        for (const char* id : {"topic.create", "application.produce", "produce.file", "cluster.reassign",
-                               "fault.power_all", "maintenance.start"})
+        for (const char* id : {"topic.create", "application.produce", "produce.file",
+                               "cluster.elect_preferred", "fault.power_all", "maintenance.start"})
             FOR_CASE(id, VERIFY_CONTAINS(f.find<QAction>(id)->toolTip(), u"shows the past"));
 
         for (const char* id : {"cluster.default_port", "cluster.what_if", "cluster.stop"}) {

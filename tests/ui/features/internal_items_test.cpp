@@ -38,7 +38,7 @@ struct MixedCluster : rig::PageFixture {
         settle();
         return rig::columnText(*rig::tableNamed(window(), table), index);
     }
-    void showInternal() { find<QCheckBox>("showInternal")->click(); }
+    void showInternal() { find<QAction>("internal.show")->trigger(); }
 };
 
 } // namespace

@@ -50,13 +50,18 @@ class GrowAndShrinkTest : public QObject {
         const QPoint corner(10, 10);
         QContextMenuEvent rightClick(QContextMenuEvent::Mouse, corner, widget->mapToGlobal(corner));
         QApplication::sendEvent(widget, &rightClick);
+        return chooseInOpenMenu(action);
+    }
+
+    bool chooseInOpenMenu(const QString& action) {
 
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QAction* item = menu ? menu->findChild<QAction*>(action) : nullptr;
-        if (!item) return false;
+        const QList<QAction*> items = menu ? menu->actions() : QList<QAction*>();
+        const auto item = std::ranges::find(items, action, &QAction::objectName);
+        if (item == items.end()) return false;
 
         // Qt 6.8 ignores a click in a menu unless the real pointer has moved.
-        menu->setActiveAction(item);
+        menu->setActiveAction(*item);
         QTest::keyClick(menu, Qt::Key_Return);
         return true;
     }
@@ -119,7 +124,8 @@ private slots:
     void cleanupTestCase() { window_.reset(); }
 
     void no_acknowledged_record_is_lost() {
-        QVERIFY(click(u"canvasAddBrokers"_s));
+        QVERIFY(click(u"canvasChange"_s));
+        QVERIFY(chooseInOpenMenu(u"broker.addSeveral"_s));
         for (const QString& az : {u"a"_s, u"b"_s, u"c"_s}) {
             QWidget* count = usable(u"newBrokers."_s + az);
             const QPoint upArrow(count->width() - 8, count->height() / 4);

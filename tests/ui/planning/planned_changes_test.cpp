@@ -300,22 +300,6 @@ private slots:
         QVERIFY(ui::hasSameSteps(f.sent<api::ExecutePlan>().at(0).plan, shown));
     }
 
-    void apply_now_asks_first_if_the_moves_were_planned_again() {
-        PlanningFixture f;
-        f.run(u"plan.drain"_s);
-        f.find<QListWidget>("goalBrokers")->item(3)->setCheckState(Qt::Checked);
-        QTRY_VERIFY(f.dialog()->submitButton()->isEnabled());
-
-        f.script.add_topic("late", 6, 0);
-        TRY_VERIFY_CONTAINS(f.dialog()->findChild<QLabel*>(u"planWarnings"_s)->text(), u"planned again"_s);
-        f.submit();
-        QCOMPARE(f.script.count<api::ExecutePlan>(), 0);
-
-        f.submit();
-        QCOMPARE(f.script.count<api::ExecutePlan>(), 1);
-        QVERIFY(!f.dialog());
-    }
-
     void nothing_is_planned_or_applied_while_a_plan_is_starting() {
         PlanningFixture f;
         f.plan(move_);
@@ -380,35 +364,35 @@ private slots:
         f.find<QListWidget>("goalBrokers")->item(3)->setCheckState(Qt::Checked);
         f.find<QListWidget>("goalExclusions")->item(1)->setCheckState(Qt::Checked);
 
-        f.click("addToPlan");
+        f.submit();
         TRY_VERIFY_CONTAINS(f.text("changeTitle"), u"Drain broker 4, excluding broker 2"_s);
     }
 
     void enter_in_the_goal_dialog_only_adds_the_change() {
         PlanningFixture f;
         f.run(u"plan.drain"_s);
-        QVERIFY(!f.button("addToPlan")->isEnabled());
+        QVERIFY(!f.dialog()->submitButton()->isEnabled());
 
         auto* brokers = f.find<QListWidget>("goalBrokers");
         for (const int row : {3, 4}) brokers->item(row)->setCheckState(Qt::Checked);
-        QTRY_COMPARE(f.find<QTableView>("plannedMoves")->model()->rowCount(), 4);
 
         QTest::keyClick(brokers, Qt::Key_Return);
         QCOMPARE(f.text("changeTitle"), u"Drain brokers 4, 5"_s);
         QCOMPARE(f.script.count<api::ExecutePlan>(), 0);
     }
 
-    void the_goal_dialog_refuses_a_factor_below_min_isr_and_applies_another() {
+    void a_factor_below_min_isr_is_refused_and_another_is_applied() {
         PlanningFixture f;
         ui::promptReplicationFactor(f.cluster, &f.window(), {"orders"});
         f.find<QSpinBox>("factor")->setValue(1);
-        TRY_VERIFY_CONTAINS(f.text("goalSummary"), u"min.insync.replicas of 2"_s);
+        f.submit();
+        TRY_VERIFY_CONTAINS(f.text("changeDetail"), u"min.insync.replicas of 2"_s);
+        QVERIFY(!f.button("applyChanges")->isEnabled());
 
-        f.find<QSpinBox>("factor")->setValue(2);
-        QVERIFY(!f.dialog()->submitButton()->isEnabled());
-        f.settle();
-        QCOMPARE(f.dialog()->findChild<QLabel*>(u"azLossAfter"_s)->text(), u"no"_s);
-
+        f.changes().undo();
+        f.plan(api::change::SetReplicationFactor{2, {"orders"}});
+        QCOMPARE(f.text("azLossAfter"), u"no"_s);
+        f.click("applyChanges");
         f.submit();
         QCOMPARE(f.sent<api::ExecutePlan>().at(0).plan.moves.at(0).to.size(), 2U);
     }

@@ -44,7 +44,7 @@ private:
     QTimer clock_;
 };
 
-/// What happened at the moment that `replay` shows. REQUIRES: it is not live.
+/// What happened at the moment that `replay` shows.
 QString shownStepSentence(const Replay& replay);
 
 /// Adds the replay's controls to the View menu and the command palette.
