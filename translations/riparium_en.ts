@@ -552,6 +552,23 @@
     </message>
 </context>
 <context>
+    <name>ui::AlarmsPage</name>
+    <message numerus="yes">
+        <source>There is not enough data for %n alarm(s).</source>
+        <translation>
+            <numerusform>There is not enough data for %n alarm.</numerusform>
+            <numerusform>There is not enough data for %n alarms.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n firing</source>
+        <translation>
+            <numerusform>%n firing</numerusform>
+            <numerusform>%n firing</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::AnalysisReport</name>
     <message numerus="yes">
         <source>%1 to %2 record(s)</source>
@@ -572,6 +589,40 @@
         <translation>
             <numerusform>None has more than %1 record.</numerusform>
             <numerusform>None has more than %1 records.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationInspector</name>
+    <message numerus="yes">
+        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
+        <translation>
+            <numerusform>Bootstrapped %1 time in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
+            <numerusform>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</source>
+        <translation>
+            <numerusform>Group %1 rebalanced %2 time in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
+            <numerusform>Group %1 rebalanced %2 times in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
+        <translation>
+            <numerusform>Commits every 5 s while group %1 lags by %2 record. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
+            <numerusform>Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationList</name>
+    <message numerus="yes">
+        <source>%n other application(s) have a problem.</source>
+        <translation>
+            <numerusform>%n other application has a problem.</numerusform>
+            <numerusform>%n other applications have a problem.</numerusform>
         </translation>
     </message>
 </context>
@@ -627,6 +678,16 @@
     </message>
 </context>
 <context>
+    <name>ui::CanvasClientsBuilder</name>
+    <message numerus="yes">
+        <source>%n member(s)</source>
+        <translation>
+            <numerusform>%n member</numerusform>
+            <numerusform>%n members</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::CanvasText</name>
     <message numerus="yes">
         <source>%n stuck move(s)</source>
@@ -654,20 +715,6 @@
         <translation>
             <numerusform>%n broker</numerusform>
             <numerusform>%n brokers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 partition(s)</source>
-        <translation>
-            <numerusform>%1 partition</numerusform>
-            <numerusform>%1 partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 on %n broker(s)</source>
-        <translation>
-            <numerusform>%1 on %n broker</numerusform>
-            <numerusform>%1 on %n brokers</numerusform>
         </translation>
     </message>
 </context>
@@ -709,67 +756,32 @@
     </message>
 </context>
 <context>
-    <name>ui::ChartOverlays</name>
+    <name>ui::ChartLegend</name>
     <message numerus="yes">
-        <source>and %n more event(s)</source>
+        <source>%1, and %n other fault(s)</source>
         <translation>
-            <numerusform>and %n more event</numerusform>
-            <numerusform>and %n more events</numerusform>
+            <numerusform>%1, and %n other fault</numerusform>
+            <numerusform>%1, and %n other faults</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>ui::ClientStrip</name>
+    <name>ui::ClientCard</name>
     <message numerus="yes">
-        <source>%1 record(s) failed</source>
+        <source>Uses broker(s) %1</source>
         <translation>
-            <numerusform>%1 record failed</numerusform>
-            <numerusform>%1 records failed</numerusform>
+            <numerusform>Uses broker %1</numerusform>
+            <numerusform>Uses brokers %1</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 record(s) missing</source>
-        <translation>
-            <numerusform>%1 record missing</numerusform>
-            <numerusform>%1 records missing</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connection(s)</source>
-        <translation>
-            <numerusform>%n connection</numerusform>
-            <numerusform>%n connections</numerusform>
-        </translation>
-    </message>
+</context>
+<context>
+    <name>ui::ClientRow</name>
     <message numerus="yes">
         <source>%n more</source>
         <translation>
             <numerusform>%n more</numerusform>
             <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::ClientsPage</name>
-    <message numerus="yes">
-        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>
-            <numerusform>Bootstrapped %1 time in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
-            <numerusform>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Group %1 rebalanced %2 time(s) in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</source>
-        <translation>
-            <numerusform>Group %1 rebalanced %2 time in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
-            <numerusform>Group %1 rebalanced %2 times in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
-        <translation>
-            <numerusform>Commits every 5 s while group %1 lags by %2 record. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
-            <numerusform>Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
         </translation>
     </message>
 </context>
@@ -835,16 +847,6 @@
         <translation>
             <numerusform>%n controller</numerusform>
             <numerusform>%n controllers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::ClusterTotals</name>
-    <message numerus="yes">
-        <source>%1 record(s): high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</source>
-        <translation>
-            <numerusform>%1 record: high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</numerusform>
-            <numerusform>%1 records: high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</numerusform>
         </translation>
     </message>
 </context>
@@ -976,20 +978,6 @@
 </context>
 <context>
     <name>ui::DataFlow</name>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n member(s)</source>
         <translation>
@@ -1125,16 +1113,6 @@
     </message>
 </context>
 <context>
-    <name>ui::GroupsPage</name>
-    <message numerus="yes">
-        <source>%1 group(s)</source>
-        <translation>
-            <numerusform>%1 group</numerusform>
-            <numerusform>%1 groups</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::GuideWindow</name>
     <message numerus="yes">
         <source>%n section(s) found</source>
@@ -1151,6 +1129,23 @@
         <translation>
             <numerusform>%1 header</numerusform>
             <numerusform>%1 headers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::HealthWords</name>
+    <message numerus="yes">
+        <source>%n broker(s) online</source>
+        <translation>
+            <numerusform>%n broker online</numerusform>
+            <numerusform>%n brokers online</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %2 partition(s) in sync.</source>
+        <translation>
+            <numerusform>%1, and %2 partition in sync.</numerusform>
+            <numerusform>%1, and %2 partitions in sync.</numerusform>
         </translation>
     </message>
 </context>
@@ -1262,12 +1257,12 @@
     </message>
 </context>
 <context>
-    <name>ui::OverviewToolbar</name>
+    <name>ui::PartitionInspector</name>
     <message numerus="yes">
-        <source>%n more</source>
+        <source>Broker %1 has %2 record(s) that the leader lacks. It will truncate its log when it returns.</source>
         <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
+            <numerusform>Broker %1 has %2 record that the leader lacks. It will truncate its log when it returns.</numerusform>
+            <numerusform>Broker %1 has %2 records that the leader lacks. It will truncate its log when it returns.</numerusform>
         </translation>
     </message>
 </context>
@@ -1291,24 +1286,10 @@
 <context>
     <name>ui::PartitionsPage</name>
     <message numerus="yes">
-        <source>%1 in %2 topic(s)</source>
-        <translation>
-            <numerusform>%1 in %2 topic</numerusform>
-            <numerusform>%1 in %2 topics</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 partition(s) are filtered out.</source>
         <translation>
             <numerusform>%1 partition is filtered out.</numerusform>
             <numerusform>%1 partitions are filtered out.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 partition(s) are not healthy</source>
-        <translation>
-            <numerusform>%1 of %2 partition is not healthy</numerusform>
-            <numerusform>%1 of %2 partitions are not healthy</numerusform>
         </translation>
     </message>
 </context>
@@ -1329,16 +1310,6 @@
         <translation>
             <numerusform>Closing %1 discards %n planned change that you have not applied.</numerusform>
             <numerusform>Closing %1 discards %n planned changes that you have not applied.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::PlanGoalDialog</name>
-    <message numerus="yes">
-        <source>This includes %n change(s) that you have already planned.</source>
-        <translation>
-            <numerusform>This includes %n change that you have already planned.</numerusform>
-            <numerusform>This includes %n changes that you have already planned.</numerusform>
         </translation>
     </message>
 </context>
@@ -1527,6 +1498,16 @@
     </message>
 </context>
 <context>
+    <name>ui::QuotasPage</name>
+    <message numerus="yes">
+        <source>%n client(s) throttled</source>
+        <translation>
+            <numerusform>%n client throttled</numerusform>
+            <numerusform>%n clients throttled</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ReadingText</name>
     <message numerus="yes">
         <source>%1 new record(s)</source>
@@ -1536,17 +1517,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>0 matches in %1 of %2 record(s).</source>
-        <translation>
-            <numerusform>0 matches in %1 of %2 record.</numerusform>
-            <numerusform>0 matches in %1 of %2 records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>waiting for %n offline partition(s)</source>
         <translation>
             <numerusform>waiting for %n offline partition</numerusform>
             <numerusform>waiting for %n offline partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>0 matches in %1 scanned record(s).</source>
+        <translation>
+            <numerusform>0 matches in %1 scanned record.</numerusform>
+            <numerusform>0 matches in %1 scanned records.</numerusform>
         </translation>
     </message>
 </context>
@@ -1794,6 +1775,13 @@
             <numerusform>The search was cut short, so matches in %n topics may be missing.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n topic(s)…</source>
+        <translation>
+            <numerusform>%n topic…</numerusform>
+            <numerusform>%n topics…</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::SendBackDialog</name>
@@ -1816,6 +1804,13 @@
         <translation>
             <numerusform>Sent %n record back.</numerusform>
             <numerusform>Sent %n records back.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You have already sent %n record(s) back.</source>
+        <translation>
+            <numerusform>You have already sent %n record back.</numerusform>
+            <numerusform>You have already sent %n records back.</numerusform>
         </translation>
     </message>
 </context>
@@ -2013,23 +2008,6 @@
     </message>
 </context>
 <context>
-    <name>ui::TopTopics</name>
-    <message numerus="yes">
-        <source>at most %1 record(s)</source>
-        <translation>
-            <numerusform>at most %1 record</numerusform>
-            <numerusform>at most %1 records</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s)</source>
-        <translation>
-            <numerusform>%1 record</numerusform>
-            <numerusform>%1 records</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::TopicBatchDialog</name>
     <message numerus="yes">
         <source>Not completed for %n topic(s). %1: %2</source>
@@ -2049,13 +2027,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 replica(s)</source>
-        <translation>
-            <numerusform>%1 replica</numerusform>
-            <numerusform>%1 replicas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
 %2 bytes on disk, all replicas</source>
         <translation>
@@ -2066,10 +2037,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 entries are overridden by this topic</source>
+        <source>%1 partition(s)</source>
         <translation>
-            <numerusform>%1 entry is overridden by this topic</numerusform>
-            <numerusform>%1 entries are overridden by this topic</numerusform>
+            <numerusform>%1 partition</numerusform>
+            <numerusform>%1 partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unhealthy partition(s)</source>
+        <translation>
+            <numerusform>%n unhealthy partition</numerusform>
+            <numerusform>%n unhealthy partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved setting(s)</source>
+        <translation>
+            <numerusform>%n unsaved setting</numerusform>
+            <numerusform>%n unsaved settings</numerusform>
         </translation>
     </message>
 </context>

@@ -16,10 +16,6 @@
         <translation>Bản ghi vào</translation>
     </message>
     <message>
-        <source>Produce time, p99</source>
-        <translation>Thời gian ghi, p99</translation>
-    </message>
-    <message>
         <source>Consumer lag</source>
         <translation>Độ trễ của consumer</translation>
     </message>
@@ -134,6 +130,18 @@
     <message>
         <source>Size on disk by topic</source>
         <translation>Kích thước trên đĩa theo topic</translation>
+    </message>
+    <message>
+        <source>Produce latency, p99</source>
+        <translation>Độ trễ ghi, p99</translation>
+    </message>
+    <message>
+        <source>Largest consumer lag</source>
+        <translation>Độ trễ consumer lớn nhất</translation>
+    </message>
+    <message>
+        <source>Fullest disk</source>
+        <translation>Đĩa đầy nhất</translation>
     </message>
 </context>
 <context>
@@ -927,10 +935,6 @@
         <translation>Xóa dữ liệu hết hạn và thu gọn…</translation>
     </message>
     <message>
-        <source>Topics</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
         <source>Create topic…</source>
         <translation>Tạo topic…</translation>
     </message>
@@ -961,6 +965,10 @@
     <message>
         <source>Show topic analysis</source>
         <translation>Xem phân tích topic</translation>
+    </message>
+    <message>
+        <source>Clone topic…</source>
+        <translation>Nhân bản topic…</translation>
     </message>
 </context>
 <context>
@@ -1305,10 +1313,6 @@ Records live in a **topic**. A topic is split into **partitions**, and each part
 Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, và mỗi partition có nhiều **replica**.</translation>
     </message>
     <message>
-        <source>The button is on **Overview** and on **Topics**.</source>
-        <translation>Nút này có ở **Tổng quan** và **Topic**.</translation>
-    </message>
-    <message>
         <source>Topics</source>
         <translation>Topic</translation>
     </message>
@@ -1421,24 +1425,12 @@ Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, 
         <translation>**Controller**, thành phần quản lý cluster, chọn leader mới trong các **replica đồng bộ** (ISR). Ở đây việc này mất sáu giây, còn với thời gian chờ mặc định của Kafka là khoảng chín giây. Client có thể khựng lại tới khi yêu cầu của nó hết hạn.</translation>
     </message>
     <message>
-        <source>On **Overview**, right-click AZ b and choose **Cut off**. Watch the leaders move.</source>
-        <translation>Trong **Tổng quan**, bấm chuột phải vào AZ b và chọn **Cắt rời**. Hãy xem các leader di chuyển.</translation>
-    </message>
-    <message>
-        <source>The **Faults** menu has the same action. Cut off only one AZ.</source>
-        <translation>Menu **Sự cố** cũng có thao tác này. Chỉ cắt rời một AZ thôi.</translation>
-    </message>
-    <message>
         <source>AZ that is cut off</source>
         <translation>AZ bị cắt rời</translation>
     </message>
     <message>
         <source>b</source>
         <translation>b</translation>
-    </message>
-    <message>
-        <source>That fault does not cut off a whole AZ. Choose **Faults → Undo all faults**, and right-click the heading of the AZ.</source>
-        <translation>Sự cố đó không cắt rời cả AZ. Hãy chọn **Sự cố → Hoàn tác mọi sự cố**, rồi bấm chuột phải vào tiêu đề của AZ.</translation>
     </message>
     <message>
         <source>Without two of its three AZs, the cluster cannot elect leaders. Undo all faults, and cut off only one.</source>
@@ -1465,18 +1457,6 @@ Bản ghi nằm trong **topic**. Topic được chia thành các **partition**, 
         <translation>Xem cluster phục hồi</translation>
     </message>
     <message>
-        <source>The cluster works, but each partition is one replica short: it is **under-replicated**. **Dashboards** shows that with MSK&apos;s own metrics, and **Problems** in the bottom panel explains the cause.
-
-When the AZ returns, its broker fetches what it has missed.</source>
-        <translation>Cluster vẫn chạy, nhưng mỗi partition đang **thiếu replica** (under-replicated). **Bảng theo dõi** cho thấy điều đó bằng chính các chỉ số của MSK, còn **Vấn đề** ở bảng phía dưới giải thích nguyên nhân.
-
-Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</translation>
-    </message>
-    <message>
-        <source>Choose **Faults → Undo all faults**, and watch the charts.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố** và quan sát các biểu đồ.</translation>
-    </message>
-    <message>
         <source>**Undo** in **Problems** works too.</source>
         <translation>Bạn cũng có thể bấm **Hoàn tác** trong **Vấn đề**.</translation>
     </message>
@@ -1497,10 +1477,6 @@ Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</trans
         <translation>Kết nối một ứng dụng khác</translation>
     </message>
     <message>
-        <source>Any Kafka client on this machine can connect. It needs only the **bootstrap servers**, the addresses that it tries first. Press Ctrl+K and open **Client configuration…** for settings to paste into Java, Python, Go or Node.js.</source>
-        <translation>Mọi client Kafka trên máy này đều kết nối được. Nó chỉ cần **bootstrap server**, tức các địa chỉ nó thử đầu tiên. Nhấn Ctrl+K và mở **Cấu hình client…** để lấy cấu hình cho Java, Python, Go hoặc Node.js.</translation>
-    </message>
-    <message>
         <source>One group has already read your first record. Can a new group still read it?</source>
         <translation>Một group đã đọc bản ghi đầu tiên của bạn. Group mới có còn đọc được nó không?</translation>
     </message>
@@ -1519,10 +1495,6 @@ Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</trans
     <message>
         <source>Read `orders` as the group `my-app`. Use your own client, or click **Start consumers…** and enter that **Group**.</source>
         <translation>Đọc `orders` bằng group `my-app`. Hãy dùng client của bạn, hoặc bấm **Khởi động consumer…** và nhập tên đó vào **Group**.</translation>
-    </message>
-    <message>
-        <source>The button is on **Clients → Load generators**.</source>
-        <translation>Nút này ở **Client → Bộ tạo tải**.</translation>
     </message>
     <message>
         <source>Consumer groups</source>
@@ -1765,10 +1737,6 @@ Producer chọn partition bằng cách lấy giá trị băm của **khóa** chi
         <translation>Tăng `orders` lên 6 partition.</translation>
     </message>
     <message>
-        <source>Open `orders`, select its **Partitions** tab and click **Add partitions…**.</source>
-        <translation>Mở `orders`, chọn thẻ **Partition** rồi bấm **Thêm partition…**.</translation>
-    </message>
-    <message>
         <source>The same key again</source>
         <translation>Vẫn khóa đó</translation>
     </message>
@@ -1945,10 +1913,6 @@ A **consumer group** saves its position in each partition by committing an offse
         <translation>Khởi động một consumer đọc `orders` trong group `billing`, rồi chờ độ trễ về 0.</translation>
     </message>
     <message>
-        <source>On **Clients → Load generators**, click **Start consumers…** and enter the group. The first commit can take a few seconds.</source>
-        <translation>Ở trang **Client → Bộ tạo tải**, bấm **Khởi động consumer…** rồi nhập tên group. Lần commit đầu có thể mất vài giây.</translation>
-    </message>
-    <message>
         <source>billing</source>
         <translation>billing</translation>
     </message>
@@ -1999,10 +1963,6 @@ A **consumer group** saves its position in each partition by committing an offse
     <message>
         <source>Start more consumers of `orders`, until `billing` has four members.</source>
         <translation>Khởi động thêm consumer đọc `orders` cho đến khi `billing` có bốn thành viên.</translation>
-    </message>
-    <message>
-        <source>Click **Start consumers…** again, with the same group. Then open `billing` on **Consumer groups** to see the assignment.</source>
-        <translation>Bấm lại **Khởi động consumer…** với cùng group. Sau đó mở `billing` ở trang **Consumer group** để xem phân công.</translation>
     </message>
     <message>
         <source>Members of billing</source>
@@ -2079,10 +2039,6 @@ Kafka chỉ cho phép điều này khi group không có thành viên.</translati
     <message>
         <source>Reset the offsets of `billing` to the earliest record of every partition.</source>
         <translation>Đặt lại offset của `billing` về bản ghi sớm nhất của mọi partition.</translation>
-    </message>
-    <message>
-        <source>On **Consumer groups**, double-click `billing`, click **Reset offsets…** and choose **Earliest**.</source>
-        <translation>Ở trang **Consumer group**, nhấp đúp `billing`, bấm **Đặt lại offset…** rồi chọn **Sớm nhất**.</translation>
     </message>
     <message>
         <source>Committed offsets</source>
@@ -2225,10 +2181,6 @@ Topic có `min.insync.replicas=2`, đúng như mặc định của MSK với ba 
         <translation>Dừng hoặc giết broker 3.</translation>
     </message>
     <message>
-        <source>On **Overview**, right-click broker 3 and choose **Stop gracefully**.</source>
-        <translation>Ở trang **Tổng quan**, nhấp chuột phải vào broker 3 rồi chọn **Dừng êm**.</translation>
-    </message>
-    <message>
         <source>States of the brokers</source>
         <translation>Trạng thái các broker</translation>
     </message>
@@ -2305,10 +2257,6 @@ Topic có `min.insync.replicas=2`, đúng như mặc định của MSK với ba 
         <translation>Khởi động lại cả hai broker và xem ISR lớn dần ở trang **Partition**.</translation>
     </message>
     <message>
-        <source>Choose **Faults → Undo all faults**.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố**.</translation>
-    </message>
-    <message>
         <source>Lose the leader&apos;s AZ</source>
         <translation>Mất AZ của leader</translation>
     </message>
@@ -2339,10 +2287,6 @@ Follower luôn chậm hơn leader một chút. Để bạn thấy rõ điều đ
     <message>
         <source>Cut off AZ a.</source>
         <translation>Cắt rời AZ a.</translation>
-    </message>
-    <message>
-        <source>On **Overview**, right-click AZ a and choose **Cut off**.</source>
-        <translation>Ở trang **Tổng quan**, nhấp chuột phải vào AZ a rồi chọn **Cắt rời**.</translation>
     </message>
     <message>
         <source>a</source>
@@ -2395,10 +2339,6 @@ Follower luôn chậm hơn leader một chút. Để bạn thấy rõ điều đ
     <message>
         <source>Reconnect AZ a. The lab then compares the acknowledgements with the topics.</source>
         <translation>Nối lại AZ a. Sau đó bài thực hành sẽ đối chiếu các xác nhận với dữ liệu trong topic.</translation>
-    </message>
-    <message>
-        <source>Choose **Faults → Undo all faults**. **Timeline** then shows the truncation.</source>
-        <translation>Chọn **Sự cố → Hoàn tác mọi sự cố**. **Dòng thời gian** sẽ cho thấy log bị cắt bớt.</translation>
     </message>
     <message>
         <source>Records lost with acks=1</source>
@@ -2517,10 +2457,6 @@ Producer `shop` đang ghi vào `orders`, topic có ba replica. Topic `legacy` ch
         <translation>Các follower tiếp quản `orders` và producer gửi lại tới leader mới. Không broker nào tiếp quản được `legacy`. Trên MSK, nó sẽ ngừng hoạt động trong suốt mấy phút broker của nó khởi động lại.</translation>
     </message>
     <message>
-        <source>Choose **Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.</source>
-        <translation>Chọn **Sự cố → Khởi động lại luân phiên (bảo trì MSK)…**, và cho mỗi broker ngừng **trong 10 giây**.</translation>
-    </message>
-    <message>
         <source>each restarts in turn</source>
         <translation>lần lượt khởi động lại</translation>
     </message>
@@ -2557,10 +2493,6 @@ Replica đầu tiên của partition là **leader ưu tiên**. Cứ năm phút K
         <translation>Bầu các leader ưu tiên.</translation>
     </message>
     <message>
-        <source>Choose **Cluster → Elect preferred leaders**. No data is copied.</source>
-        <translation>Chọn **Cluster → Bầu leader ưu tiên**. Không có dữ liệu nào phải sao chép.</translation>
-    </message>
-    <message>
         <source>brokers 1, 2 and 3</source>
         <translation>broker 1, 2 và 3</translation>
     </message>
@@ -2575,10 +2507,6 @@ Replica đầu tiên của partition là **leader ưu tiên**. Cứ năm phút K
     <message>
         <source>Give `legacy` three replicas.</source>
         <translation>Tăng `legacy` lên ba replica.</translation>
-    </message>
-    <message>
-        <source>Choose **Cluster → Reassign partitions…**, and the goal **Change the replication factor**. Click **Apply now**.</source>
-        <translation>Chọn **Cluster → Gán lại partition…** với mục tiêu **Đổi hệ số sao chép**. Bấm **Áp dụng ngay**.</translation>
     </message>
     <message>
         <source>`min.insync.replicas` adds no replicas. It only refuses writes while there are too few.</source>
@@ -2655,10 +2583,6 @@ Hãy giữ mỗi AZ một replica. Trên môi trường thật, hãy giới hạ
     <message>
         <source>Reassign `orders`, so that brokers 4, 5 and 6 each have replicas of it.</source>
         <translation>Gán lại `orders` sao cho các broker 4, 5 và 6 đều có replica của nó.</translation>
-    </message>
-    <message>
-        <source>Choose **Cluster → Reassign partitions…**, and the goal **Balance across all brokers**. Click **Apply now**.</source>
-        <translation>Chọn **Cluster → Gán lại partition…** với mục tiêu **Cân bằng trên mọi broker**. Bấm **Áp dụng ngay**.</translation>
     </message>
     <message>
         <source>Replicas of orders</source>
@@ -2833,10 +2757,6 @@ Hãy giữ mỗi AZ một replica. Trên môi trường thật, hãy giới hạ
         <translation>Đặt `compression.type` của topic `reports` thành `zstd`. Sau đó bài thực hành sẽ gửi báo cáo theo cả hai cách.</translation>
     </message>
     <message>
-        <source>Open `reports` and its **Configuration** tab. Select the key, press F2, and click **Save…**.</source>
-        <translation>Mở `reports` rồi vào thẻ **Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
-    </message>
-    <message>
         <source>compression.type of reports</source>
         <translation>compression.type của reports</translation>
     </message>
@@ -2897,10 +2817,6 @@ Hãy giữ mỗi AZ một replica. Trên môi trường thật, hãy giới hạ
         <translation>Đặt `max.message.bytes` của `scans` thành 10485760, tức 10 MiB.</translation>
     </message>
     <message>
-        <source>Edit the key on the **Configuration** tab of `scans`, and click **Save…**.</source>
-        <translation>Sửa khóa này ở thẻ **Cấu hình** của `scans` rồi bấm **Lưu…**.</translation>
-    </message>
-    <message>
         <source>max.message.bytes of scans</source>
         <translation>max.message.bytes của scans</translation>
     </message>
@@ -2923,10 +2839,6 @@ On MSK, both go into a **custom configuration**. Applying it causes a rolling re
         <translation>Cấu hình broker `message.max.bytes` là mặc định cho mọi topic. Hãy tăng cả `replica.fetch.max.bytes` để follower chép bản ghi lớn hiệu quả.
 
 Trên MSK, cả hai được đặt trong một **cấu hình tùy chỉnh**. Áp dụng nó sẽ khiến các broker khởi động lại luân phiên, giống như ở đây.</translation>
-    </message>
-    <message>
-        <source>On **Amazon MSK → Configurations**, click **New configuration…**, paste the settings and save. Select it and click **Apply to this cluster**.</source>
-        <translation>Trong **Amazon MSK → Cấu hình**, bấm **Cấu hình mới…**, dán các thiết lập rồi lưu. Chọn cấu hình đó và bấm **Áp dụng cho cluster này**.</translation>
     </message>
     <message>
         <source>MSK configurations</source>
@@ -3105,10 +3017,6 @@ Topic `clicks` có một segment chứa 1.000 bản ghi từ hai ngày trước 
         <translation>Đặt `retention.ms` của `clicks` thành một ngày, tức 86400000.</translation>
     </message>
     <message>
-        <source>Open `clicks` and its **Configuration** tab. Select the key, press F2, and click **Save…**.</source>
-        <translation>Mở `clicks` rồi vào thẻ **Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
-    </message>
-    <message>
         <source>retention.ms of clicks</source>
         <translation>retention.ms của clicks</translation>
     </message>
@@ -3285,10 +3193,6 @@ Bạn bật nó cho cluster trước (ở đây đã bật sẵn), rồi bật c
         <translation>Bật phân tầng cho `audit` với thời hạn giữ cục bộ một giờ. Vẫn để tổng thời hạn giữ là không giới hạn.</translation>
     </message>
     <message>
-        <source>Open `audit` and its **Storage** tab. Click **Enable tiering…** and set **Local retention**.</source>
-        <translation>Mở `audit` rồi vào thẻ **Lưu trữ**. Bấm **Bật phân tầng…** và đặt **Thời hạn giữ cục bộ**.</translation>
-    </message>
-    <message>
         <source>remote.storage.enable of audit</source>
         <translation>remote.storage.enable của audit</translation>
     </message>
@@ -3429,10 +3333,6 @@ MSK có ba kiểu xác thực, đều chạy trên TLS: chứng chỉ client (**
         <translation>Bật SCRAM và TLS kèm chứng chỉ client, đồng thời tắt plaintext.</translation>
     </message>
     <message>
-        <source>On **Security → Listeners**, switch the listeners, set **Client certificates** to **required**, turn on **Inter-broker TLS** and click **Apply**.</source>
-        <translation>Ở **Bảo mật → Listener**, bật tắt các listener, đặt **Chứng chỉ client** là **bắt buộc**, bật **TLS giữa các broker** rồi bấm **Áp dụng**.</translation>
-    </message>
-    <message>
         <source>Open listeners</source>
         <translation>Các listener đang mở</translation>
     </message>
@@ -3467,10 +3367,6 @@ MSK chỉ hỗ trợ SCRAM-SHA-512. Mỗi người dùng là một secret trong 
     <message>
         <source>Create the secret `AmazonMSK_shop` for the user `shop`, and associate it with the cluster.</source>
         <translation>Tạo secret `AmazonMSK_shop` cho người dùng `shop`, rồi liên kết nó với cluster.</translation>
-    </message>
-    <message>
-        <source>On **Amazon MSK → SCRAM secrets**, click **New secret…**. Then select the secret and click **Associate**.</source>
-        <translation>Trong **Amazon MSK → Secret SCRAM**, bấm **Secret mới…**. Sau đó chọn secret và bấm **Liên kết**.</translation>
     </message>
     <message>
         <source>Secrets</source>
@@ -3541,10 +3437,6 @@ Từ đây, sau mỗi nhiệm vụ, bài thực hành sẽ kết nối bằng ch
         <translation>Cấp một chứng chỉ client cho `CN=billing`.</translation>
     </message>
     <message>
-        <source>On the **Certificates** tab, click **Issue certificate…**.</source>
-        <translation>Ở thẻ **Chứng chỉ**, bấm **Cấp chứng chỉ…**.</translation>
-    </message>
-    <message>
         <source>Subjects of the certificates</source>
         <translation>Subject của các chứng chỉ</translation>
     </message>
@@ -3591,10 +3483,6 @@ Từ đây, sau mỗi nhiệm vụ, bài thực hành sẽ kết nối bằng ch
     <message>
         <source>Allow `User:shop`, and nobody else, to write to `orders`.</source>
         <translation>Cho phép duy nhất `User:shop` ghi vào `orders`.</translation>
-    </message>
-    <message>
-        <source>On the **ACLs** tab, click **Allow access…** and choose **Producer**. Leave **Keep access for all other principals** off.</source>
-        <translation>Ở thẻ **ACL**, bấm **Cho phép truy cập…** rồi chọn **Producer**. Đừng bật **Giữ quyền cho mọi principal khác**.</translation>
     </message>
     <message>
         <source>Shop may write to orders</source>
@@ -3659,10 +3547,6 @@ Trên MSK, hãy cấp ACL trên cluster cho quản trị viên trước, nếu k
     <message>
         <source>Set `allow.everyone.if.no.acl.found` to `false`.</source>
         <translation>Đặt `allow.everyone.if.no.acl.found` thành `false`.</translation>
-    </message>
-    <message>
-        <source>On the **ACLs** tab, turn on **Deny by default**. A rolling restart follows.</source>
-        <translation>Ở thẻ **ACL**, bật **Mặc định từ chối**. Sau đó các broker sẽ khởi động lại luân phiên.</translation>
     </message>
     <message>
         <source>allow.everyone.if.no.acl.found</source>
@@ -3753,14 +3637,6 @@ Trên MSK, hãy cấp ACL trên cluster cho quản trị viên trước, nếu k
         <translation>Đăng nhập bằng vai trò</translation>
     </message>
     <message>
-        <source>With **IAM access control**, a client signs in on port 9098 with AWS credentials, and policies decide what it may do.
-
-This lab has its own local AWS account, which the **AWS account** pages show.</source>
-        <translation>Với **kiểm soát truy cập IAM**, client đăng nhập ở cổng 9098 bằng thông tin xác thực AWS, và policy quyết định nó được làm gì.
-
-Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **Tài khoản AWS**.</translation>
-    </message>
-    <message>
         <source>The role `checkout` is allowed `kafka:*` on all resources. Can it write a record?</source>
         <translation>Vai trò `checkout` được phép `kafka:*` trên mọi tài nguyên. Nó có ghi được bản ghi không?</translation>
     </message>
@@ -3779,10 +3655,6 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     <message>
         <source>`kafka:` actions belong to the MSK API, which creates and deletes clusters. Kafka clients need `kafka-cluster:` actions.</source>
         <translation>Các action `kafka:` thuộc API của MSK, dùng để tạo và xóa cluster. Client Kafka cần các action `kafka-cluster:`.</translation>
-    </message>
-    <message>
-        <source>On **AWS account → IAM**, select `checkout`. On the **Policy** tab, delete the whole text and click **Save**.</source>
-        <translation>Trong **Tài khoản AWS → IAM**, chọn `checkout`. Ở thẻ **Chính sách**, xóa toàn bộ nội dung rồi bấm **Lưu**.</translation>
     </message>
     <message>
         <source>Policies of checkout</source>
@@ -3953,10 +3825,6 @@ ARN của topic kết thúc bằng `topic/CLUSTER/UUID/NAME`. Dùng `*` cho UUID
         <translation>Tạo một cluster Serverless. Nó chạy cục bộ, miễn phí và bị xóa cùng với bài.</translation>
     </message>
     <message>
-        <source>Press Ctrl+K and choose **New MSK-style cluster…**. Set **Cluster type** to **Serverless**.</source>
-        <translation>Nhấn Ctrl+K và chọn **Cluster kiểu MSK mới…**. Đặt **Loại cluster** là **Serverless**.</translation>
-    </message>
-    <message>
         <source>Types of the clusters</source>
         <translation>Loại của các cluster</translation>
     </message>
@@ -4121,10 +3989,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
         <translation>Bấm **Thêm cảnh báo…**. Đặt tên `late` và cho nó kích hoạt khi `SumOffsetLag` **lớn hơn** 700.</translation>
     </message>
     <message>
-        <source>The button is on **Dashboards → Alarms**. A short **Period length** saves you waiting.</source>
-        <translation>Nút này ở **Bảng theo dõi → Cảnh báo**. **Độ dài chu kỳ** ngắn giúp bạn đỡ phải chờ.</translation>
-    </message>
-    <message>
         <source>Metric of the alarm late</source>
         <translation>Chỉ số của cảnh báo late</translation>
     </message>
@@ -4163,10 +4027,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
     <message>
         <source>Brokers and producers never wait for consumers, so a healthy cluster can hide a dead application. MSK reports no lag while a group rebalances, so also decide how your alarm treats missing data.</source>
         <translation>Broker và producer không bao giờ chờ consumer, nên cluster khỏe mạnh vẫn có thể che khuất một ứng dụng đã chết. MSK không báo độ trễ khi group đang rebalance, nên hãy chọn cả cách cảnh báo xử lý dữ liệu bị thiếu.</translation>
-    </message>
-    <message>
-        <source>Right-click `billing` on **Clients → Load generators**. The lag must exceed the threshold in each of the alarm&apos;s periods.</source>
-        <translation>Bấm chuột phải vào `billing` trong **Client → Bộ tạo tải**. Độ trễ phải vượt ngưỡng trong từng chu kỳ của cảnh báo.</translation>
     </message>
     <message>
         <source>State of billing</source>
@@ -4233,10 +4093,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
         <translation>Bạn cần `OffsetLag` để biết partition nào bị chậm. Hãy đặt mức giám sát có chỉ số đó.</translation>
     </message>
     <message>
-        <source>On **AWS account → Amazon MSK**, click **Monitoring level…** and choose the most detailed level.</source>
-        <translation>Trong **Tài khoản AWS → Amazon MSK**, bấm **Mức giám sát…** và chọn mức chi tiết nhất.</translation>
-    </message>
-    <message>
         <source>Monitoring level</source>
         <translation>Mức giám sát</translation>
     </message>
@@ -4269,10 +4125,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
         <translation>Với **giám sát mở**, Prometheus đọc trực tiếp từng broker, bất kể mức giám sát. JMX Exporter cung cấp chỉ số của Kafka ở cổng 11001. Node Exporter cung cấp chỉ số CPU và đĩa ở cổng 11002.</translation>
     </message>
     <message>
-        <source>On **Dashboards**, choose **Export → Open monitoring for Prometheus**.</source>
-        <translation>Trong **Bảng theo dõi**, chọn **Xuất → Giám sát mở cho Prometheus**.</translation>
-    </message>
-    <message>
         <source>The same menu saves a scrape file and a Grafana dashboard.</source>
         <translation>Menu này còn lưu được tệp scrape và bảng cho Grafana.</translation>
     </message>
@@ -4299,10 +4151,6 @@ An **alarm** compares a metric with a threshold over one or more periods. MSK se
     <message>
         <source>Each partition keeps a leader and two in-sync replicas, so it has only lost its spare. Patching does the same, which is why the alarm `under-replicated` waits 15 minutes.</source>
         <translation>Mỗi partition vẫn có leader và hai replica đồng bộ, nên nó chỉ mất phần dự phòng. Việc vá lỗi cũng gây ra điều này, vì thế cảnh báo `under-replicated` chờ 15 phút.</translation>
-    </message>
-    <message>
-        <source>Choose **Faults → Brokers**, then broker 3 and **Kill**. The controller fences a broker whose heartbeats stop.</source>
-        <translation>Chọn **Sự cố → Broker**, rồi broker 3 và **Giết**. Controller sẽ fence broker ngừng gửi heartbeat.</translation>
     </message>
     <message>
         <source>That was a controller, which stores no partitions. Undo all faults, and kill a broker.</source>
@@ -4403,10 +4251,6 @@ The lab has started PostgreSQL with two orders. **Debezium** is a source that co
         <translation>**Kafka Connect** chuyển dữ liệu chỉ bằng cấu hình: **source** connector ghi vào topic, còn **sink** đọc từ topic. MSK Connect vận hành các worker cho bạn.
 
 Bài đã khởi động PostgreSQL với hai đơn hàng. **Debezium** là source sao chép một bảng, rồi theo dõi transaction log của cơ sở dữ liệu. Đó là **change data capture** (CDC).</translation>
-    </message>
-    <message>
-        <source>On **Connectors**, click **Create connector…** and **Paste a configuration**.</source>
-        <translation>Trong **Connector**, bấm **Tạo connector…** rồi **Dán cấu hình**.</translation>
     </message>
     <message>
         <source>Health of the connectors</source>
@@ -4791,10 +4635,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
     <message>
         <source>Click **Start consumers…**, and read `orders` as the group `billing`. It should get exactly 30 records.</source>
         <translation>Bấm **Khởi động consumer…** và đọc `orders` bằng group `billing`. Group sẽ nhận đúng 30 bản ghi.</translation>
-    </message>
-    <message>
-        <source>The button is on **Clients → Load generators** of the cluster `migration`.</source>
-        <translation>Nút này ở **Client → Bộ tạo tải** của cluster `migration`.</translation>
     </message>
     <message>
         <source>Move the producers</source>
@@ -6135,10 +5975,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Nhấn Ctrl+K và chọn **Cluster kiểu MSK mới…**. Tạo cluster MSK `shop` ở ba AZ.</translation>
     </message>
     <message>
-        <source>Enter the name, and set **Number of zones** to 3. In the lab&apos;s terminal, `create_cluster.py` does the same with boto3.</source>
-        <translation>Nhập tên và đặt **Số vùng** là 3. Trong terminal của bài, `create_cluster.py` làm việc tương tự bằng boto3.</translation>
-    </message>
-    <message>
         <source>Two of the three controllers remain, which is a majority. They fence broker 1 when its heartbeats stop, and elect leaders from the ISR. That takes 6 seconds in this lab, and 9 with Kafka&apos;s defaults. The producers find the new leader only when their requests time out, after about a minute.</source>
         <translation>Vẫn còn hai trong ba controller, tức là đa số. Khi không còn nhận heartbeat, chúng loại broker 1 và bầu leader từ ISR. Việc này mất 6 giây trong bài thực hành và 9 giây với mặc định của Kafka. Các producer chỉ tìm thấy leader mới khi yêu cầu của chúng hết thời gian chờ, sau khoảng một phút.</translation>
     </message>
@@ -6159,10 +5995,6 @@ This step really writes 1 GiB to your temporary folder. **Problems** warns that 
 Bước này thực sự ghi 1 GiB vào thư mục tạm của bạn. **Vấn đề** cảnh báo rằng `video` chỉ có một replica; ở đây điều đó giúp tiết kiệm dung lượng.</translation>
     </message>
     <message>
-        <source>Produce 500 records of 100000 bytes a second to `video`. Watch the volume fill on **Brokers → Storage**.</source>
-        <translation>Ghi vào `video` 500 bản ghi mỗi giây, mỗi bản ghi 100000 byte. Xem ổ đĩa đầy dần trong **Broker → Lưu trữ**.</translation>
-    </message>
-    <message>
         <source>Look at the role `checkout` in the **Policy simulator**. Its policy allows deleting clusters, so clear the text on the **Policy** tab and save it.</source>
         <translation>Xem role `checkout` trong **Mô phỏng chính sách**. Policy của nó cho phép xóa cluster, nên hãy xóa hết nội dung trong thẻ **Chính sách** rồi lưu lại.</translation>
     </message>
@@ -6177,14 +6009,6 @@ Bước này thực sự ghi 1 GiB vào thư mục tạm của bạn. **Vấn đ
     <message>
         <source>Threshold</source>
         <translation>Ngưỡng</translation>
-    </message>
-    <message>
-        <source>Select the load generator `billing` and choose **Pause**. Wait until your alarm appears in the status bar.</source>
-        <translation>Chọn bộ tạo tải `billing` rồi chọn **Tạm dừng**. Chờ tới khi cảnh báo của bạn hiện trên thanh trạng thái.</translation>
-    </message>
-    <message>
-        <source>Kill one broker from the **Faults** menu. Then search **Logs** for `fenced`.</source>
-        <translation>Giết một broker từ menu **Sự cố**. Sau đó tìm `fenced` trong **Log**.</translation>
     </message>
     <message>
         <source>only one broker is down</source>
@@ -6759,10 +6583,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>its requests keep reaching brokers that are not the leader</source>
         <translation>yêu cầu của nó liên tục đến các broker không phải leader</translation>
-    </message>
-    <message>
-        <source>Look for repeated leader changes in the Timeline.</source>
-        <translation>Hãy tìm các lần đổi leader lặp lại trong Dòng thời gian.</translation>
     </message>
     <message>
         <source>Throttled</source>
@@ -7521,10 +7341,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>its disk is too slow</source>
         <translation>đĩa của nó quá chậm</translation>
-    </message>
-    <message>
-        <source>its metadata log has failed; see the Timeline for the cause</source>
-        <translation>log metadata của nó bị lỗi; xem nguyên nhân ở Dòng thời gian</translation>
     </message>
     <message>
         <source>it cannot write, or its heartbeats do not reach the controller</source>
@@ -8446,6 +8262,198 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
             <numerusform>Broker %1 còn %n replica bị ACL ẩn. Kế hoạch cho mọi topic cần quyền Describe trên mọi topic.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The button is on **Topics**.</source>
+        <translation>Nút này nằm ở **Topic**.</translation>
+    </message>
+    <message>
+        <source>On the canvas of **Cluster**, right-click AZ b and choose **Cut off**. Watch the leaders move.</source>
+        <translation>Trong sơ đồ của **Cluster**, bấm chuột phải vào AZ b và chọn **Cắt rời**. Hãy xem các leader di chuyển.</translation>
+    </message>
+    <message>
+        <source>The **Faults** button has the same action. Cut off only one AZ.</source>
+        <translation>Nút **Sự cố** cũng có thao tác này. Chỉ cắt rời một AZ.</translation>
+    </message>
+    <message>
+        <source>That fault does not cut off a whole AZ. Choose **Cluster → Faults → Undo all faults**, and right-click the heading of the AZ.</source>
+        <translation>Sự cố đó không cắt rời cả AZ. Hãy chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**, rồi bấm chuột phải vào tiêu đề của AZ.</translation>
+    </message>
+    <message>
+        <source>The cluster works, but each partition is one replica short: it is **under-replicated**. **Dashboards** shows that with MSK&apos;s own metrics, and **Problems** at the foot of the sidebar explains the cause.
+
+When the AZ returns, its broker fetches what it has missed.</source>
+        <translation>Cluster vẫn chạy, nhưng mỗi partition đang **thiếu replica** (under-replicated). **Bảng theo dõi** cho thấy điều đó bằng chính các chỉ số của MSK, còn **Vấn đề** ở cuối thanh bên giải thích nguyên nhân.
+
+Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Undo all faults**, and watch **Under-replicated partitions** return to 0.</source>
+        <translation>Chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**, và xem **Partition thiếu replica** trở về 0.</translation>
+    </message>
+    <message>
+        <source>Any Kafka client on this machine can connect. It needs only the **bootstrap servers**, the addresses that it tries first. Click **Connect a client…** for settings to paste into Java, Python, Go or Node.js.</source>
+        <translation>Mọi client Kafka trên máy này đều kết nối được. Nó chỉ cần **bootstrap server**, tức các địa chỉ nó thử đầu tiên. Bấm **Kết nối client…** để lấy cấu hình cho Java, Python, Go hoặc Node.js.</translation>
+    </message>
+    <message>
+        <source>The button is on **Applications → Load generators**.</source>
+        <translation>Nút này ở **Ứng dụng → Bộ tạo tải**.</translation>
+    </message>
+    <message>
+        <source>Enter the name, and set **Zones** to 3. In the lab&apos;s terminal, `create_cluster.py` does the same with boto3.</source>
+        <translation>Nhập tên và đặt **Vùng** là 3. Trong terminal của bài thực hành, `create_cluster.py` làm điều tương tự bằng boto3.</translation>
+    </message>
+    <message>
+        <source>Open `orders`, choose **Records → Partitions** and click **Add partitions…**.</source>
+        <translation>Mở `orders`, chọn **Bản ghi → Partition** rồi bấm **Thêm partition…**.</translation>
+    </message>
+    <message>
+        <source>On **Applications → Load generators**, click **Start consumers…** and enter the group. The first commit can take a few seconds.</source>
+        <translation>Ở trang **Ứng dụng → Bộ tạo tải**, bấm **Khởi động consumer…** rồi nhập tên group. Lần commit đầu có thể mất vài giây.</translation>
+    </message>
+    <message>
+        <source>Click **Start consumers…** again, with the same group. Then open `billing` on **Applications → Groups and clients** to see the assignment.</source>
+        <translation>Bấm lại **Khởi động consumer…** với cùng group. Sau đó mở `billing` ở trang **Ứng dụng → Group và client** để xem phân công.</translation>
+    </message>
+    <message>
+        <source>On **Applications → Groups and clients**, double-click `billing`, click **Reset offsets…** and choose **Earliest**.</source>
+        <translation>Ở trang **Ứng dụng → Group và client**, nhấp đúp `billing`, bấm **Đặt lại offset…** rồi chọn **Sớm nhất**.</translation>
+    </message>
+    <message>
+        <source>On the canvas of **Cluster**, right-click broker 3 and choose **Stop gracefully**.</source>
+        <translation>Ở trang sơ đồ của **Cluster**, nhấp chuột phải vào broker 3 rồi chọn **Dừng êm**.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Undo all faults**.</source>
+        <translation>Chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**.</translation>
+    </message>
+    <message>
+        <source>On the canvas of **Cluster**, right-click AZ a and choose **Cut off**.</source>
+        <translation>Ở trang sơ đồ của **Cluster**, nhấp chuột phải vào AZ a rồi chọn **Cắt rời**.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Undo all faults**. **Monitoring → Events** then shows the truncation.</source>
+        <translation>Chọn **Cluster → Sự cố → Hoàn tác mọi sự cố**. Sau đó **Giám sát → Sự kiện** cho thấy log bị cắt bớt.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.</source>
+        <translation>Chọn **Cluster → Sự cố → Khởi động lại luân phiên (bảo trì MSK)…**, và cho mỗi broker ngừng **trong 10 giây**.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **Elect preferred leaders**. No data is copied.</source>
+        <translation>Nhấn Ctrl+K và chọn **Bầu leader ưu tiên**. Không có dữ liệu nào phải sao chép.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **Change the replication factor…**. Click **Add to planned changes**, then **Apply…**.</source>
+        <translation>Nhấn Ctrl+K và chọn **Đổi hệ số sao chép…**. Bấm **Thêm vào thay đổi dự kiến**, rồi **Áp dụng…**.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **Balance topics…**. Click **Add to planned changes**, then **Apply…**.</source>
+        <translation>Nhấn Ctrl+K và chọn **Cân bằng các topic…**. Bấm **Thêm vào thay đổi dự kiến**, rồi **Áp dụng…**.</translation>
+    </message>
+    <message>
+        <source>Open `reports` and choose **Records → Configuration**. Select the key, press F2, and click **Save…**.</source>
+        <translation>Mở `reports` rồi chọn **Bản ghi → Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
+    </message>
+    <message>
+        <source>Edit the key on the **Configuration** view of `scans`, and click **Save…**.</source>
+        <translation>Sửa khóa trong phần **Cấu hình** của `scans` rồi bấm **Lưu…**.</translation>
+    </message>
+    <message>
+        <source>On **Amazon MSK → Manage → Configurations**, click **New configuration…**, paste the settings and save. Select it and click **Apply to this cluster**.</source>
+        <translation>Trong **Amazon MSK → Quản lý → Cấu hình**, bấm **Cấu hình mới…**, dán các thiết lập rồi lưu. Chọn cấu hình đó và bấm **Áp dụng cho cluster này**.</translation>
+    </message>
+    <message>
+        <source>Open `clicks` and choose **Records → Configuration**. Select the key, press F2, and click **Save…**.</source>
+        <translation>Mở `clicks` rồi chọn **Bản ghi → Cấu hình**. Chọn khóa, nhấn F2 để sửa rồi bấm **Lưu…**.</translation>
+    </message>
+    <message>
+        <source>Produce 500 records of 100000 bytes a second to `video`. Watch the volume fill on **Cluster → Brokers → Storage**.</source>
+        <translation>Ghi vào `video` 500 bản ghi mỗi giây, mỗi bản ghi 100000 byte. Xem ổ đĩa đầy dần trong **Cluster → Broker → Lưu trữ**.</translation>
+    </message>
+    <message>
+        <source>Open `audit` and choose **Records → Storage**. Click **Enable tiering…** and set **Local retention**.</source>
+        <translation>Mở `audit` rồi chọn **Bản ghi → Lưu trữ**. Bấm **Bật phân tầng…** và đặt **Thời hạn giữ cục bộ**.</translation>
+    </message>
+    <message>
+        <source>On **Security → Access**, switch the listeners, set **Client certificates** to **required** and click **Apply**.</source>
+        <translation>Trong **Bảo mật → Truy cập**, bật tắt các listener, đặt **Chứng chỉ client** là **bắt buộc** rồi nhấp **Áp dụng**.</translation>
+    </message>
+    <message>
+        <source>On **Amazon MSK → Manage → SCRAM secrets**, click **New secret…**. Then select the secret and click **Associate**.</source>
+        <translation>Trong **Amazon MSK → Quản lý → Secret SCRAM**, bấm **Secret mới…**. Sau đó chọn secret và bấm **Liên kết**.</translation>
+    </message>
+    <message>
+        <source>On the **Certificates and keys** tab, click **Issue certificate…**.</source>
+        <translation>Trong tab **Chứng chỉ và khóa**, nhấp **Cấp chứng chỉ…**.</translation>
+    </message>
+    <message>
+        <source>On the **ACLs** tab, click **Allow access…** and choose **Producer**. Leave **Keep access for all others** off.</source>
+        <translation>Trong tab **ACL**, nhấp **Cho phép truy cập…** và chọn **Producer**. Không chọn **Giữ quyền cho mọi bên khác**.</translation>
+    </message>
+    <message>
+        <source>In **Access settings**, check **Deny by default** and click **Apply**. A rolling restart follows.</source>
+        <translation>Trong **Thiết lập truy cập**, chọn **Mặc định từ chối** rồi nhấp **Áp dụng**. Cluster sẽ khởi động lại cuốn chiếu.</translation>
+    </message>
+    <message>
+        <source>With **IAM access control**, a client signs in on port 9098 with AWS credentials, and policies decide what it may do.
+
+This lab has its own local AWS account, which the **AWS** pages show.</source>
+        <translation>Với **kiểm soát truy cập IAM**, client đăng nhập ở cổng 9098 bằng thông tin xác thực AWS, và policy quyết định nó được làm gì.
+
+Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **AWS**.</translation>
+    </message>
+    <message>
+        <source>On **AWS → IAM**, select `checkout`. On the **Policy** tab, delete the whole text and click **Save**.</source>
+        <translation>Trong **AWS → IAM**, chọn `checkout`. Ở thẻ **Chính sách**, xóa toàn bộ nội dung rồi bấm **Lưu**.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and choose **New MSK-style cluster…**. Set **Cluster type** to **MSK Serverless**.</source>
+        <translation>Nhấn Ctrl+K và chọn **Cluster kiểu MSK mới…**. Đặt **Loại cluster** là **MSK Serverless**.</translation>
+    </message>
+    <message>
+        <source>The button is on **Monitoring → Alarms**. A short **Period length** saves you waiting.</source>
+        <translation>Nút này ở **Giám sát → Cảnh báo**. **Độ dài chu kỳ** ngắn giúp bạn đỡ phải chờ.</translation>
+    </message>
+    <message>
+        <source>Select the load generator `billing` and choose **Pause**. Wait until your alarm appears at the foot of the sidebar.</source>
+        <translation>Chọn bộ tạo tải `billing` rồi chọn **Tạm dừng**. Chờ tới khi cảnh báo của bạn hiện ở cuối thanh bên.</translation>
+    </message>
+    <message>
+        <source>Right-click `billing` on **Applications → Load generators**. The lag must exceed the threshold in each of the alarm&apos;s periods.</source>
+        <translation>Bấm chuột phải vào `billing` trong **Ứng dụng → Bộ tạo tải**. Độ trễ phải vượt ngưỡng trong từng chu kỳ của cảnh báo.</translation>
+    </message>
+    <message>
+        <source>On **AWS → Amazon MSK**, click **Monitoring level…** and choose the most detailed level.</source>
+        <translation>Trong **AWS → Amazon MSK**, bấm **Mức giám sát…** và chọn mức chi tiết nhất.</translation>
+    </message>
+    <message>
+        <source>On **Dashboards**, choose **More → Export → Open monitoring for Prometheus**.</source>
+        <translation>Trong **Bảng theo dõi**, chọn **Khác → Xuất → Giám sát mở cho Prometheus**.</translation>
+    </message>
+    <message>
+        <source>Kill one broker from the **Cluster → Faults** menu. Then search **Logs** for `fenced`.</source>
+        <translation>Giết một broker từ menu **Cluster → Sự cố**. Sau đó tìm `fenced` trong **Log**.</translation>
+    </message>
+    <message>
+        <source>Choose **Cluster → Faults → Brokers**, then broker 3 and **Kill**. The controller fences a broker whose heartbeats stop.</source>
+        <translation>Chọn **Cluster → Sự cố → Broker**, rồi broker 3 và **Giết**. Controller sẽ fence broker ngừng gửi heartbeat.</translation>
+    </message>
+    <message>
+        <source>On **Pipelines → Connectors**, click **Create connector…** and **Paste a configuration**.</source>
+        <translation>Trong **Pipeline → Connector**, bấm **Tạo connector…** rồi **Dán cấu hình**.</translation>
+    </message>
+    <message>
+        <source>The button is on **Applications → Load generators** of the cluster `migration`.</source>
+        <translation>Nút này ở **Ứng dụng → Bộ tạo tải** của cluster `migration`.</translation>
+    </message>
+    <message>
+        <source>Look for repeated leader changes in the events.</source>
+        <translation>Hãy tìm các lần đổi leader lặp lại trong các sự kiện.</translation>
+    </message>
+    <message>
+        <source>its metadata log has failed; see the events for the cause</source>
+        <translation>log metadata của nó bị lỗi; xem nguyên nhân trong các sự kiện</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -8471,34 +8479,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
-    <name>ui::AccessMatrix</name>
+    <name>ui::AccessCells</name>
     <message>
-        <source>denied</source>
-        <translation>bị cấm</translation>
-    </message>
-    <message>
-        <source>not %1</source>
-        <translation>không %1</translation>
-    </message>
-    <message>
-        <source>%1? %2</source>
-        <translation>%1? %2</translation>
-    </message>
-    <message>
-        <source>topics without ACLs</source>
-        <translation>topic không có ACL</translation>
-    </message>
-    <message>
-        <source>groups without ACLs</source>
-        <translation>group không có ACL</translation>
-    </message>
-    <message>
-        <source>transactional IDs without ACLs</source>
-        <translation>transactional ID không có ACL</translation>
-    </message>
-    <message>
-        <source>denied by default</source>
-        <translation>mặc định bị từ chối</translation>
+        <source>Unknown: the resource has no ACL, and the brokers hide allow.everyone.if.no.acl.found.</source>
+        <translation>Không rõ: tài nguyên không có ACL và các broker ẩn allow.everyone.if.no.acl.found.</translation>
     </message>
     <message>
         <source>Allowed: the principal is in super.users.</source>
@@ -8533,67 +8517,263 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Bị từ chối.</translation>
     </message>
     <message>
-        <source>all (by default)</source>
-        <translation>tất cả (mặc định)</translation>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
     </message>
     <message>
-        <source>all</source>
-        <translation>all</translation>
-    </message>
-    <message>
-        <source>all except %1</source>
-        <translation>tất cả trừ %1</translation>
-    </message>
-    <message>
-        <source>Principal (127.0.0.1)</source>
-        <translation>Principal (127.0.0.1)</translation>
-    </message>
-    <message>
-        <source>Unknown: the resource has no ACL, and the brokers hide allow.everyone.if.no.acl.found.</source>
-        <translation>Không rõ: tài nguyên không có ACL và các broker ẩn allow.everyone.if.no.acl.found.</translation>
+        <source>All but %1</source>
+        <translation>Tất cả trừ %1</translation>
     </message>
     <message>
         <source>A super user is allowed anyway, and the brokers hide super.users.</source>
         <translation>Super user vẫn được phép, và các broker ẩn super.users.</translation>
     </message>
+    <message>
+        <source>All</source>
+        <translation>Tất cả</translation>
+    </message>
+    <message>
+        <source>super user</source>
+        <translation>super user</translation>
+    </message>
+    <message>
+        <source>by default</source>
+        <translation>theo mặc định</translation>
+    </message>
+    <message>
+        <source>varies by host</source>
+        <translation>tùy theo máy</translation>
+    </message>
+    <message>
+        <source>has a Deny</source>
+        <translation>có ACL từ chối</translation>
+    </message>
+    <message>
+        <source>inherited</source>
+        <translation>kế thừa</translation>
+    </message>
+    <message>
+        <source>A Deny takes precedence: %1.</source>
+        <translation>ACL từ chối được ưu tiên: %1.</translation>
+    </message>
+    <message>
+        <source>Another ACL still applies: %1.</source>
+        <translation>Một ACL khác vẫn áp dụng: %1.</translation>
+    </message>
+    <message>
+        <source>No ACL remains for %1, which opens it to all clients.</source>
+        <translation>Không còn ACL nào cho %1, nên mọi client đều truy cập được.</translation>
+    </message>
+    <message>
+        <source>No ACL remains for %1, so allow.everyone.if.no.acl.found decides who can use it.</source>
+        <translation>Không còn ACL nào cho %1, nên allow.everyone.if.no.acl.found quyết định ai được dùng.</translation>
+    </message>
 </context>
 <context>
-    <name>ui::AccessTab</name>
+    <name>ui::AccessMatrix</name>
     <message>
-        <source>Entry points</source>
-        <translation>Các điểm truy cập</translation>
+        <source>%1? %2</source>
+        <translation>%1? %2</translation>
     </message>
     <message>
-        <source>Entry point</source>
-        <translation>Điểm truy cập</translation>
+        <source>Other topics</source>
+        <translation>Topic khác</translation>
     </message>
     <message>
-        <source>Reachable from</source>
-        <translation>Truy cập được từ</translation>
+        <source>The table shows the rights from a host that no ACL names.</source>
+        <translation>Bảng hiển thị quyền từ một máy không được nêu trong ACL nào.</translation>
     </message>
     <message>
-        <source>Authentication</source>
-        <translation>Xác thực</translation>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
     </message>
     <message>
-        <source>Rights</source>
-        <translation>Quyền</translation>
+        <source>No access</source>
+        <translation>Không có quyền</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessMatrixView</name>
+    <message>
+        <source>Denied</source>
+        <translation>Bị từ chối</translation>
     </message>
     <message>
-        <source>No client can connect</source>
-        <translation>Không client nào kết nối được</translation>
+        <source>Who can do what</source>
+        <translation>Ai được làm gì</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessPage</name>
+    <message>
+        <source>Filter principals</source>
+        <translation>Lọc principal</translation>
+    </message>
+    <message>
+        <source>Filter resources</source>
+        <translation>Lọc tài nguyên</translation>
+    </message>
+    <message>
+        <source>Add user…</source>
+        <translation>Thêm người dùng…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Who can do what</source>
+        <translation>Ai được làm gì</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>Principal</translation>
+    </message>
+    <message>
+        <source>Test access…</source>
+        <translation>Kiểm tra quyền…</translation>
+    </message>
+    <message>
+        <source>Show entry points</source>
+        <translation>Xem các điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Allow by default…</source>
+        <translation>Mặc định cho phép…</translation>
+    </message>
+    <message>
+        <source>Deny by default…</source>
+        <translation>Mặc định từ chối…</translation>
+    </message>
+    <message>
+        <source>Show ACLs</source>
+        <translation>Hiện ACL</translation>
+    </message>
+    <message>
+        <source>Switch on SASL/SCRAM first.</source>
+        <translation>Hãy bật SASL/SCRAM trước.</translation>
+    </message>
+    <message>
+        <source>New password…</source>
+        <translation>Mật khẩu mới…</translation>
+    </message>
+    <message>
+        <source>Remove user…</source>
+        <translation>Xóa người dùng…</translation>
+    </message>
+    <message>
+        <source>Create a SCRAM user</source>
+        <translation>Tạo người dùng SCRAM</translation>
+    </message>
+    <message>
+        <source>Not available</source>
+        <translation>Không khả dụng</translation>
+    </message>
+    <message>
+        <source>Nothing matches the filters</source>
+        <translation>Không có gì khớp với bộ lọc</translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessSources</name>
+    <message>
+        <source>The ACLs cannot be read: %1</source>
+        <translation>Không đọc được ACL: %1</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>The users cannot be read: %1</source>
+        <translation>Không đọc được danh sách người dùng: %1</translation>
+    </message>
+    <message>
+        <source>Certificate · %1</source>
+        <translation>Chứng chỉ · %1</translation>
+    </message>
+    <message>
+        <source>No login</source>
+        <translation>Không đăng nhập</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessSummary</name>
+    <message>
+        <source>No login</source>
+        <translation>Không đăng nhập</translation>
+    </message>
+    <message>
+        <source>Any program on this machine can connect without logging in.</source>
+        <translation>Mọi chương trình trên máy này đều kết nối được mà không cần đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Containers or other hosts can connect without logging in.</source>
+        <translation>Container hoặc máy khác kết nối được mà không cần đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Access is unknown.</source>
+        <translation>Chưa rõ quyền truy cập.</translation>
+    </message>
+    <message>
+        <source>Login required</source>
+        <translation>Cần đăng nhập</translation>
+    </message>
+    <message>
+        <source>Any user can still change ACLs and passwords. Restrict the Cluster column, or deny by default.</source>
+        <translation>Mọi người dùng vẫn đổi được ACL và mật khẩu. Hãy giới hạn cột Cluster, hoặc mặc định từ chối.</translation>
+    </message>
+    <message>
+        <source>Topics and groups without ACLs are open to every user.</source>
+        <translation>Topic và group không có ACL mở cho mọi người dùng.</translation>
+    </message>
+    <message>
+        <source>ACLs do not apply to IAM clients. Their policies do, if IAM is enforced.</source>
+        <translation>ACL không áp dụng cho client IAM. Chính sách của chúng có hiệu lực nếu IAM được thực thi.</translation>
+    </message>
+    <message>
+        <source>One listener does not encrypt its traffic.</source>
+        <translation>Có listener không mã hóa lưu lượng.</translation>
+    </message>
+    <message>
+        <source>Secured</source>
+        <translation>Đã bảo mật</translation>
+    </message>
+    <message>
+        <source>Every Kafka client must log in over TLS, and can do only what it was granted.</source>
+        <translation>Mọi client Kafka phải đăng nhập qua TLS và chỉ làm được những gì đã được cấp quyền.</translation>
+    </message>
+    <message>
+        <source>Riparium connects with %1. Kafka does not show who else can connect, and may hide its super users.</source>
+        <translation>Riparium kết nối bằng %1. Kafka không cho biết còn ai kết nối được, và có thể ẩn các super user.</translation>
     </message>
     <message>
         <source>The cluster is not running.</source>
         <translation>Cluster không chạy.</translation>
     </message>
     <message>
-        <source>Access is unknown</source>
-        <translation>Không rõ quyền truy cập</translation>
+        <source>Changing</source>
+        <translation>Đang thay đổi</translation>
     </message>
     <message>
-        <source>Kafka&apos;s APIs do not show who can reach this cluster. Check its listeners and its firewall.</source>
-        <translation>API của Kafka không cho biết ai truy cập được cluster này. Hãy kiểm tra listener và tường lửa của cluster.</translation>
+        <source>Some nodes keep their previous settings until they restart.</source>
+        <translation>Một số node giữ thiết lập cũ cho đến khi khởi động lại.</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>Có rủi ro</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Bị chặn</translation>
+    </message>
+    <message>
+        <source>No Kafka client can connect. Check the network rules.</source>
+        <translation>Không client Kafka nào kết nối được. Hãy kiểm tra quy tắc mạng.</translation>
     </message>
 </context>
 <context>
@@ -8636,6 +8816,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Enter a principal and a resource to test access.</source>
         <translation>Nhập principal và tài nguyên để kiểm tra quyền.</translation>
     </message>
+    <message>
+        <source>Test access</source>
+        <translation>Kiểm tra quyền</translation>
+    </message>
 </context>
 <context>
     <name>ui::AccountLink</name>
@@ -8674,20 +8858,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
 <context>
     <name>ui::AclPreview</name>
     <message>
-        <source>Keep access for all other principals</source>
-        <translation>Giữ quyền cho mọi principal khác</translation>
-    </message>
-    <message>
         <source>The principal must start with “User:” (case-sensitive).</source>
         <translation>Principal phải bắt đầu bằng “User:” (phân biệt hoa thường).</translation>
     </message>
     <message>
         <source>A certificate subject must not have spaces after its commas.</source>
         <translation>Subject của chứng chỉ không được có dấu cách sau dấu phẩy.</translation>
-    </message>
-    <message>
-        <source>The host must be one IP address. Set ranges on the Network tab.</source>
-        <translation>Host phải là một địa chỉ IP. Đặt dải địa chỉ ở thẻ Mạng.</translation>
     </message>
     <message>
         <source>* is not a wildcard within a name. Use an ACL with a prefixed name.</source>
@@ -8705,61 +8881,21 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>These running clients would be denied: %1.</source>
         <translation>Các client đang chạy sau sẽ bị từ chối: %1.</translation>
     </message>
+    <message>
+        <source>Keep access for all others</source>
+        <translation>Giữ quyền cho mọi bên khác</translation>
+    </message>
+    <message>
+        <source>The host must be one IP address. Set ranges in the network rules.</source>
+        <translation>Máy phải là một địa chỉ IP. Hãy đặt dải địa chỉ trong quy tắc mạng.</translation>
+    </message>
+    <message>
+        <source>There is no ACL for %1. If the brokers allow access by default, the first ACL ends that for all other principals.</source>
+        <translation>Chưa có ACL cho %1. Nếu broker mặc định cho phép, ACL đầu tiên sẽ chặn mọi principal khác.</translation>
+    </message>
 </context>
 <context>
-    <name>ui::AclsTab</name>
-    <message>
-        <source>Allow access…</source>
-        <translation>Cho phép truy cập…</translation>
-    </message>
-    <message>
-        <source>Matrix</source>
-        <translation>Ma trận</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Nhập…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Xuất…</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Bỏ</translation>
-    </message>
-    <message>
-        <source>There is nothing to export.</source>
-        <translation>Không có gì để xuất.</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>Hoàn tác</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>Văn bản (*.txt)</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Mọi tệp (*)</translation>
-    </message>
-    <message>
-        <source>%1 could not be read: %2</source>
-        <translation>Không đọc được %1: %2</translation>
-    </message>
-    <message>
-        <source>No ACLs</source>
-        <translation>Không có ACL</translation>
-    </message>
-    <message>
-        <source>A topic or group without an ACL is open to every authenticated client. Its first ACL restricts it to the clients that an ACL allows.</source>
-        <translation>Topic hoặc group không có ACL được mở cho mọi client đã xác thực. ACL đầu tiên sẽ giới hạn nó cho những client được ACL cho phép.</translation>
-    </message>
-    <message>
-        <source>Access is denied by default. Clients can use nothing until an ACL allows it.</source>
-        <translation>Truy cập bị từ chối theo mặc định. Client không dùng được gì cho đến khi có ACL cho phép.</translation>
-    </message>
+    <name>ui::AclsPage</name>
     <message>
         <source>ACLs</source>
         <translation>ACL</translation>
@@ -8781,20 +8917,40 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Máy</translation>
     </message>
     <message>
-        <source>Any client can change ACLs and passwords until the cluster resource has an ACL. Allow one principal to administer the cluster.</source>
-        <translation>Mọi client đều có thể đổi ACL và mật khẩu cho đến khi tài nguyên cluster có ACL. Hãy cho phép một principal quản trị cluster.</translation>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
     </message>
     <message>
         <source>Filter ACLs</source>
         <translation>Lọc ACL</translation>
     </message>
     <message>
-        <source>List</source>
-        <translation>Danh sách</translation>
+        <source>Import…</source>
+        <translation>Nhập…</translation>
     </message>
     <message>
-        <source>Permission matrix</source>
-        <translation>Ma trận quyền</translation>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Allow access…</source>
+        <translation>Cho phép truy cập…</translation>
+    </message>
+    <message>
+        <source>No ACLs</source>
+        <translation>Không có ACL</translation>
+    </message>
+    <message>
+        <source>The brokers&apos; setting allow.everyone.if.no.acl.found decides who can use a resource that has no ACL.</source>
+        <translation>Thiết lập allow.everyone.if.no.acl.found của broker quyết định ai được dùng tài nguyên không có ACL.</translation>
+    </message>
+    <message>
+        <source>A topic or group without an ACL is open to every client that can connect.</source>
+        <translation>Topic hoặc group không có ACL mở cho mọi client kết nối được.</translation>
+    </message>
+    <message>
+        <source>Access is denied by default. Clients can use nothing until an ACL allows it.</source>
+        <translation>Truy cập bị từ chối theo mặc định. Client không dùng được gì cho đến khi có ACL cho phép.</translation>
     </message>
     <message>
         <source>deny %1</source>
@@ -8809,10 +8965,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Xóa ACL đã chọn (có thể hoàn tác)</translation>
     </message>
     <message>
-        <source>Select an ACL in the List view.</source>
-        <translation>Chọn một ACL trong chế độ Danh sách.</translation>
-    </message>
-    <message>
         <source>Create the ACLs for a producer, consumer or other role</source>
         <translation>Tạo ACL cho producer, consumer hoặc vai trò khác</translation>
     </message>
@@ -8821,32 +8973,36 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Nhập kết quả của kafka-acls.sh --list</translation>
     </message>
     <message>
+        <source>There is nothing to export.</source>
+        <translation>Không có gì để xuất.</translation>
+    </message>
+    <message>
         <source>Export in the format of kafka-acls.sh --list</source>
         <translation>Xuất theo định dạng của kafka-acls.sh --list</translation>
     </message>
     <message>
-        <source>Removed the ACL “%1”.</source>
-        <translation>Đã xóa ACL “%1”.</translation>
-    </message>
-    <message>
-        <source>It was the last ACL for %1, which is now open to all clients.</source>
-        <translation>Đó là ACL cuối cùng của %1, nên nay mọi client đều truy cập được.</translation>
+        <source>If you remove it:</source>
+        <translation>Nếu bạn xóa:</translation>
     </message>
     <message>
         <source>Import ACLs</source>
         <translation>Nhập ACL</translation>
     </message>
     <message>
+        <source>Text (*.txt)</source>
+        <translation>Văn bản (*.txt)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>%1 could not be read: %2</source>
+        <translation>Không đọc được %1: %2</translation>
+    </message>
+    <message>
         <source>No ACLs found in %1.</source>
         <translation>Không tìm thấy ACL trong %1.</translation>
-    </message>
-    <message>
-        <source>The brokers&apos; setting allow.everyone.if.no.acl.found decides who can use a resource that has no ACL.</source>
-        <translation>Thiết lập allow.everyone.if.no.acl.found của broker quyết định ai được dùng tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>The matrix omits some principals or resources. Use the filter or the List view.</source>
-        <translation>Ma trận bỏ qua một số principal hoặc tài nguyên. Hãy dùng bộ lọc hoặc dạng Danh sách.</translation>
     </message>
     <message numerus="yes">
         <source>Imported %1 ACL(s).</source>
@@ -9054,10 +9210,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Không có cảnh báo</translation>
     </message>
     <message>
-        <source>Select an alarm first.</source>
-        <translation>Hãy chọn một cảnh báo trước.</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Hoàn tác</translation>
     </message>
@@ -9100,6 +9252,22 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Alarms of an external cluster are evaluated only while it is open in Riparium.</source>
         <translation>Cảnh báo của cluster bên ngoài chỉ được đánh giá khi cluster đang mở trong Riparium.</translation>
+    </message>
+    <message numerus="yes">
+        <source>There is not enough data for %n alarm(s).</source>
+        <translation>
+            <numerusform>Chưa đủ dữ liệu cho %n cảnh báo.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n firing</source>
+        <translation>
+            <numerusform>%n đang báo động</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>None firing</source>
+        <translation>Không có báo động</translation>
     </message>
 </context>
 <context>
@@ -9442,6 +9610,375 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::ApplicationInspector</name>
+    <message>
+        <source>Produces with acks=%1, so records are lost if the leader fails. Set acks=all.</source>
+        <translation>Ghi với acks=%1 nên bản ghi sẽ mất nếu leader hỏng. Hãy đặt acks=all.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
+        <translation>
+            <numerusform>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
+        <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
+    </message>
+    <message>
+        <source>Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.</source>
+        <translation>Gửi nhiều lô chỉ %1. Hãy tăng linger.ms để giảm số yêu cầu và nén tốt hơn.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</source>
+        <translation>
+            <numerusform>Group %1 đã cân bằng lại %2 lần trong một phút. Hãy xem nguyên nhân trong các lần cân bằng lại, và kiểm tra max.poll.interval.ms cùng group.instance.id.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
+        <translation>
+            <numerusform>Commit mỗi 5 giây trong khi group %1 trễ %2 bản ghi. Với enable.auto.commit, sự cố có thể làm lặp hoặc bỏ sót bản ghi. Hãy commit offset sau khi xử lý.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Trend</source>
+        <translation>Xu hướng</translation>
+    </message>
+    <message>
+        <source>Slowest in</source>
+        <translation>Chậm nhất ở</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Thành viên</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>Giao thức</translation>
+    </message>
+    <message>
+        <source>Problem began</source>
+        <translation>Bắt đầu lỗi</translation>
+    </message>
+    <message>
+        <source>Last seen</source>
+        <translation>Lần cuối</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>Thư viện</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>Principal</translation>
+    </message>
+    <message>
+        <source>Listener</source>
+        <translation>Listener</translation>
+    </message>
+    <message>
+        <source>AZ</source>
+        <translation>AZ</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Không tới được</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>Kết nối</translation>
+    </message>
+    <message>
+        <source>Requests/s</source>
+        <translation>Yêu cầu/s</translation>
+    </message>
+    <message>
+        <source>Throttle time</source>
+        <translation>Thời gian điều tiết</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Mở</translation>
+    </message>
+    <message>
+        <source>Create topic…</source>
+        <translation>Tạo topic…</translation>
+    </message>
+    <message>
+        <source>Show denied requests</source>
+        <translation>Hiện yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Capture requests</source>
+        <translation>Bắt yêu cầu</translation>
+    </message>
+    <message>
+        <source>Focus</source>
+        <translation>Tập trung</translation>
+    </message>
+    <message>
+        <source>Show only what is upstream and downstream of the selected node</source>
+        <translation>Chỉ hiện thượng nguồn và hạ nguồn của node đã chọn</translation>
+    </message>
+    <message>
+        <source>Trace…</source>
+        <translation>Truy vết…</translation>
+    </message>
+    <message>
+        <source>Open group</source>
+        <translation>Mở group</translation>
+    </message>
+    <message>
+        <source>Follow a record through the topics upstream and downstream of the selected node</source>
+        <translation>Lần theo một bản ghi qua các topic phía trước và phía sau node đã chọn</translation>
+    </message>
+    <message>
+        <source>Cause: %1</source>
+        <translation>Nguyên nhân: %1</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>Client %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationList</name>
+    <message>
+        <source>Connected</source>
+        <translation>Đã kết nối</translation>
+    </message>
+    <message>
+        <source>Its members and offsets have not been read.</source>
+        <translation>Chưa đọc được thành viên và offset của nó.</translation>
+    </message>
+    <message>
+        <source>Share group</source>
+        <translation>Share group</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>Đang nghỉ</translation>
+    </message>
+    <message>
+        <source>No application is running.</source>
+        <translation>Không có ứng dụng nào đang chạy.</translation>
+    </message>
+    <message>
+        <source>No errors</source>
+        <translation>Không có lỗi</translation>
+    </message>
+    <message>
+        <source>No active group has committed offsets, so there is no lag to show.</source>
+        <translation>Chưa có group đang hoạt động nào commit offset, nên chưa có độ trễ để hiển thị.</translation>
+    </message>
+    <message>
+        <source>The slowest group is %1: %2.</source>
+        <translation>Group chậm nhất là %1: %2.</translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation>Đang chậm</translation>
+    </message>
+    <message>
+        <source>Keeping up</source>
+        <translation>Theo kịp</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other application(s) have a problem.</source>
+        <translation>
+            <numerusform>%n ứng dụng khác có vấn đề.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplicationsPage</name>
+    <message>
+        <source>Records that the group has not consumed yet</source>
+        <translation>Bản ghi mà group chưa đọc</translation>
+    </message>
+    <message>
+        <source>Groups and clients</source>
+        <translation>Group và client</translation>
+    </message>
+    <message>
+        <source>Consumer groups</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Danh sách</translation>
+    </message>
+    <message>
+        <source>Graph</source>
+        <translation>Sơ đồ</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Lọc theo tên</translation>
+    </message>
+    <message>
+        <source>Problems only</source>
+        <translation>Chỉ vấn đề</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Thành viên</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Trend</source>
+        <translation>Xu hướng</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>Ghi</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>Đọc</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Phát hiện</translation>
+    </message>
+    <message>
+        <source>Could not list consumer groups: %1</source>
+        <translation>Không liệt kê được consumer group: %1</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>Groups may be missing: a coordinator is offline.</source>
+        <translation>Có thể thiếu group: một coordinator đang ngoại tuyến.</translation>
+    </message>
+    <message>
+        <source>The offsets are out of date.</source>
+        <translation>Các offset đã cũ.</translation>
+    </message>
+    <message>
+        <source>No matching applications</source>
+        <translation>Không có ứng dụng nào khớp</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Hiện tất cả</translation>
+    </message>
+    <message>
+        <source>No applications to show</source>
+        <translation>Không có ứng dụng để hiển thị</translation>
+    </message>
+    <message>
+        <source>Could not list consumer groups</source>
+        <translation>Không thể liệt kê các consumer group</translation>
+    </message>
+    <message>
+        <source>No applications yet</source>
+        <translation>Chưa có ứng dụng</translation>
+    </message>
+    <message>
+        <source>Kafka lists only the groups on which you have the permission Describe.</source>
+        <translation>Kafka chỉ liệt kê các group mà bạn có quyền Describe.</translation>
+    </message>
+    <message>
+        <source>A client appears here when it connects. Consumers with the same group.id appear as one group.</source>
+        <translation>Client xuất hiện ở đây khi nó kết nối. Các consumer có cùng group.id hiện thành một group.</translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
+    </message>
+    <message>
+        <source>There is nothing to export.</source>
+        <translation>Không có gì để xuất.</translation>
+    </message>
+    <message>
+        <source>Export the graph as SVG</source>
+        <translation>Xuất sơ đồ thành SVG</translation>
+    </message>
+    <message>
+        <source>Export the lag of the listed groups, with one line for each partition</source>
+        <translation>Xuất lag của các group trong danh sách, mỗi partition một dòng</translation>
+    </message>
+    <message>
+        <source>Export an incomplete list?</source>
+        <translation>Xuất danh sách chưa đầy đủ?</translation>
+    </message>
+    <message>
+        <source>Groups may be missing, because a coordinator is offline.</source>
+        <translation>Có thể thiếu một số group vì một coordinator đang ngoại tuyến.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Xuất</translation>
+    </message>
+</context>
+<context>
     <name>ui::ApplyDialog</name>
     <message>
         <source>Apply a document to %1</source>
@@ -9671,10 +10208,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::AwsAccountPage</name>
     <message>
-        <source>AWS account</source>
-        <translation>Tài khoản AWS</translation>
-    </message>
-    <message>
         <source>Accept any credentials</source>
         <translation>Chấp nhận mọi thông tin xác thực</translation>
     </message>
@@ -9731,24 +10264,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cảnh báo</translation>
     </message>
     <message>
-        <source>No warnings</source>
-        <translation>Không có cảnh báo</translation>
-    </message>
-    <message>
-        <source>Parameters without effect and IDs that exist only on AWS are listed here.</source>
-        <translation>Các tham số không có tác dụng và ID chỉ tồn tại trên AWS được liệt kê ở đây.</translation>
-    </message>
-    <message>
         <source>Enforce volume size</source>
         <translation>Áp dụng giới hạn ổ đĩa</translation>
     </message>
     <message>
         <source>A broker with a full volume refuses writes until its storage grows.</source>
         <translation>Broker có ổ đĩa đầy từ chối ghi cho đến khi được tăng dung lượng.</translation>
-    </message>
-    <message>
-        <source>Clusters</source>
-        <translation>Cluster</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -9783,16 +10304,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cluster trong cửa sổ này.</translation>
     </message>
     <message>
-        <source>Clusters in %1</source>
-        <translation>Các cluster ở %1</translation>
-    </message>
-    <message>
         <source>Set these variables for the AWS CLI and SDKs:</source>
         <translation>Đặt các biến này cho AWS CLI và SDK:</translation>
-    </message>
-    <message>
-        <source>New MSK-style cluster…</source>
-        <translation>Cluster kiểu MSK mới…</translation>
     </message>
     <message>
         <source>Placeholders</source>
@@ -9815,16 +10328,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Ngày tạo</translation>
     </message>
     <message>
-        <source>No placeholders</source>
-        <translation>Không có tài nguyên giữ chỗ</translation>
-    </message>
-    <message>
-        <source>With the setting Placeholders, resources that cannot run here are stored and listed.</source>
-        <translation>Khi bật cài đặt Tài nguyên giữ chỗ, các tài nguyên không thể chạy ở đây sẽ được lưu và liệt kê.</translation>
-    </message>
-    <message>
         <source>Not running</source>
         <translation>Không chạy</translation>
+    </message>
+    <message>
+        <source>Clusters in this region</source>
+        <translation>Các cluster trong Region này</translation>
     </message>
 </context>
 <context>
@@ -9832,6 +10341,18 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Availability zones and their brokers</source>
         <translation>Các vùng sẵn sàng và broker của chúng</translation>
+    </message>
+    <message>
+        <source>No producer is writing.</source>
+        <translation>Không có producer nào đang ghi.</translation>
+    </message>
+    <message>
+        <source>A replay does not show clients.</source>
+        <translation>Khi phát lại không hiển thị client.</translation>
+    </message>
+    <message>
+        <source>No consumer is reading.</source>
+        <translation>Không có consumer nào đang đọc.</translation>
     </message>
 </context>
 <context>
@@ -9967,21 +10488,6 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::BottomPanel</name>
-    <message>
-        <source>Bottom panel</source>
-        <translation>Bảng dưới</translation>
-    </message>
-    <message>
-        <source>Collapse the panel</source>
-        <translation>Thu gọn bảng</translation>
-    </message>
-    <message>
-        <source>Expand the panel</source>
-        <translation>Mở rộng bảng</translation>
-    </message>
-</context>
-<context>
     <name>ui::BrokerCard</name>
     <message>
         <source>Broker %1</source>
@@ -10021,14 +10527,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>%1 vào</translation>
     </message>
     <message>
-        <source>in</source>
-        <translation>vào</translation>
-    </message>
-    <message>
-        <source>out</source>
-        <translation>ra</translation>
-    </message>
-    <message>
         <source>■ %1 leading</source>
         <translation>■ %1 leader</translation>
     </message>
@@ -10050,6 +10548,18 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>%1 leader</numerusform>
         </translation>
     </message>
+    <message>
+        <source>No replica</source>
+        <translation>Không có replica</translation>
+    </message>
+    <message>
+        <source>Leads %1 of %2</source>
+        <translation>Leader của %1/%2</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>Dự kiến</translation>
+    </message>
 </context>
 <context>
     <name>ui::BrokersPage</name>
@@ -10058,40 +10568,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Broker</translation>
     </message>
     <message>
-        <source>Copy address</source>
-        <translation>Sao chép địa chỉ</translation>
-    </message>
-    <message>
         <source>%1 of %2 online</source>
         <translation>%1 trên %2 đang trực tuyến</translation>
     </message>
     <message>
-        <source>Select a broker or a controller first.</source>
-        <translation>Hãy chọn một broker hoặc controller trước.</translation>
-    </message>
-    <message>
-        <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cluster trước.</translation>
-    </message>
-    <message>
-        <source>Configuration, storage, removal and faults (Menu key)</source>
-        <translation>Cấu hình, dung lượng, gỡ bỏ và sự cố (phím Menu)</translation>
-    </message>
-    <message>
-        <source>The cluster does not report this node&apos;s address.</source>
-        <translation>Cluster không báo địa chỉ của node này.</translation>
-    </message>
-    <message>
-        <source>Partitions, configuration and draining (Menu key)</source>
-        <translation>Partition, cấu hình và rút replica (phím Menu)</translation>
-    </message>
-    <message>
         <source>Filter nodes</source>
         <translation>Lọc node</translation>
-    </message>
-    <message>
-        <source>Actions</source>
-        <translation>Hành động</translation>
     </message>
     <message>
         <source>No nodes to show</source>
@@ -10102,8 +10584,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Thêm broker…</translation>
     </message>
     <message>
-        <source>Log directories of broker %1</source>
-        <translation>Thư mục log của broker %1</translation>
+        <source>Storage</source>
+        <translation>Lưu trữ</translation>
     </message>
 </context>
 <context>
@@ -10125,12 +10607,29 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Xem partition</translation>
     </message>
     <message>
-        <source>Show client</source>
-        <translation>Xem client</translation>
-    </message>
-    <message>
         <source>Planned changes</source>
         <translation>Thay đổi dự kiến</translation>
+    </message>
+    <message>
+        <source>Show in Applications</source>
+        <translation>Xem trong Ứng dụng</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasClientsBuilder</name>
+    <message numerus="yes">
+        <source>%n member(s)</source>
+        <translation>
+            <numerusform>%n thành viên</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>lag %1</source>
+        <translation>trễ %1</translation>
+    </message>
+    <message>
+        <source>gets no response</source>
+        <translation>không có phản hồi</translation>
     </message>
 </context>
 <context>
@@ -10142,14 +10641,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::CanvasText</name>
-    <message>
-        <source>cut off</source>
-        <translation>bị cắt</translation>
-    </message>
-    <message>
-        <source>cut off %1:%2</source>
-        <translation>bị cắt %1:%2</translation>
-    </message>
     <message>
         <source>refilling</source>
         <translation>đang chép lại</translation>
@@ -10231,40 +10722,6 @@ Bảng cho biết những việc còn lại.</translation>
         </translation>
     </message>
     <message>
-        <source>The topic does not exist.</source>
-        <translation>Topic không tồn tại.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 partition(s)</source>
-        <translation>
-            <numerusform>%1 partition</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 not in sync</source>
-        <translation>%1 chưa đồng bộ</translation>
-    </message>
-    <message>
-        <source>%1 moving</source>
-        <translation>%1 đang chuyển</translation>
-    </message>
-    <message>
-        <source>all in sync</source>
-        <translation>tất cả đã đồng bộ</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <translation>leader</translation>
-    </message>
-    <message>
-        <source>in sync</source>
-        <translation>đồng bộ</translation>
-    </message>
-    <message>
-        <source>offline</source>
-        <translation>ngoại tuyến</translation>
-    </message>
-    <message>
         <source>planned to arrive</source>
         <translation>dự kiến chuyển đến</translation>
     </message>
@@ -10288,19 +10745,60 @@ Bảng cho biết những việc còn lại.</translation>
         <source>planned to lead</source>
         <translation>dự kiến làm leader</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 on %n broker(s)</source>
-        <translation>
-            <numerusform>%1 trên %n broker</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The topic did not exist at that time.</source>
-        <translation>Topic không tồn tại vào lúc đó.</translation>
-    </message>
     <message>
         <source>disk failed</source>
         <translation>đĩa hỏng</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>Cắt rời</translation>
+    </message>
+    <message>
+        <source>Cut off for %1</source>
+        <translation>Bị cô lập %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasToolbar</name>
+    <message>
+        <source>Show where a topic&apos;s replicas and leaders are (Ctrl+F)</source>
+        <translation>Xem vị trí các replica và leader của một topic (Ctrl+F)</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Thay đổi</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>Sự cố</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>Topic: %1</source>
+        <translation>Topic: %1</translation>
+    </message>
+    <message>
+        <source>Filter topics</source>
+        <translation>Lọc topic</translation>
+    </message>
+    <message>
+        <source>Undo all faults</source>
+        <translation>Hoàn tác mọi sự cố</translation>
+    </message>
+    <message>
+        <source>Show problems</source>
+        <translation>Xem vấn đề</translation>
+    </message>
+    <message>
+        <source>Load sample</source>
+        <translation>Nạp ví dụ</translation>
+    </message>
+    <message>
+        <source>Replay of %1: %2</source>
+        <translation>Phát lại lúc %1: %2</translation>
     </message>
 </context>
 <context>
@@ -10348,10 +10846,14 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::CertificatesTab</name>
+    <name>ui::CertificatesPage</name>
     <message>
         <source>Signed by %1</source>
         <translation>Do %1 ký</translation>
+    </message>
+    <message>
+        <source>The principal to use in ACLs</source>
+        <translation>Principal dùng trong ACL</translation>
     </message>
     <message>
         <source>Valid until %1</source>
@@ -10369,9 +10871,21 @@ Bảng cho biết những việc còn lại.</translation>
         <source>expired today</source>
         <translation>hết hạn hôm nay</translation>
     </message>
+    <message numerus="yes">
+        <source>expired %1 day(s) ago</source>
+        <translation>
+            <numerusform>hết hạn %1 ngày trước</numerusform>
+        </translation>
+    </message>
     <message>
         <source>expires today</source>
         <translation>sẽ hết hạn hôm nay</translation>
+    </message>
+    <message numerus="yes">
+        <source>for %1 more day(s)</source>
+        <translation>
+            <numerusform>còn %1 ngày</numerusform>
+        </translation>
     </message>
     <message>
         <source>Certificates</source>
@@ -10382,12 +10896,16 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Chưa có chứng chỉ</translation>
     </message>
     <message>
-        <source>Issue certificate…</source>
-        <translation>Cấp chứng chỉ…</translation>
+        <source>Certificates are created when you enable a TLS listener or issue one for a client.</source>
+        <translation>Chứng chỉ được tạo khi bạn bật listener TLS hoặc cấp chứng chỉ cho client.</translation>
+    </message>
+    <message>
+        <source>Owner</source>
+        <translation>Chủ sở hữu</translation>
     </message>
     <message>
         <source>Subject</source>
-        <translation>Chủ thể</translation>
+        <translation>Subject</translation>
     </message>
     <message>
         <source>Principal</source>
@@ -10402,6 +10920,14 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Số sê-ri</translation>
     </message>
     <message>
+        <source>CA certificate path</source>
+        <translation>Đường dẫn chứng chỉ CA</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>Chứng chỉ CA</translation>
+    </message>
+    <message>
         <source>Renew…</source>
         <translation>Gia hạn…</translation>
     </message>
@@ -10410,76 +10936,40 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Thu hồi…</translation>
     </message>
     <message>
-        <source>client</source>
-        <translation>client</translation>
-    </message>
-    <message>
-        <source>Revoke the certificate of %1?</source>
-        <translation>Thu hồi chứng chỉ của %1?</translation>
-    </message>
-    <message>
-        <source>Revoke</source>
-        <translation>Thu hồi</translation>
-    </message>
-    <message>
-        <source>Import a certificate authority</source>
-        <translation>Nhập cơ quan cấp chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Certificate (PEM)</source>
-        <translation>Chứng chỉ (PEM)</translation>
-    </message>
-    <message>
-        <source>Import</source>
-        <translation>Nhập</translation>
-    </message>
-    <message>
-        <source>cluster</source>
-        <translation>cluster</translation>
-    </message>
-    <message>
-        <source>broker %1</source>
-        <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>Renew the certificate of broker %1?</source>
-        <translation>Gia hạn chứng chỉ của broker %1?</translation>
-    </message>
-    <message>
-        <source>Renew</source>
-        <translation>Gia hạn</translation>
-    </message>
-    <message>
-        <source>The principal to use in ACLs</source>
-        <translation>Principal dùng trong ACL</translation>
-    </message>
-    <message>
-        <source>Certificates are created when you enable a TLS listener or issue one for a client.</source>
-        <translation>Chứng chỉ được tạo khi bạn bật listener TLS hoặc cấp chứng chỉ cho client.</translation>
-    </message>
-    <message>
-        <source>Owner</source>
-        <translation>Chủ sở hữu</translation>
-    </message>
-    <message>
-        <source>CA certificate</source>
-        <translation>Chứng chỉ CA</translation>
-    </message>
-    <message>
-        <source>CA certificate path</source>
-        <translation>Đường dẫn chứng chỉ CA</translation>
-    </message>
-    <message>
         <source>Import CA…</source>
         <translation>Nhập CA…</translation>
+    </message>
+    <message>
+        <source>Issue certificate…</source>
+        <translation>Cấp chứng chỉ…</translation>
     </message>
     <message>
         <source>CA</source>
         <translation>CA</translation>
     </message>
     <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>cluster</translation>
+    </message>
+    <message>
         <source>wrong address: renew</source>
         <translation>sai địa chỉ: cần gia hạn</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>client</translation>
+    </message>
+    <message>
+        <source>Principal: %1</source>
+        <translation>Principal: %1</translation>
+    </message>
+    <message>
+        <source>Serial: %1</source>
+        <translation>Số sê-ri: %1</translation>
     </message>
     <message>
         <source>The cluster manages this certificate automatically.</source>
@@ -10520,50 +11010,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Certificate replaced. Nodes get their certificates at the next start.</source>
         <translation>Đã thay chứng chỉ. Các node nhận chứng chỉ ở lần khởi động sau.</translation>
-    </message>
-    <message>
-        <source>Wrote %1 to %2.</source>
-        <translation>Đã ghi %1 vào %2.</translation>
-    </message>
-    <message>
-        <source>Brokers get new certificates immediately. All clients must trust the new CA, and previously issued certificates become invalid.</source>
-        <translation>Broker nhận chứng chỉ mới ngay. Mọi client phải tin cậy CA mới, và các chứng chỉ đã cấp sẽ mất hiệu lực.</translation>
-    </message>
-    <message>
-        <source>Private key (PEM)</source>
-        <translation>Khóa riêng (PEM)</translation>
-    </message>
-    <message>
-        <source>The imported certificate is replaced by one signed by the cluster&apos;s CA.</source>
-        <translation>Chứng chỉ đã nhập được thay bằng chứng chỉ do CA của cluster ký.</translation>
-    </message>
-    <message>
-        <source>Create a new certificate authority?</source>
-        <translation>Tạo CA mới?</translation>
-    </message>
-    <message>
-        <source>Replace CA</source>
-        <translation>Thay CA</translation>
-    </message>
-    <message>
-        <source>Wrote the renewed %1 to %2.</source>
-        <translation>Đã ghi %1 đã gia hạn vào %2.</translation>
-    </message>
-    <message>
-        <source>Brokers will reject this certificate. This cannot be undone, but you can issue a new one.</source>
-        <translation>Broker sẽ từ chối chứng chỉ này. Không thể hoàn tác, nhưng bạn có thể cấp chứng chỉ mới.</translation>
-    </message>
-    <message>
-        <source>Existing connections stay open until the brokers restart or an ACL denies them.</source>
-        <translation>Kết nối hiện có vẫn mở cho đến khi broker khởi động lại hoặc bị ACL từ chối.</translation>
-    </message>
-    <message>
-        <source>Another certificate with this subject, possibly with the same key, stays valid.</source>
-        <translation>Một chứng chỉ khác có cùng subject, có thể cùng khóa, vẫn còn hiệu lực.</translation>
-    </message>
-    <message>
-        <source>Revoked the certificate of %1.</source>
-        <translation>Đã thu hồi chứng chỉ của %1.</translation>
     </message>
     <message>
         <source>Renew the certificate of %1</source>
@@ -10630,20 +11076,80 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Principal trong ACL: User:%1</translation>
     </message>
     <message>
+        <source>Renew</source>
+        <translation>Gia hạn</translation>
+    </message>
+    <message>
+        <source>Wrote the renewed %1 to %2.</source>
+        <translation>Đã ghi %1 đã gia hạn vào %2.</translation>
+    </message>
+    <message>
+        <source>Wrote %1 to %2.</source>
+        <translation>Đã ghi %1 vào %2.</translation>
+    </message>
+    <message>
+        <source>Import a certificate authority</source>
+        <translation>Nhập cơ quan cấp chứng chỉ</translation>
+    </message>
+    <message>
+        <source>Brokers get new certificates immediately. All clients must trust the new CA, and previously issued certificates become invalid.</source>
+        <translation>Broker nhận chứng chỉ mới ngay. Mọi client phải tin cậy CA mới, và các chứng chỉ đã cấp sẽ mất hiệu lực.</translation>
+    </message>
+    <message>
+        <source>Certificate (PEM)</source>
+        <translation>Chứng chỉ (PEM)</translation>
+    </message>
+    <message>
+        <source>Private key (PEM)</source>
+        <translation>Khóa riêng (PEM)</translation>
+    </message>
+    <message>
         <source>Choose both files.</source>
         <translation>Hãy chọn cả hai tệp.</translation>
     </message>
-    <message numerus="yes">
-        <source>expired %1 day(s) ago</source>
-        <translation>
-            <numerusform>hết hạn %1 ngày trước</numerusform>
-        </translation>
+    <message>
+        <source>Import</source>
+        <translation>Nhập</translation>
     </message>
-    <message numerus="yes">
-        <source>for %1 more day(s)</source>
-        <translation>
-            <numerusform>còn %1 ngày</numerusform>
-        </translation>
+    <message>
+        <source>Renew the certificate of broker %1?</source>
+        <translation>Gia hạn chứng chỉ của broker %1?</translation>
+    </message>
+    <message>
+        <source>The imported certificate is replaced by one signed by the cluster&apos;s CA.</source>
+        <translation>Chứng chỉ đã nhập được thay bằng chứng chỉ do CA của cluster ký.</translation>
+    </message>
+    <message>
+        <source>Create a new certificate authority?</source>
+        <translation>Tạo CA mới?</translation>
+    </message>
+    <message>
+        <source>Replace CA</source>
+        <translation>Thay CA</translation>
+    </message>
+    <message>
+        <source>Brokers will reject this certificate. This cannot be undone, but you can issue a new one.</source>
+        <translation>Broker sẽ từ chối chứng chỉ này. Không thể hoàn tác, nhưng bạn có thể cấp chứng chỉ mới.</translation>
+    </message>
+    <message>
+        <source>Existing connections stay open until the brokers restart or an ACL denies them.</source>
+        <translation>Kết nối hiện có vẫn mở cho đến khi broker khởi động lại hoặc bị ACL từ chối.</translation>
+    </message>
+    <message>
+        <source>Another certificate with this subject, possibly with the same key, stays valid.</source>
+        <translation>Một chứng chỉ khác có cùng subject, có thể cùng khóa, vẫn còn hiệu lực.</translation>
+    </message>
+    <message>
+        <source>Revoke the certificate of %1?</source>
+        <translation>Thu hồi chứng chỉ của %1?</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>Thu hồi</translation>
+    </message>
+    <message>
+        <source>Revoked the certificate of %1.</source>
+        <translation>Đã thu hồi chứng chỉ của %1.</translation>
     </message>
 </context>
 <context>
@@ -10745,6 +11251,53 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>Chưa đầy đủ: thiếu mẫu của %n broker</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 over %2</source>
+        <translation>%1 trong %2</translation>
+    </message>
+    <message>
+        <source>Highest broker</source>
+        <translation>Broker cao nhất</translation>
+    </message>
+    <message>
+        <source>Includes internal groups</source>
+        <translation>Gồm cả group nội bộ</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ChartFaults</name>
+    <message>
+        <source>AZ %1 was cut off for %2</source>
+        <translation>AZ %1 đã bị cô lập trong %2</translation>
+    </message>
+    <message>
+        <source>%1 was frozen for %2</source>
+        <translation>%1 đã bị đóng băng trong %2</translation>
+    </message>
+    <message>
+        <source>%1 was down for %2</source>
+        <translation>%1 đã ngừng hoạt động trong %2</translation>
+    </message>
+    <message>
+        <source>Ended after %1: %2</source>
+        <translation>Đã kết thúc sau %1: %2</translation>
+    </message>
+    <message>
+        <source>A broker is down</source>
+        <translation>Có broker ngừng hoạt động</translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>A broker was down for %1</source>
+        <translation>Có broker đã ngừng hoạt động trong %1</translation>
+    </message>
+    <message>
+        <source>A fault lasted %1</source>
+        <translation>Sự cố đã kéo dài %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ChartGrid</name>
@@ -10814,13 +11367,24 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::ChartOverlays</name>
+    <name>ui::ChartLegend</name>
+    <message>
+        <source>Replay</source>
+        <translation>Phát lại</translation>
+    </message>
+    <message>
+        <source>Show only this line</source>
+        <translation>Chỉ hiện đường này</translation>
+    </message>
     <message numerus="yes">
-        <source>and %n more event(s)</source>
+        <source>%1, and %n other fault(s)</source>
         <translation>
-            <numerusform>và %n sự kiện nữa</numerusform>
+            <numerusform>%1, và %n sự cố khác</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>ui::ChartOverlays</name>
     <message>
         <source>%1 more: maximise the chart</source>
         <translation>còn %1: hãy phóng to biểu đồ</translation>
@@ -10842,76 +11406,32 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::ClientChip</name>
+    <name>ui::ClientCard</name>
     <message>
-        <source>Load generator %1, %2</source>
-        <translation>Bộ tạo tải %1, %2</translation>
+        <source>Consumer group</source>
+        <translation>Consumer group</translation>
     </message>
     <message>
-        <source>Client %1, %2</source>
-        <translation>Client %1, %2</translation>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message numerus="yes">
+        <source>Uses broker(s) %1</source>
+        <translation>
+            <numerusform>Dùng broker %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A triangle on a log marks this group&apos;s committed offset.</source>
+        <translation>Hình tam giác trên log đánh dấu offset mà group này đã commit.</translation>
     </message>
 </context>
 <context>
-    <name>ui::ClientStrip</name>
-    <message>
-        <source>lag %1</source>
-        <translation>trễ %1</translation>
-    </message>
-    <message>
-        <source>writes to %1, %2</source>
-        <translation>ghi vào %1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s) failed</source>
-        <translation>
-            <numerusform>%1 bản ghi thất bại</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>reads for group %1, %2</source>
-        <translation>đọc cho group %1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s) missing</source>
-        <translation>
-            <numerusform>thiếu %1 bản ghi</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>gets no response</source>
-        <translation>không có phản hồi</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <translation>đã kết nối</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connection(s)</source>
-        <translation>
-            <numerusform>%n kết nối</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>writes %1</source>
-        <translation>ghi %1</translation>
-    </message>
-    <message>
-        <source>reads %1</source>
-        <translation>đọc %1</translation>
-    </message>
-    <message>
-        <source>no response</source>
-        <translation>không phản hồi</translation>
-    </message>
-    <message>
-        <source>Its brokers are unreachable, so its requests time out.</source>
-        <translation>Không liên lạc được với các broker của client này nên yêu cầu bị hết thời gian chờ.</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Client</translation>
-    </message>
+    <name>ui::ClientRow</name>
     <message numerus="yes">
         <source>%n more</source>
         <translation>
@@ -10921,182 +11441,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>%1, %2 unhealthy</source>
         <translation>%1, %2 gặp lỗi</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ClientsCard</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
-    <message>
-        <source>plaintext, on this machine only</source>
-        <translation>không mã hóa, chỉ trên máy này</translation>
-    </message>
-    <message>
-        <source>TLS with a certificate or a password, on this machine only</source>
-        <translation>TLS với chứng chỉ hoặc mật khẩu, chỉ trên máy này</translation>
-    </message>
-    <message>
-        <source>the 4.x protocol, with MSK&apos;s defaults</source>
-        <translation>giao thức 4.x, với mặc định của MSK</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Client</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ClientsPage</name>
-    <message>
-        <source>Filter clients</source>
-        <translation>Lọc client</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Client</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>Client</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Phát hiện</translation>
-    </message>
-    <message>
-        <source>Library</source>
-        <translation>Thư viện</translation>
-    </message>
-    <message>
-        <source>Requests/s</source>
-        <translation>Yêu cầu/s</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>Ghi</translation>
-    </message>
-    <message>
-        <source>Reads</source>
-        <translation>Đọc</translation>
-    </message>
-    <message>
-        <source>Throttled</source>
-        <translation>Bị hãm</translation>
-    </message>
-    <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
-        <source>AZ</source>
-        <translation>AZ</translation>
-    </message>
-    <message>
-        <source>Listener</source>
-        <translation>Listener</translation>
-    </message>
-    <message>
-        <source>Principal</source>
-        <translation>Principal</translation>
-    </message>
-    <message>
-        <source>Connections: %1</source>
-        <translation>Số kết nối: %1</translation>
-    </message>
-    <message>
-        <source>No clients</source>
-        <translation>Không có client</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>không</translation>
-    </message>
-    <message>
-        <source>Unreachable brokers: %1. Requests to them time out.</source>
-        <translation>Broker không kết nối được: %1. Yêu cầu gửi đến chúng bị hết thời gian chờ.</translation>
-    </message>
-    <message>
-        <source>Produces with acks=%1, so records are lost if the leader fails. Set acks=all.</source>
-        <translation>Ghi với acks=%1 nên bản ghi sẽ mất nếu leader hỏng. Hãy đặt acks=all.</translation>
-    </message>
-    <message>
-        <source>Uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
-        <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
-    </message>
-    <message>
-        <source>Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.</source>
-        <translation>Gửi nhiều lô chỉ %1. Hãy tăng linger.ms để giảm số yêu cầu và nén tốt hơn.</translation>
-    </message>
-    <message>
-        <source>offline</source>
-        <translation>ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>Capture requests</source>
-        <translation>Bắt yêu cầu</translation>
-    </message>
-    <message>
-        <source>Clients are listed while connected and for five minutes afterwards.</source>
-        <translation>Client được liệt kê khi đang kết nối và năm phút sau đó.</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <translation>Tình trạng</translation>
-    </message>
-    <message>
-        <source>Show denied requests</source>
-        <translation>Hiện yêu cầu bị từ chối</translation>
-    </message>
-    <message>
-        <source>Show group</source>
-        <translation>Xem group</translation>
-    </message>
-    <message>
-        <source>began %1</source>
-        <translation>bắt đầu %1</translation>
-    </message>
-    <message>
-        <source>Failing</source>
-        <translation>Đang lỗi</translation>
-    </message>
-    <message>
-        <source>Degraded</source>
-        <translation>Suy giảm</translation>
-    </message>
-    <message>
-        <source>No errors, and no findings about its configuration.</source>
-        <translation>Không có lỗi, và không có nhận xét nào về cấu hình.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>
-            <numerusform>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Group %1 rebalanced %2 time(s) in a minute. See Consumer groups for the cause, and check max.poll.interval.ms and group.instance.id.</source>
-        <translation>
-            <numerusform>Group %1 tái cân bằng %2 lần trong một phút. Xem nguyên nhân ở Consumer group, và kiểm tra max.poll.interval.ms, group.instance.id.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
-        <translation>
-            <numerusform>Commit mỗi 5 giây trong khi group %1 trễ %2 bản ghi. Với enable.auto.commit, sự cố có thể làm lặp hoặc bỏ sót bản ghi. Hãy commit offset sau khi xử lý.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create topic…</source>
-        <translation>Tạo topic…</translation>
-    </message>
-    <message>
-        <source>Exited</source>
-        <translation>Đã thoát</translation>
     </message>
 </context>
 <context>
@@ -11400,118 +11744,49 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect to %1</source>
         <translation>Kết nối tới %1</translation>
     </message>
-</context>
-<context>
-    <name>ui::ClusterTotals</name>
+    <message>
+        <source>External cluster</source>
+        <translation>Cluster bên ngoài</translation>
+    </message>
+    <message>
+        <source>Local cluster</source>
+        <translation>Cluster cục bộ</translation>
+    </message>
+    <message>
+        <source>Attached</source>
+        <translation>Gắn vào</translation>
+    </message>
+    <message>
+        <source>Running in another process</source>
+        <translation>Đang chạy trong tiến trình khác</translation>
+    </message>
     <message numerus="yes">
-        <source>%1 record(s): high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</source>
+        <source>%1 of %2 broker(s) online</source>
         <translation>
-            <numerusform>%1 bản ghi: high watermark trừ log start offset, cộng trên mọi partition. Với topic compact, đây là cận trên.</numerusform>
+            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 controller(s)</source>
+        <translation>
+            <numerusform>%1 trên %2 controller</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controller(s)</source>
+        <translation>
+            <numerusform>%n controller</numerusform>
         </translation>
     </message>
     <message>
-        <source>measuring the growth</source>
-        <translation>đang đo mức tăng</translation>
-    </message>
-    <message>
-        <source>limited by retention</source>
-        <translation>bị giới hạn bởi thời hạn giữ</translation>
-    </message>
-    <message>
-        <source>full in about %1</source>
-        <translation>đầy sau khoảng %1</translation>
-    </message>
-    <message>
-        <source>not full within a year</source>
-        <translation>không đầy trong vòng một năm</translation>
-    </message>
-    <message>
-        <source>a disk is full</source>
-        <translation>có đĩa đã đầy</translation>
-    </message>
-    <message>
-        <source>not filling up</source>
-        <translation>không đầy thêm</translation>
-    </message>
-    <message>
-        <source>Kafka&apos;s APIs do not report this rate. Edit the connection and enter the brokers&apos; Prometheus ports.</source>
-        <translation>API của Kafka không cung cấp tốc độ này. Hãy sửa kết nối và nhập các cổng Prometheus của broker.</translation>
-    </message>
-    <message>
-        <source>The brokers do not report the size of their disks.</source>
-        <translation>Các broker không báo dung lượng đĩa.</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>+ %1 internal</source>
-        <translation>+ %1 nội bộ</translation>
-    </message>
-    <message>
-        <source>Partitions that have out-of-sync replicas or are offline</source>
-        <translation>Partition có replica mất đồng bộ hoặc ngoại tuyến</translation>
-    </message>
-    <message>
-        <source>of %1</source>
-        <translation>trên %1</translation>
-    </message>
-    <message>
-        <source>used · %1</source>
-        <translation>đã dùng · %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 used. The forecast uses the produce rate of the last minutes, without bursts, and each topic&apos;s retention.</source>
-        <translation>Đã dùng %1 trên %2. Dự báo dựa trên tốc độ ghi trong vài phút qua, không tính các đợt tăng vọt, và thời hạn lưu giữ của từng topic.</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <translation>Tình trạng</translation>
-    </message>
-    <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
-        <source>Topics</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
-        <source>Partitions</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Under-replicated</source>
-        <translation>Thiếu replica</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
-    </message>
-    <message>
-        <source>Produce</source>
-        <translation>Ghi</translation>
-    </message>
-    <message>
-        <source>Consume</source>
-        <translation>Đọc</translation>
-    </message>
-    <message>
-        <source>Storage</source>
-        <translation>Lưu trữ</translation>
-    </message>
-    <message>
-        <source>A replay has no record counts.</source>
-        <translation>Khi phát lại không có số bản ghi.</translation>
-    </message>
-    <message>
-        <source>(nodes only)</source>
-        <translation>(chỉ node)</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Ứng dụng</translation>
+        <source>Memory: this process %1</source>
+        <translation>Bộ nhớ: tiến trình này %1</translation>
     </message>
 </context>
 <context>
@@ -11616,10 +11891,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Search pages, actions, topics, groups and configuration keys</source>
         <translation>Tìm trang, thao tác, topic, group và khóa cấu hình</translation>
-    </message>
-    <message>
-        <source>Panel</source>
-        <translation>Bảng</translation>
     </message>
     <message>
         <source>Topic configuration</source>
@@ -12158,10 +12429,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPage</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>All brokers</source>
         <translation>Mọi broker</translation>
     </message>
@@ -12189,19 +12456,51 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConfigurationPanes</name>
     <message>
-        <source>Configuration</source>
-        <translation>Cấu hình</translation>
-    </message>
-    <message>
         <source>Configuration of broker %1</source>
         <translation>Cấu hình của broker %1</translation>
     </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
+    </message>
 </context>
 <context>
-    <name>ui::ConfigurationsTab</name>
+    <name>ui::ConfigurationsPage</name>
+    <message>
+        <source>New revision…</source>
+        <translation>Bản sửa mới…</translation>
+    </message>
     <message>
         <source>Apply to this cluster</source>
         <translation>Áp dụng cho cluster này</translation>
+    </message>
+    <message>
+        <source>Apply %1, revision %2, to %3</source>
+        <translation>Áp dụng %1, bản sửa %2, cho %3</translation>
+    </message>
+    <message>
+        <source>This starts a rolling restart. A shorter retention deletes records permanently.</source>
+        <translation>Thao tác này khởi động lại luân phiên. Giảm thời gian lưu giữ sẽ xóa bản ghi vĩnh viễn.</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>Xóa %1</translation>
+    </message>
+    <message>
+        <source>All revisions are deleted. The configuration must not be in use.</source>
+        <translation>Mọi phiên bản sẽ bị xóa. Cấu hình không được đang sử dụng.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Xóa</translation>
     </message>
     <message>
         <source>New configuration…</source>
@@ -12220,20 +12519,52 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bản sửa</translation>
     </message>
     <message>
+        <source>Created</source>
+        <translation>Ngày tạo</translation>
+    </message>
+    <message>
         <source>This cluster</source>
         <translation>Cluster này</translation>
+    </message>
+    <message>
+        <source>Properties and changes in this revision</source>
+        <translation>Thuộc tính và thay đổi trong phiên bản này</translation>
     </message>
     <message>
         <source>No configurations</source>
         <translation>Chưa có cấu hình</translation>
     </message>
     <message>
-        <source>Select a revision first.</source>
-        <translation>Hãy chọn một bản sửa trước.</translation>
+        <source>A configuration is a set of broker properties that clusters can share.</source>
+        <translation>Cấu hình là một tập thuộc tính broker mà các cluster có thể dùng chung.</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <translation>đang dùng</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>Bản sửa %1</translation>
+    </message>
+    <message>
+        <source>The cluster already uses this revision.</source>
+        <translation>Cluster đã dùng phiên bản này.</translation>
+    </message>
+    <message>
+        <source>Serverless clusters do not support configurations.</source>
+        <translation>Cluster serverless không hỗ trợ cấu hình.</translation>
     </message>
     <message>
         <source>The cluster is %1, not ACTIVE.</source>
         <translation>Cluster đang %1, chưa ACTIVE.</translation>
+    </message>
+    <message>
+        <source>Apply this revision with a rolling restart</source>
+        <translation>Áp dụng phiên bản này bằng khởi động lại luân phiên</translation>
+    </message>
+    <message>
+        <source>New revision of %1</source>
+        <translation>Phiên bản mới của %1</translation>
     </message>
     <message>
         <source>New configuration</source>
@@ -12248,80 +12579,16 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Tên</translation>
     </message>
     <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
         <source>Settings</source>
         <translation>Thiết lập</translation>
     </message>
     <message>
         <source>Save</source>
         <translation>Lưu</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Áp dụng</translation>
-    </message>
-    <message>
-        <source>Apply %1, revision %2, to %3</source>
-        <translation>Áp dụng %1, bản sửa %2, cho %3</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Xóa…</translation>
-    </message>
-    <message>
-        <source>Delete %1</source>
-        <translation>Xóa %1</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Xóa</translation>
-    </message>
-    <message>
-        <source>This starts a rolling restart. A shorter retention deletes records permanently.</source>
-        <translation>Thao tác này khởi động lại luân phiên. Giảm thời gian lưu giữ sẽ xóa bản ghi vĩnh viễn.</translation>
-    </message>
-    <message>
-        <source>All revisions are deleted. The configuration must not be in use.</source>
-        <translation>Mọi phiên bản sẽ bị xóa. Cấu hình không được đang sử dụng.</translation>
-    </message>
-    <message>
-        <source>Created</source>
-        <translation>Ngày tạo</translation>
-    </message>
-    <message>
-        <source>Properties and changes in this revision</source>
-        <translation>Thuộc tính và thay đổi trong phiên bản này</translation>
-    </message>
-    <message>
-        <source>A configuration is a set of broker properties that clusters can share.</source>
-        <translation>Cấu hình là một tập thuộc tính broker mà các cluster có thể dùng chung.</translation>
-    </message>
-    <message>
-        <source>The cluster already uses this revision.</source>
-        <translation>Cluster đã dùng phiên bản này.</translation>
-    </message>
-    <message>
-        <source>Serverless clusters do not support configurations.</source>
-        <translation>Cluster serverless không hỗ trợ cấu hình.</translation>
-    </message>
-    <message>
-        <source>Apply this revision with a rolling restart</source>
-        <translation>Áp dụng phiên bản này bằng khởi động lại luân phiên</translation>
-    </message>
-    <message>
-        <source>New revision of %1</source>
-        <translation>Phiên bản mới của %1</translation>
-    </message>
-    <message>
-        <source>New revision…</source>
-        <translation>Bản sửa mới…</translation>
-    </message>
-    <message>
-        <source>in use</source>
-        <translation>đang dùng</translation>
-    </message>
-    <message>
-        <source>Enter a name.</source>
-        <translation>Hãy nhập tên.</translation>
     </message>
 </context>
 <context>
@@ -13137,16 +13404,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bật hoặc tắt Kafka Connect</translation>
     </message>
     <message>
-        <source>Install a connector plugin</source>
-        <translation>Cài plugin connector</translation>
-    </message>
-    <message>
         <source>Add a plugin from a file or Maven…</source>
         <translation>Thêm plugin từ tệp hoặc Maven…</translation>
-    </message>
-    <message>
-        <source>Scale Kafka Connect workers</source>
-        <translation>Đổi số worker của Kafka Connect</translation>
     </message>
     <message>
         <source>Enable Kafka Connect</source>
@@ -13155,10 +13414,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Connectors and their offsets are kept while Kafka Connect is off</source>
         <translation>Connector và offset của chúng được giữ lại khi Kafka Connect tắt</translation>
-    </message>
-    <message>
-        <source>REST API URL</source>
-        <translation>URL của REST API</translation>
     </message>
     <message>
         <source>Plugins</source>
@@ -13184,12 +13439,21 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Links databases, S3 and more. Needs Java.</source>
         <translation>Nối cơ sở dữ liệu, S3, v.v. Cần Java.</translation>
     </message>
-</context>
-<context>
-    <name>ui::ConnectorsTab</name>
     <message>
-        <source>Connectors</source>
-        <translation>Connector</translation>
+        <source>Connector plugins</source>
+        <translation>Plugin của connector</translation>
+    </message>
+    <message>
+        <source>Connect workers</source>
+        <translation>Worker Connect</translation>
+    </message>
+    <message>
+        <source>Filter connectors</source>
+        <translation>Lọc connector</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
     </message>
     <message>
         <source>Name</source>
@@ -13220,12 +13484,20 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Độ trễ</translation>
     </message>
     <message>
+        <source>Copy REST API URL</source>
+        <translation>Sao chép URL của REST API</translation>
+    </message>
+    <message>
+        <source>Disable Kafka Connect</source>
+        <translation>Tắt Kafka Connect</translation>
+    </message>
+    <message>
         <source>Kafka Connect is off</source>
         <translation>Kafka Connect đang tắt</translation>
     </message>
     <message>
-        <source>Connectors move records between topics and databases, S3, search engines and other systems. Riparium runs them on Apache Kafka Connect workers, which need Java 17 or later.</source>
-        <translation>Connector chuyển bản ghi giữa topic và cơ sở dữ liệu, S3, công cụ tìm kiếm cùng các hệ thống khác. Riparium chạy chúng trên worker của Apache Kafka Connect, cần Java 17 trở lên.</translation>
+        <source>Connectors move records between topics and databases, S3 and other systems.</source>
+        <translation>Connector chuyển bản ghi giữa topic và cơ sở dữ liệu, S3 cùng các hệ thống khác.</translation>
     </message>
     <message>
         <source>No connectors to show</source>
@@ -13264,8 +13536,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Kafka Connect đang khởi động…</translation>
     </message>
     <message>
-        <source>The Workers tab shows the log.</source>
-        <translation>Thẻ Worker hiển thị log.</translation>
+        <source>More → Workers shows the log.</source>
+        <translation>Xem log ở Khác → Worker.</translation>
     </message>
     <message>
         <source>Could not load the connectors</source>
@@ -13278,18 +13550,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>A source connector writes to topics, and a sink connector reads from them. Each kind of system needs its plugin.</source>
         <translation>Connector nguồn ghi vào topic, còn connector đích đọc từ topic. Mỗi loại hệ thống cần plugin riêng.</translation>
-    </message>
-    <message>
-        <source>Create connector…</source>
-        <translation>Tạo connector…</translation>
-    </message>
-    <message>
-        <source>Browse plugins</source>
-        <translation>Xem các plugin</translation>
-    </message>
-    <message>
-        <source>Filter connectors</source>
-        <translation>Lọc connector</translation>
     </message>
 </context>
 <context>
@@ -13319,10 +13579,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Độ trễ</translation>
     </message>
     <message>
-        <source>Open group</source>
-        <translation>Mở group</translation>
-    </message>
-    <message>
         <source>Members that are assigned partitions of this topic</source>
         <translation>Các thành viên được gán partition của topic này</translation>
     </message>
@@ -13333,10 +13589,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Records of this topic that the group has not consumed yet</source>
         <translation>Các bản ghi của topic này mà group chưa đọc</translation>
-    </message>
-    <message>
-        <source>Select a group first.</source>
-        <translation>Hãy chọn một group trước.</translation>
     </message>
     <message>
         <source>No groups to show</source>
@@ -13359,8 +13611,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Một group xuất hiện ở đây khi được gán partition hoặc commit một offset.</translation>
     </message>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
     </message>
 </context>
 <context>
@@ -14293,24 +14545,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đơn giá</translation>
     </message>
     <message>
-        <source>Rates</source>
-        <translation>Đơn giá</translation>
-    </message>
-    <message>
-        <source>Select an item first.</source>
-        <translation>Hãy chọn một khoản mục trước.</translation>
-    </message>
-    <message>
         <source>Provisioned</source>
         <translation>Cấp trước</translation>
     </message>
     <message>
         <source>Save</source>
         <translation>Lưu</translation>
-    </message>
-    <message>
-        <source>What would this cluster cost on AWS?</source>
-        <translation>Cluster này sẽ tốn bao nhiêu trên AWS?</translation>
     </message>
     <message>
         <source>Serverless: GB stored</source>
@@ -14323,10 +14563,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Express: GB stored</source>
         <translation>Express: GB lưu trữ</translation>
-    </message>
-    <message>
-        <source>Monthly AWS cost. Provisioned: %1 · Serverless: %2</source>
-        <translation>Chi phí AWS hằng tháng. Provisioned: %1 · Serverless: %2</translation>
     </message>
     <message>
         <source>What if: broker type</source>
@@ -14351,10 +14587,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Projected monthly cost over time</source>
         <translation>Chi phí tháng dự kiến theo thời gian</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>Biểu đồ</translation>
     </message>
     <message>
         <source>Loading…</source>
@@ -14425,10 +14657,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Phương án</translation>
     </message>
     <message>
-        <source>Source</source>
-        <translation>Nguồn</translation>
-    </message>
-    <message>
         <source>Monthly cost on AWS</source>
         <translation>Chi phí hằng tháng trên AWS</translation>
     </message>
@@ -14447,10 +14675,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Provisioned is cheaper than Serverless above %1 written.</source>
         <translation>Cấp trước rẻ hơn Serverless khi ghi trên %1.</translation>
-    </message>
-    <message>
-        <source>Average while running in the last hour: %1 written, %2 read, %3 replicated (free). List prices for %4 as of %5; the Rates tab has the source of each. %6</source>
-        <translation>Trung bình khi chạy trong giờ qua: ghi %1, đọc %2, sao chép %3 (miễn phí). Giá niêm yết cho %4 tính đến %5; thẻ Đơn giá ghi nguồn của từng mức giá. %6</translation>
     </message>
     <message>
         <source>US dollars per unit, from the AWS price list for your region. Leave empty to restore the list price.</source>
@@ -14479,6 +14703,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Sizes are projected from the traffic and the retention, for at most one month. Volumes hold every replica.</source>
         <translation>Dung lượng được dự tính từ lưu lượng và thời hạn giữ, tối đa một tháng. Ổ đĩa chứa mọi replica.</translation>
+    </message>
+    <message>
+        <source>Rate: %1</source>
+        <translation>Đơn giá: %1</translation>
+    </message>
+    <message>
+        <source>Average while running in the last hour: %1 written, %2 read, %3 replicated (free). List prices for %4 as of %5. %6</source>
+        <translation>Trung bình khi chạy trong giờ qua: ghi %1, đọc %2, sao chép %3 (miễn phí). Giá niêm yết cho %4 tính đến %5. %6</translation>
     </message>
 </context>
 <context>
@@ -14611,6 +14843,22 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>Replica trên %1 broker, trải đều các AZ nếu có thể.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Clone %1</source>
+        <translation>Nhân bản %1</translation>
+    </message>
+    <message>
+        <source>The new topic starts without records, schemas and ACLs.</source>
+        <translation>Topic mới chưa có bản ghi, schema và ACL.</translation>
+    </message>
+    <message>
+        <source>Reading the configuration…</source>
+        <translation>Đang đọc cấu hình…</translation>
+    </message>
+    <message>
+        <source>The configuration could not be read: %1</source>
+        <translation>Không đọc được cấu hình: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::CtlProcess</name>
@@ -14625,10 +14873,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::DashboardsPage</name>
-    <message>
-        <source>Dashboards</source>
-        <translation>Bảng theo dõi</translation>
-    </message>
     <message>
         <source>Last %1</source>
         <translation>%1 qua</translation>
@@ -14903,6 +15147,14 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Each running broker serves /metrics. The scrape file has the addresses.</source>
         <translation>Mỗi broker đang chạy đều phục vụ /metrics. Các địa chỉ có trong tệp scrape.</translation>
     </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Cluster details</source>
+        <translation>Chi tiết cluster</translation>
+    </message>
 </context>
 <context>
     <name>ui::DataFlow</name>
@@ -14917,10 +15169,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Export the data flow as SVG…</source>
         <translation>Xuất luồng dữ liệu ra SVG…</translation>
-    </message>
-    <message>
-        <source>Filter by name</source>
-        <translation>Lọc theo tên</translation>
     </message>
     <message>
         <source>Time window</source>
@@ -14941,14 +15189,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Last 15 minutes</source>
         <translation>15 phút qua</translation>
-    </message>
-    <message>
-        <source>Problems only</source>
-        <translation>Chỉ vấn đề</translation>
-    </message>
-    <message>
-        <source>Add</source>
-        <translation>Thêm</translation>
     </message>
     <message>
         <source>Topic…</source>
@@ -14979,10 +15219,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Firehose stream…</translation>
     </message>
     <message>
-        <source>Open</source>
-        <translation>Mở</translation>
-    </message>
-    <message>
         <source>Zoom out</source>
         <translation>Thu nhỏ</translation>
     </message>
@@ -14995,32 +15231,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Vừa khung</translation>
     </message>
     <message>
-        <source>Export SVG…</source>
-        <translation>Xuất SVG…</translation>
-    </message>
-    <message>
         <source>The graph is too large to show in full. Use the filter, or focus on a node.</source>
         <translation>Sơ đồ quá lớn để hiện đầy đủ. Hãy dùng bộ lọc hoặc tập trung vào một node.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
     </message>
     <message>
         <source>No data flow yet</source>
         <translation>Chưa có luồng dữ liệu</translation>
-    </message>
-    <message>
-        <source>Start cluster</source>
-        <translation>Khởi động cluster</translation>
     </message>
     <message>
         <source>No matching nodes</source>
@@ -15037,26 +15253,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
-    </message>
-    <message>
-        <source>Select a node first.</source>
-        <translation>Hãy chọn một node trước.</translation>
-    </message>
-    <message>
-        <source>Focus</source>
-        <translation>Tập trung</translation>
-    </message>
-    <message>
-        <source>Show only what is upstream and downstream of the selected node</source>
-        <translation>Chỉ hiện thượng nguồn và hạ nguồn của node đã chọn</translation>
-    </message>
-    <message>
-        <source>This system is outside Riparium.</source>
-        <translation>Hệ thống này nằm ngoài Riparium.</translation>
-    </message>
-    <message>
-        <source>The graph is empty.</source>
-        <translation>Sơ đồ đang trống.</translation>
     </message>
     <message>
         <source>Producer</source>
@@ -15117,38 +15313,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Downstream</source>
         <translation>Hạ nguồn</translation>
-    </message>
-    <message>
-        <source>Connected nodes</source>
-        <translation>Các node được nối</translation>
-    </message>
-    <message>
-        <source>Direction</source>
-        <translation>Hướng</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Tên</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
-    </message>
-    <message>
-        <source>Throughput</source>
-        <translation>Thông lượng</translation>
-    </message>
-    <message>
-        <source>Lag</source>
-        <translation>Độ trễ</translation>
-    </message>
-    <message>
-        <source>Errors</source>
-        <translation>Lỗi</translation>
-    </message>
-    <message>
-        <source>No traffic in this time window</source>
-        <translation>Không có lưu lượng trong khoảng thời gian này</translation>
     </message>
     <message>
         <source>Upstream: %1</source>
@@ -15233,14 +15397,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>%1 topic không có producer hay consumer đang bị ẩn. Bộ lọc sẽ tìm thấy chúng.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Trace…</source>
-        <translation>Truy vết…</translation>
-    </message>
-    <message>
-        <source>Follow a record through the topics upstream and downstream of the selected node</source>
-        <translation>Lần theo một bản ghi qua các topic phía trước và phía sau node đã chọn</translation>
     </message>
 </context>
 <context>
@@ -15434,65 +15590,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy the stack trace to read the rest.</source>
         <translation>Hãy sao chép stack trace để đọc phần còn lại.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::DefaultAccessBar</name>
-    <message>
-        <source>Deny by default</source>
-        <translation>Mặc định từ chối</translation>
-    </message>
-    <message>
-        <source>Every client can use any topic, group or transactional ID that has no ACL.</source>
-        <translation>Mọi client đều dùng được bất kỳ topic, group hoặc transactional ID nào không có ACL.</translation>
-    </message>
-    <message>
-        <source>Only super users can use a resource that has no ACL.</source>
-        <translation>Chỉ super user mới dùng được tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>A rolling restart is in progress.</source>
-        <translation>Đang khởi động lại cuốn chiếu.</translation>
-    </message>
-    <message>
-        <source>Sets allow.everyone.if.no.acl.found to false. IAM clients are not affected.</source>
-        <translation>Đặt allow.everyone.if.no.acl.found thành false. Client IAM không bị ảnh hưởng.</translation>
-    </message>
-    <message>
-        <source>Clients lose access to every topic, group and transactional ID that no ACL allows them to use. Consumers also need an ACL for their group.</source>
-        <translation>Client mất quyền truy cập mọi topic, group và transactional ID mà không ACL nào cho phép chúng dùng. Consumer còn cần ACL cho group của mình.</translation>
-    </message>
-    <message>
-        <source>Every client gains full access to all resources that have no ACL.</source>
-        <translation>Mọi client có toàn quyền trên tất cả tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>Deny access by default?</source>
-        <translation>Từ chối truy cập theo mặc định?</translation>
-    </message>
-    <message>
-        <source>Allow access by default?</source>
-        <translation>Cho phép truy cập theo mặc định?</translation>
-    </message>
-    <message>
-        <source>The change is applied by a rolling restart.</source>
-        <translation>Thay đổi được áp dụng bằng cách khởi động lại cuốn chiếu.</translation>
-    </message>
-    <message>
-        <source>Apply and restart</source>
-        <translation>Áp dụng và khởi động lại</translation>
-    </message>
-    <message>
-        <source>Restarting the nodes one at a time…</source>
-        <translation>Đang khởi động lại lần lượt từng node…</translation>
-    </message>
-    <message>
-        <source>Access is now denied by default.</source>
-        <translation>Truy cập hiện bị từ chối theo mặc định.</translation>
-    </message>
-    <message>
-        <source>Access is now allowed by default.</source>
-        <translation>Truy cập hiện được cho phép theo mặc định.</translation>
     </message>
 </context>
 <context>
@@ -15700,7 +15797,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::DeniedRequestsTab</name>
+    <name>ui::DeniedPage</name>
     <message>
         <source>Add this user…</source>
         <translation>Thêm người dùng này…</translation>
@@ -15714,32 +15811,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cấp một chứng chỉ…</translation>
     </message>
     <message>
-        <source>Clear the list</source>
-        <translation>Xóa danh sách</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>Từ %1</translation>
-    </message>
-    <message>
-        <source>broker %1</source>
-        <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>from %1</source>
-        <translation>từ %1</translation>
-    </message>
-    <message>
-        <source>client.id %1</source>
-        <translation>client.id %1</translation>
-    </message>
-    <message>
         <source>Show certificates</source>
         <translation>Hiện chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
     </message>
     <message>
         <source>Show IAM</source>
@@ -15758,6 +15831,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cho phép địa chỉ này…</translation>
     </message>
     <message>
+        <source>Denied requests</source>
+        <translation>Yêu cầu bị từ chối</translation>
+    </message>
+    <message>
         <source>Last seen</source>
         <translation>Lần cuối</translation>
     </message>
@@ -15774,10 +15851,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Số lần</translation>
     </message>
     <message>
-        <source>Denied requests</source>
-        <translation>Yêu cầu bị từ chối</translation>
-    </message>
-    <message>
         <source>No denied requests</source>
         <translation>Không có yêu cầu bị từ chối</translation>
     </message>
@@ -15786,12 +15859,36 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bắt tay TLS lỗi, đăng nhập lỗi và yêu cầu không có quyền sẽ hiện ở đây cùng nguyên nhân và cách sửa.</translation>
     </message>
     <message>
-        <source>How to fix</source>
-        <translation>Cách sửa</translation>
+        <source>Filter denied requests</source>
+        <translation>Lọc yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Clear the list</source>
+        <translation>Xóa danh sách</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Từ %1</translation>
     </message>
     <message>
         <source>Start the cluster first. It has addresses only while running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+    </message>
+    <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>từ %1</translation>
+    </message>
+    <message>
+        <source>client.id %1</source>
+        <translation>client.id %1</translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
     </message>
 </context>
 <context>
@@ -15838,6 +15935,17 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>All files (*)</source>
         <translation>Mọi tệp (*)</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DiskOutlook</name>
+    <message>
+        <source>a disk is full</source>
+        <translation>có đĩa đã đầy</translation>
+    </message>
+    <message>
+        <source>a disk will be full in about %1</source>
+        <translation>một đĩa sẽ đầy sau khoảng %1</translation>
     </message>
 </context>
 <context>
@@ -16178,6 +16286,45 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Edit layout…</source>
         <translation>Sửa bố cục…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::EntryPointsPage</name>
+    <message>
+        <source>Entry points</source>
+        <translation>Các điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Entry point</source>
+        <translation>Điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Reachable from</source>
+        <translation>Truy cập được từ</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>Xác thực</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Quyền</translation>
+    </message>
+    <message>
+        <source>No client can connect</source>
+        <translation>Không client nào kết nối được</translation>
+    </message>
+    <message>
+        <source>The cluster is not running.</source>
+        <translation>Cluster không chạy.</translation>
+    </message>
+    <message>
+        <source>Access is unknown</source>
+        <translation>Không rõ quyền truy cập</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s APIs do not show who can reach this cluster. Check its listeners and its firewall.</source>
+        <translation>API của Kafka không cho biết ai truy cập được cluster này. Hãy kiểm tra listener và tường lửa của cluster.</translation>
     </message>
 </context>
 <context>
@@ -17021,6 +17168,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>%1 cannot be compared with %2: it has values such as %3. %4</source>
         <translation>Không thể so sánh %1 với %2: trường này có các giá trị như %3. %4</translation>
     </message>
+    <message>
+        <source>expected a short regular expression such as /^R-[0-9]+$/, without lookaround or backreferences.</source>
+        <translation>cần một biểu thức chính quy ngắn như /^R-[0-9]+$/, không dùng lookaround hay tham chiếu ngược.</translation>
+    </message>
 </context>
 <context>
     <name>ui::FunctionFields</name>
@@ -17086,14 +17237,81 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::GrantInspector</name>
+    <message>
+        <source>ACLs to create:</source>
+        <translation>ACL sẽ tạo:</translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation>Cấp quyền</translation>
+    </message>
+    <message>
+        <source>What should its own ACLs allow?</source>
+        <translation>ACL riêng của nó cho phép gì?</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>tùy chọn</translation>
+    </message>
+    <message>
+        <source>%1 was denied %2 ago by a Deny ACL.</source>
+        <translation>%1 bị một ACL từ chối %2 trước.</translation>
+    </message>
+    <message>
+        <source>%1 was denied %2 ago, because no ACL allowed it.</source>
+        <translation>%1 bị từ chối %2 trước vì không ACL nào cho phép.</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 trên %2</translation>
+    </message>
+    <message>
+        <source>ACLs that apply now:</source>
+        <translation>ACL đang áp dụng:</translation>
+    </message>
+    <message>
+        <source>A change here also applies to the matching names that have their own column.</source>
+        <translation>Thay đổi ở đây cũng áp dụng cho các tên khớp có cột riêng.</translation>
+    </message>
+    <message>
+        <source>No ACL applies to this principal here.</source>
+        <translation>Không ACL nào áp dụng cho principal này ở đây.</translation>
+    </message>
+    <message>
+        <source>ACLs to delete:</source>
+        <translation>ACL sẽ xóa:</translation>
+    </message>
+    <message>
+        <source>A consumer also needs access to its group.</source>
+        <translation>Consumer cũng cần quyền với group của nó.</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>Thu hồi</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>Đang áp dụng…</translation>
+    </message>
+    <message>
+        <source>No changes.</source>
+        <translation>Không có thay đổi.</translation>
+    </message>
+</context>
+<context>
     <name>ui::GroupPage</name>
     <message>
         <source>Reset offsets…</source>
         <translation>Đặt lại offset…</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Xóa…</translation>
     </message>
     <message>
         <source>Partitions</source>
@@ -17140,14 +17358,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Chia lại</translation>
     </message>
     <message>
-        <source>Rebalances %1</source>
-        <translation>Chia lại %1</translation>
-    </message>
-    <message>
-        <source>There is no such group now.</source>
-        <translation>Giờ không có group như vậy.</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
     </message>
@@ -17191,6 +17401,14 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Delete the group&apos;s committed offsets in one topic</source>
         <translation>Xóa các offset đã commit của group trong một topic</translation>
     </message>
+    <message>
+        <source>Delete group…</source>
+        <translation>Xóa group…</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPageText</name>
@@ -17213,10 +17431,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Rebalancing</source>
         <translation>Đang cân bằng lại</translation>
-    </message>
-    <message>
-        <source>All members have their assignments and are consuming.</source>
-        <translation>Mọi thành viên đã được phân công và đang đọc.</translation>
     </message>
     <message>
         <source>The group has no members. Its committed offsets are kept.</source>
@@ -17266,17 +17480,13 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>chậm %1 bản ghi</numerusform>
         </translation>
     </message>
+    <message>
+        <source>All members have their assignments.</source>
+        <translation>Mọi thành viên đã được gán partition.</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPanes</name>
-    <message>
-        <source>Consumer groups</source>
-        <translation>Consumer group</translation>
-    </message>
-    <message>
-        <source>Consumer group</source>
-        <translation>Consumer group</translation>
-    </message>
     <message>
         <source>Reset offsets…</source>
         <translation>Đặt lại offset…</translation>
@@ -17296,6 +17506,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Group configuration</source>
         <translation>Cấu hình group</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
     </message>
 </context>
 <context>
@@ -17406,107 +17620,6 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::GroupsPage</name>
-    <message>
-        <source>Group</source>
-        <translation>Group</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Trạng thái</translation>
-    </message>
-    <message>
-        <source>Protocol</source>
-        <translation>Giao thức</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>Thành viên</translation>
-    </message>
-    <message>
-        <source>Lag</source>
-        <translation>Độ trễ</translation>
-    </message>
-    <message>
-        <source>Consumer groups</source>
-        <translation>Consumer group</translation>
-    </message>
-    <message>
-        <source>No groups to show</source>
-        <translation>Không có group để hiện</translation>
-    </message>
-    <message>
-        <source>No consumer groups yet</source>
-        <translation>Chưa có consumer group</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Loại</translation>
-    </message>
-    <message>
-        <source>Trend</source>
-        <translation>Xu hướng</translation>
-    </message>
-    <message>
-        <source>Records that the group has not consumed yet</source>
-        <translation>Bản ghi mà group chưa đọc</translation>
-    </message>
-    <message>
-        <source>Could not list consumer groups</source>
-        <translation>Không thể liệt kê các consumer group</translation>
-    </message>
-    <message>
-        <source>Kafka lists only the groups on which you have the permission Describe.</source>
-        <translation>Kafka chỉ liệt kê các group mà bạn có quyền Describe.</translation>
-    </message>
-    <message>
-        <source>A group is created when a consumer with a group.id subscribes to a topic. Its members share the partitions and commit their offsets.</source>
-        <translation>Group được tạo khi một consumer có group.id đăng ký topic. Các thành viên chia nhau partition và commit offset.</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
-        <source>Filter groups</source>
-        <translation>Lọc group</translation>
-    </message>
-    <message>
-        <source>Groups may be missing: a coordinator is offline.</source>
-        <translation>Có thể thiếu group: một coordinator đang ngoại tuyến.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 group(s)</source>
-        <translation>
-            <numerusform>%1 group</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Export CSV…</source>
-        <translation>Xuất CSV…</translation>
-    </message>
-    <message>
-        <source>Export an incomplete list?</source>
-        <translation>Xuất danh sách chưa đầy đủ?</translation>
-    </message>
-    <message>
-        <source>Groups may be missing, because a coordinator is offline.</source>
-        <translation>Có thể thiếu một số group vì một coordinator đang ngoại tuyến.</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>Xuất</translation>
-    </message>
-    <message>
-        <source>There is nothing to export.</source>
-        <translation>Không có gì để xuất.</translation>
-    </message>
-    <message>
-        <source>Export the lag of the listed groups, with one line for each partition</source>
-        <translation>Xuất lag của các group trong danh sách, mỗi partition một dòng</translation>
-    </message>
-</context>
-<context>
     <name>ui::GuideWindow</name>
     <message>
         <source>Search the guide</source>
@@ -17604,6 +17717,69 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::HealthWords</name>
+    <message numerus="yes">
+        <source>%n broker(s) online</source>
+        <translation>
+            <numerusform>%n broker trực tuyến</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, and no topics yet.</source>
+        <translation>%1, và chưa có topic nào.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %2 partition(s) in sync.</source>
+        <translation>
+            <numerusform>%1, và %2 partition đồng bộ.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes are restarting one at a time.</source>
+        <translation>Các node đang lần lượt khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Writes continue, but one more failure could stop them.</source>
+        <translation>Vẫn ghi được, nhưng thêm một sự cố có thể làm ngừng ghi.</translation>
+    </message>
+    <message>
+        <source>Writes continue.</source>
+        <translation>Vẫn ghi được.</translation>
+    </message>
+    <message>
+        <source>Some data cannot be read from the cluster, so problems may be missing.</source>
+        <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
+    </message>
+    <message>
+        <source>No leader can be elected.</source>
+        <translation>Không thể bầu leader.</translation>
+    </message>
+    <message>
+        <source>Some writes fail or wait.</source>
+        <translation>Một số lần ghi thất bại hoặc phải chờ.</translation>
+    </message>
+    <message>
+        <source>Some partitions can be neither written nor read.</source>
+        <translation>Một số partition không thể ghi lẫn đọc.</translation>
+    </message>
+    <message>
+        <source>Stale</source>
+        <translation>Dữ liệu cũ</translation>
+    </message>
+    <message>
+        <source>This is the last known state.</source>
+        <translation>Đây là trạng thái được biết gần nhất.</translation>
+    </message>
+    <message>
+        <source>Nothing has failed, but the setup is fragile.</source>
+        <translation>Chưa có sự cố, nhưng cấu hình kém chịu lỗi.</translation>
+    </message>
+    <message>
+        <source>The brokers are fine. %1.</source>
+        <translation>Các broker vẫn ổn. %1.</translation>
+    </message>
+</context>
+<context>
     <name>ui::HelpActions</name>
     <message>
         <source>User guide</source>
@@ -17652,10 +17828,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Topic này chưa có lịch sử</translation>
     </message>
     <message>
-        <source>New draft</source>
-        <translation>Bản nháp mới</translation>
-    </message>
-    <message>
         <source>All history…</source>
         <translation>Toàn bộ lịch sử…</translation>
     </message>
@@ -17665,33 +17837,50 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::HomePage</name>
-    <message>
-        <source>No clients are connected.</source>
-        <translation>Chưa có client nào kết nối.</translation>
-    </message>
-    <message>
-        <source>A replay does not show clients.</source>
-        <translation>Khi phát lại không hiển thị client.</translation>
-    </message>
-</context>
-<context>
     <name>ui::HomePanes</name>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
     <message>
         <source>Start the cluster first. It has addresses only while it is running.</source>
         <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Tổng quan</translation>
-    </message>
-    <message>
         <source>Show a topic on the canvas</source>
         <translation>Xem một topic trên sơ đồ</translation>
+    </message>
+    <message>
+        <source>Bars: replicas</source>
+        <translation>Thanh: replica</translation>
+    </message>
+    <message>
+        <source>Bars: leaders</source>
+        <translation>Thanh: leader</translation>
+    </message>
+    <message>
+        <source>Bars: disk %</source>
+        <translation>Thanh: % đĩa</translation>
+    </message>
+    <message>
+        <source>Bars: disk bytes</source>
+        <translation>Thanh: byte đĩa</translation>
+    </message>
+    <message>
+        <source>Bars: bytes in</source>
+        <translation>Thanh: byte vào</translation>
+    </message>
+    <message>
+        <source>Compare brokers</source>
+        <translation>So sánh các broker</translation>
+    </message>
+    <message>
+        <source>Canvas</source>
+        <translation>Sơ đồ</translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
+    </message>
+    <message>
+        <source>Copy the bootstrap servers</source>
+        <translation>Sao chép bootstrap server</translation>
     </message>
 </context>
 <context>
@@ -17761,10 +17950,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>người dùng</translation>
     </message>
     <message>
-        <source>Select a user or a role first.</source>
-        <translation>Hãy chọn một người dùng hoặc vai trò trước.</translation>
-    </message>
-    <message>
         <source>Add a user or a role</source>
         <translation>Thêm người dùng hoặc vai trò</translation>
     </message>
@@ -17791,10 +17976,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy and close</source>
         <translation>Sao chép và đóng</translation>
-    </message>
-    <message>
-        <source>IAM</source>
-        <translation>IAM</translation>
     </message>
     <message>
         <source>IAM users and roles</source>
@@ -17888,6 +18069,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Enter a name.</source>
         <translation>Hãy nhập tên.</translation>
     </message>
+    <message>
+        <source>Filter users and roles</source>
+        <translation>Lọc người dùng và vai trò</translation>
+    </message>
 </context>
 <context>
     <name>ui::InferDialog</name>
@@ -17936,6 +18121,17 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::Inspector</name>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Đóng (Esc)</translation>
     </message>
 </context>
 <context>
@@ -18071,114 +18267,10 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::KeysTab</name>
+    <name>ui::KeysPanel</name>
     <message>
         <source>encrypts new files</source>
         <translation>mã hóa các tệp mới</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Trạng thái</translation>
-    </message>
-    <message>
-        <source>Save a copy…</source>
-        <translation>Lưu bản sao…</translation>
-    </message>
-    <message>
-        <source>Decrypt…</source>
-        <translation>Giải mã…</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Xóa…</translation>
-    </message>
-    <message>
-        <source>Key %1 is enabled.</source>
-        <translation>Đã bật khóa %1.</translation>
-    </message>
-    <message>
-        <source>Encrypt…</source>
-        <translation>Mã hóa…</translation>
-    </message>
-    <message>
-        <source>Unlock</source>
-        <translation>Mở khóa</translation>
-    </message>
-    <message>
-        <source>Rotate</source>
-        <translation>Xoay khóa</translation>
-    </message>
-    <message>
-        <source>Enable</source>
-        <translation>Bật</translation>
-    </message>
-    <message>
-        <source>Disable…</source>
-        <translation>Tắt…</translation>
-    </message>
-    <message>
-        <source>Encrypt</source>
-        <translation>Mã hóa</translation>
-    </message>
-    <message>
-        <source>Master key</source>
-        <translation>Khóa chính</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Mọi tệp (*)</translation>
-    </message>
-    <message>
-        <source>Decrypt %1?</source>
-        <translation>Giải mã %1?</translation>
-    </message>
-    <message>
-        <source>Decrypt</source>
-        <translation>Giải mã</translation>
-    </message>
-    <message>
-        <source>The cluster is no longer encrypted.</source>
-        <translation>Cluster không còn được mã hóa.</translation>
-    </message>
-    <message>
-        <source>Delete key %1?</source>
-        <translation>Xóa khóa %1?</translation>
-    </message>
-    <message>
-        <source>Disable key %1?</source>
-        <translation>Tắt khóa %1?</translation>
-    </message>
-    <message>
-        <source>Delete in 30 days</source>
-        <translation>Xóa sau 30 ngày</translation>
-    </message>
-    <message>
-        <source>Disable</source>
-        <translation>Tắt</translation>
-    </message>
-    <message>
-        <source>Re-encrypt…</source>
-        <translation>Mã hóa lại…</translation>
-    </message>
-    <message>
-        <source>Re-encrypt %1?</source>
-        <translation>Mã hóa lại %1?</translation>
-    </message>
-    <message>
-        <source>Re-encrypt</source>
-        <translation>Mã hóa lại</translation>
-    </message>
-    <message>
-        <source>A key is disabled: enable or delete it first.</source>
-        <translation>Có một khóa đang bị tắt: hãy bật hoặc xóa nó trước.</translation>
     </message>
     <message>
         <source>decrypts existing files only</source>
@@ -18193,28 +18285,48 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>đã tắt, chờ xóa sau %1</translation>
     </message>
     <message>
+        <source>Keys</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
         <source>Created</source>
         <translation>Ngày tạo</translation>
     </message>
     <message>
-        <source>Save the master key for a backup or for ripariumctl --master-key</source>
-        <translation>Lưu khóa chính để sao lưu hoặc dùng với ripariumctl --master-key</translation>
+        <source>State</source>
+        <translation>Trạng thái</translation>
     </message>
     <message>
-        <source>Encrypted and locked</source>
-        <translation>Đã mã hóa và đang khóa</translation>
+        <source>Encryption at rest</source>
+        <translation>Mã hóa khi lưu trữ</translation>
     </message>
     <message>
-        <source>Provide the master key to list the keys and start the cluster.</source>
-        <translation>Hãy cung cấp khóa chính để xem các khóa và khởi động cluster.</translation>
+        <source>More</source>
+        <translation>Thêm</translation>
     </message>
     <message>
-        <source>Not encrypted at rest</source>
-        <translation>Không mã hóa khi lưu trữ</translation>
+        <source>Encrypt…</source>
+        <translation>Mã hóa…</translation>
+    </message>
+    <message>
+        <source>Unlock</source>
+        <translation>Mở khóa</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>Xoay khóa</translation>
     </message>
     <message>
         <source>Anyone with access to the data folder can read all records.</source>
         <translation>Ai truy cập được thư mục dữ liệu đều đọc được mọi bản ghi.</translation>
+    </message>
+    <message>
+        <source>Provide the master key to list the keys and start the cluster.</source>
+        <translation>Hãy cung cấp khóa chính để xem các khóa và khởi động cluster.</translation>
     </message>
     <message>
         <source>Master key file: %1</source>
@@ -18229,8 +18341,48 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đang ghi lại các tệp…</translation>
     </message>
     <message>
+        <source>Select a row first.</source>
+        <translation>Hãy chọn một hàng trước.</translation>
+    </message>
+    <message>
         <source>This is the active key. Rotate it first.</source>
         <translation>Đây là khóa đang dùng. Hãy xoay khóa trước.</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Bật</translation>
+    </message>
+    <message>
+        <source>Key %1 is enabled.</source>
+        <translation>Đã bật khóa %1.</translation>
+    </message>
+    <message>
+        <source>Disable…</source>
+        <translation>Tắt…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Encrypted and locked</source>
+        <translation>Đã mã hóa và đang khóa</translation>
+    </message>
+    <message>
+        <source>A key is disabled: enable or delete it first.</source>
+        <translation>Có một khóa đang bị tắt: hãy bật hoặc xóa nó trước.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt…</source>
+        <translation>Mã hóa lại…</translation>
+    </message>
+    <message>
+        <source>Decrypt…</source>
+        <translation>Giải mã…</translation>
+    </message>
+    <message>
+        <source>Save the master key…</source>
+        <translation>Lưu khóa chính…</translation>
     </message>
     <message>
         <source>Key rotated. New files use the new key.</source>
@@ -18257,6 +18409,18 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Hệ thống không có kho khóa.</translation>
     </message>
     <message>
+        <source>Encrypt</source>
+        <translation>Mã hóa</translation>
+    </message>
+    <message>
+        <source>Master key</source>
+        <translation>Khóa chính</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
         <source>The cluster is encrypted with the existing master key in %1.</source>
         <translation>Cluster được mã hóa bằng khóa chính có sẵn trong %1.</translation>
     </message>
@@ -18273,12 +18437,32 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Chưa mã hóa gì: kho khóa không lưu được khóa (%1). Hãy lưu vào tệp.</translation>
     </message>
     <message>
+        <source>Decrypt %1?</source>
+        <translation>Giải mã %1?</translation>
+    </message>
+    <message>
         <source>All records are rewritten unencrypted. A running cluster is stopped while this happens.</source>
         <translation>Mọi bản ghi được ghi lại không mã hóa. Cluster đang chạy sẽ dừng trong lúc này.</translation>
     </message>
     <message>
+        <source>Decrypt</source>
+        <translation>Giải mã</translation>
+    </message>
+    <message>
+        <source>The cluster is no longer encrypted.</source>
+        <translation>Cluster không còn được mã hóa.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt %1?</source>
+        <translation>Mã hóa lại %1?</translation>
+    </message>
+    <message>
         <source>Files that use older keys are rewritten with the newest key. A running cluster is stopped while this happens.</source>
         <translation>Tệp dùng khóa cũ được ghi lại bằng khóa mới nhất. Cluster đang chạy sẽ dừng trong lúc này.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt</source>
+        <translation>Mã hóa lại</translation>
     </message>
     <message>
         <source>All files use the newest key. You can delete the others.</source>
@@ -18289,12 +18473,32 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Tìm khóa chính</translation>
     </message>
     <message>
+        <source>Choose the key file.</source>
+        <translation>Hãy chọn tệp khóa.</translation>
+    </message>
+    <message>
         <source>Open files remain readable and writable. A node with any file that uses this key cannot start until the key is enabled again.</source>
         <translation>Tệp đang mở vẫn đọc ghi được. Node có tệp dùng khóa này không thể khởi động cho đến khi bật lại khóa.</translation>
     </message>
     <message>
         <source>Only a key that no file uses can be deleted. Click Enable to cancel a pending deletion.</source>
         <translation>Chỉ xóa được khóa không còn tệp nào dùng. Bấm Bật để hủy việc xóa đang chờ.</translation>
+    </message>
+    <message>
+        <source>Delete key %1?</source>
+        <translation>Xóa khóa %1?</translation>
+    </message>
+    <message>
+        <source>Disable key %1?</source>
+        <translation>Tắt khóa %1?</translation>
+    </message>
+    <message>
+        <source>Delete in 30 days</source>
+        <translation>Xóa sau 30 ngày</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Tắt</translation>
     </message>
     <message>
         <source>%1 was not overwritten: it may be the only key of another cluster. Choose a new name.</source>
@@ -18307,10 +18511,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Anyone who has %1 can decrypt the cluster.</source>
         <translation>Ai có %1 đều giải mã được cluster.</translation>
-    </message>
-    <message>
-        <source>Choose the key file.</source>
-        <translation>Hãy chọn tệp khóa.</translation>
     </message>
 </context>
 <context>
@@ -18569,6 +18769,26 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Installing the plugin…</source>
         <translation>Đang cài đặt plugin…</translation>
+    </message>
+    <message>
+        <source>Lab</source>
+        <translation>Bài thực hành</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Thời lượng</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Tiến độ</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>No labs</source>
+        <translation>Không có bài thực hành</translation>
     </message>
 </context>
 <context>
@@ -18840,22 +19060,75 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::ListenerForm</name>
+    <name>ui::ListenerChanges</name>
     <message>
-        <source>Listener</source>
-        <translation>Listener</translation>
+        <source>Enable at least one listener, or clients cannot connect.</source>
+        <translation>Hãy bật ít nhất một listener, nếu không client không thể kết nối.</translation>
     </message>
     <message>
-        <source>Port</source>
-        <translation>Cổng</translation>
+        <source>Network access requires SCRAM over TLS, IAM or required client certificates.</source>
+        <translation>Truy cập qua mạng yêu cầu SCRAM qua TLS, IAM hoặc chứng chỉ client bắt buộc.</translation>
     </message>
     <message>
-        <source>Clients need</source>
-        <translation>Client cần</translation>
+        <source>SCRAM, IAM and client certificates require inter-broker TLS.</source>
+        <translation>SCRAM, IAM và chứng chỉ client yêu cầu TLS giữa các broker.</translation>
     </message>
     <message>
-        <source>State</source>
-        <translation>Trạng thái</translation>
+        <source>Public access requires authentication on every listener.</source>
+        <translation>Truy cập công khai yêu cầu xác thực trên mọi listener.</translation>
+    </message>
+    <message>
+        <source>Public access with SCRAM or client certificates requires “Deny by default”.</source>
+        <translation>Truy cập công khai bằng SCRAM hoặc chứng chỉ client cần “Mặc định từ chối”.</translation>
+    </message>
+    <message>
+        <source>SCRAM requires TLS.</source>
+        <translation>SCRAM yêu cầu TLS.</translation>
+    </message>
+    <message>
+        <source>Client certificates require the TLS listener. Enable it.</source>
+        <translation>Chứng chỉ client yêu cầu listener TLS. Hãy bật nó.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This cuts off %n connected client(s): %1.</source>
+        <translation>
+            <numerusform>Việc này ngắt %n client đang kết nối: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This cuts off any client that uses %1.</source>
+        <translation>Việc này ngắt mọi client dùng %1.</translation>
+    </message>
+    <message>
+        <source>Clients lose access to everything that no ACL allows them to use.</source>
+        <translation>Client mất quyền với mọi thứ mà không ACL nào cho phép.</translation>
+    </message>
+    <message>
+        <source>Every client gains full access to all resources that have no ACL.</source>
+        <translation>Mọi client có toàn quyền trên tất cả tài nguyên không có ACL.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ListenerInspector</name>
+    <message>
+        <source>Fix for MSK</source>
+        <translation>Sửa cho hợp MSK</translation>
+    </message>
+    <message>
+        <source>Make the smallest change that MSK accepts</source>
+        <translation>Thay đổi ít nhất để MSK chấp nhận</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Deny by default</source>
+        <translation>Mặc định từ chối</translation>
+    </message>
+    <message>
+        <source>Inter-broker TLS</source>
+        <translation>TLS giữa các broker</translation>
     </message>
     <message>
         <source>Client certificates</source>
@@ -18890,44 +19163,52 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>cả mạng cục bộ</translation>
     </message>
     <message>
-        <source>Inter-broker TLS</source>
-        <translation>TLS giữa các broker</translation>
+        <source>Enforce MSK&apos;s rules</source>
+        <translation>Áp dụng quy tắc của MSK</translation>
     </message>
     <message>
-        <source>Mutual TLS on the TLS listener.</source>
-        <translation>TLS hai chiều trên listener TLS.</translation>
+        <source>Allow only settings that Amazon MSK supports. Clear this to try any combination.</source>
+        <translation>Chỉ cho phép thiết lập mà Amazon MSK hỗ trợ. Bỏ chọn để thử mọi tổ hợp.</translation>
     </message>
     <message>
-        <source>Between brokers</source>
-        <translation>Giữa các broker</translation>
+        <source>A rolling restart is in progress.</source>
+        <translation>Đang khởi động lại cuốn chiếu.</translation>
     </message>
     <message>
-        <source>public: %1 · local: %2</source>
-        <translation>công khai: %1 · cục bộ: %2</translation>
+        <source>The last change is incomplete. Still on the old settings: %1.</source>
+        <translation>Thay đổi gần nhất chưa hoàn tất. Vẫn dùng thiết lập cũ: %1.</translation>
     </message>
     <message>
-        <source>On after Apply</source>
-        <translation>Bật sau khi áp dụng</translation>
+        <source>The change takes effect at the next start.</source>
+        <translation>Thay đổi có hiệu lực ở lần khởi động sau.</translation>
     </message>
     <message>
-        <source>Off after Apply</source>
-        <translation>Tắt sau khi áp dụng</translation>
+        <source>The broker restarts, and clients wait until it is back.</source>
+        <translation>Broker khởi động lại, client phải chờ đến khi xong.</translation>
     </message>
     <message>
-        <source>Not listening</source>
-        <translation>Không lắng nghe</translation>
+        <source>A change causes a rolling restart.</source>
+        <translation>Thay đổi sẽ gây khởi động lại cuốn chiếu.</translation>
     </message>
     <message>
-        <source>Off</source>
-        <translation>Tắt</translation>
+        <source>Access settings</source>
+        <translation>Thiết lập truy cập</translation>
     </message>
     <message>
-        <source>Listening</source>
-        <translation>Đang lắng nghe</translation>
+        <source>No changes.</source>
+        <translation>Không có thay đổi.</translation>
     </message>
     <message>
-        <source>Still listening</source>
-        <translation>Vẫn lắng nghe</translation>
+        <source>Restarting node %1 (%2 of %3)</source>
+        <translation>Đang khởi động lại node %1 (%2 trên %3)</translation>
+    </message>
+    <message>
+        <source>Sets allow.everyone.if.no.acl.found to false. IAM clients are not affected.</source>
+        <translation>Đặt allow.everyone.if.no.acl.found thành false. Client IAM không bị ảnh hưởng.</translation>
+    </message>
+    <message>
+        <source>Other containers, and whoever reaches this container&apos;s published ports.</source>
+        <translation>Các container khác, và bất kỳ ai tới được các cổng mà container này công bố.</translation>
     </message>
     <message>
         <source>This machine had no address on that network at startup. Restart the cluster when it has one.</source>
@@ -18946,139 +19227,89 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Ứng dụng trong container không kết nối được tới 127.x.</translation>
     </message>
     <message>
-        <source>Other containers, and whoever reaches this container&apos;s published ports.</source>
-        <translation>Các container khác, và bất kỳ ai tới được các cổng mà container này công bố.</translation>
-    </message>
-    <message>
-        <source>Nodes authenticate each other with certificates.</source>
-        <translation>Các node xác thực lẫn nhau bằng chứng chỉ.</translation>
-    </message>
-    <message>
-        <source>Replication and election traffic is unencrypted.</source>
-        <translation>Lưu lượng sao chép và bầu chọn không được mã hóa.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ListenersTab</name>
-    <message>
-        <source>Discard</source>
-        <translation>Bỏ thay đổi</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Áp dụng</translation>
-    </message>
-    <message>
         <source>MSK does not allow this:</source>
         <translation>MSK không cho phép điều này:</translation>
-    </message>
-    <message>
-        <source>MSK does not allow this: see above.</source>
-        <translation>MSK không cho phép điều này: xem ở trên.</translation>
-    </message>
-    <message>
-        <source>Public access requires authentication on every listener.</source>
-        <translation>Truy cập công khai yêu cầu xác thực trên mọi listener.</translation>
-    </message>
-    <message>
-        <source>Enable at least one listener, or clients cannot connect.</source>
-        <translation>Hãy bật ít nhất một listener, nếu không client không thể kết nối.</translation>
-    </message>
-    <message>
-        <source>Network access requires SCRAM over TLS, IAM or required client certificates.</source>
-        <translation>Truy cập qua mạng yêu cầu SCRAM qua TLS, IAM hoặc chứng chỉ client bắt buộc.</translation>
-    </message>
-    <message>
-        <source>SCRAM, IAM and client certificates require inter-broker TLS.</source>
-        <translation>SCRAM, IAM và chứng chỉ client yêu cầu TLS giữa các broker.</translation>
-    </message>
-    <message>
-        <source>Public access with SCRAM or client certificates requires “Deny by default”. Turn it on in the ACLs tab.</source>
-        <translation>Truy cập công khai bằng SCRAM hoặc chứng chỉ client yêu cầu “Mặc định từ chối”. Hãy bật ở thẻ ACL.</translation>
-    </message>
-    <message>
-        <source>SCRAM requires TLS.</source>
-        <translation>SCRAM yêu cầu TLS.</translation>
-    </message>
-    <message>
-        <source>Client certificates require the TLS listener. Enable it.</source>
-        <translation>Chứng chỉ client yêu cầu listener TLS. Hãy bật nó.</translation>
-    </message>
-    <message>
-        <source>Enforce MSK&apos;s rules</source>
-        <translation>Áp dụng quy tắc của MSK</translation>
-    </message>
-    <message>
-        <source>Allow only settings that Amazon MSK supports. Clear this to try any combination.</source>
-        <translation>Chỉ cho phép thiết lập mà Amazon MSK hỗ trợ. Bỏ chọn để thử mọi tổ hợp.</translation>
-    </message>
-    <message>
-        <source>Fix for MSK</source>
-        <translation>Sửa cho hợp MSK</translation>
-    </message>
-    <message>
-        <source>Make the smallest change that MSK accepts</source>
-        <translation>Thay đổi ít nhất để MSK chấp nhận</translation>
-    </message>
-    <message>
-        <source>The last change is incomplete. Still on the old settings: %1.</source>
-        <translation>Thay đổi gần nhất chưa hoàn tất. Vẫn dùng thiết lập cũ: %1.</translation>
-    </message>
-    <message>
-        <source>Enable or disable listeners to control how clients connect.</source>
-        <translation>Bật hoặc tắt listener để quyết định cách client kết nối.</translation>
-    </message>
-    <message>
-        <source>The change takes effect at the next start.</source>
-        <translation>Thay đổi có hiệu lực ở lần khởi động sau.</translation>
-    </message>
-    <message>
-        <source>The broker restarts, and clients wait until it is back.</source>
-        <translation>Broker khởi động lại, client phải chờ đến khi xong.</translation>
-    </message>
-    <message>
-        <source>A rolling restart follows. Clients keep using the other brokers.</source>
-        <translation>Sau đó sẽ khởi động lại luân phiên. Client tiếp tục dùng các broker khác.</translation>
-    </message>
-    <message>
-        <source>Clients that use %1 will be disconnected. Update them first (see Client configuration).</source>
-        <translation>Client dùng %1 sẽ bị ngắt. Hãy cập nhật chúng trước (xem Cấu hình client).</translation>
-    </message>
-    <message>
-        <source>A rolling restart is in progress.</source>
-        <translation>Đang khởi động lại cuốn chiếu.</translation>
-    </message>
-    <message>
-        <source>MSK supports these settings.</source>
-        <translation>MSK hỗ trợ các thiết lập này.</translation>
     </message>
     <message>
         <source>Applying…</source>
         <translation>Đang áp dụng…</translation>
     </message>
     <message>
-        <source>No changes.</source>
-        <translation>Không có thay đổi.</translation>
+        <source>Access settings updated.</source>
+        <translation>Đã cập nhật thiết lập truy cập.</translation>
     </message>
     <message>
-        <source>Restarting broker %1 with the new listeners (%2 of %3)</source>
-        <translation>Đang khởi động lại broker %1 với listener mới (%2 trên %3)</translation>
+        <source>Revert…</source>
+        <translation>Hoàn nguyên…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ListenerSwitches</name>
+    <message>
+        <source>Mutual TLS</source>
+        <translation>TLS hai chiều</translation>
     </message>
     <message>
-        <source>Updating listeners…</source>
-        <translation>Đang cập nhật listener…</translation>
+        <source>Access settings</source>
+        <translation>Thiết lập truy cập</translation>
     </message>
     <message>
-        <source>Listeners updated.</source>
-        <translation>Đã cập nhật listener.</translation>
+        <source>Network rules</source>
+        <translation>Quy tắc mạng</translation>
     </message>
     <message>
-        <source>Revert</source>
-        <translation>Hoàn nguyên</translation>
+        <source>Listeners</source>
+        <translation>Listener</translation>
     </message>
     <message>
-        <source>Restarting controller %1</source>
-        <translation>Đang khởi động lại controller %1</translation>
+        <source>On after Apply</source>
+        <translation>Bật sau khi áp dụng</translation>
+    </message>
+    <message>
+        <source>Off after Apply</source>
+        <translation>Tắt sau khi áp dụng</translation>
+    </message>
+    <message>
+        <source>Not listening</source>
+        <translation>Không lắng nghe</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Tắt</translation>
+    </message>
+    <message>
+        <source>Still listening</source>
+        <translation>Vẫn lắng nghe</translation>
+    </message>
+    <message>
+        <source>Port %1</source>
+        <translation>Cổng %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s)</source>
+        <translation>
+            <numerusform>%n client</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reachable through published ports</source>
+        <translation>Truy cập được qua các cổng đã công bố</translation>
+    </message>
+    <message>
+        <source>Reachable from the local network</source>
+        <translation>Truy cập được từ mạng cục bộ</translation>
+    </message>
+    <message>
+        <source>Reachable from containers too</source>
+        <translation>Truy cập được cả từ container</translation>
+    </message>
+    <message>
+        <source>Reachable from this machine only</source>
+        <translation>Chỉ truy cập được từ máy này</translation>
+    </message>
+    <message>
+        <source>Clients need %1</source>
+        <translation>Client cần: %1</translation>
     </message>
 </context>
 <context>
@@ -19210,10 +19441,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Bộ tạo tải</translation>
     </message>
     <message>
-        <source>No client errors.</source>
-        <translation>Không có lỗi client.</translation>
-    </message>
-    <message>
         <source>Client errors</source>
         <translation>Lỗi client</translation>
     </message>
@@ -19331,6 +19558,13 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Run now</source>
         <translation>Chạy ngay</translation>
+    </message>
+</context>
+<context>
+    <name>ui::LogPainting</name>
+    <message>
+        <source>offset %1</source>
+        <translation>offset %1</translation>
     </message>
 </context>
 <context>
@@ -19484,10 +19718,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đến offset</translation>
     </message>
     <message>
-        <source>Log segments</source>
-        <translation>Segment log</translation>
-    </message>
-    <message>
         <source>Base offset</source>
         <translation>Offset gốc</translation>
     </message>
@@ -19537,10 +19767,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Theo dõi</translation>
     </message>
     <message>
-        <source>Show in the timeline</source>
-        <translation>Xem trên dòng thời gian</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Log</translation>
     </message>
@@ -19577,10 +19803,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Thời gian</translation>
     </message>
     <message>
-        <source>Select a line first.</source>
-        <translation>Hãy chọn một dòng trước.</translation>
-    </message>
-    <message>
         <source>All nodes</source>
         <translation>Mọi node</translation>
     </message>
@@ -19595,10 +19817,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Save</source>
         <translation>Lưu</translation>
-    </message>
-    <message>
-        <source>This line is older than the timeline.</source>
-        <translation>Dòng này cũ hơn dòng thời gian.</translation>
     </message>
     <message>
         <source>Set the log level of each category</source>
@@ -19633,10 +19851,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Nguồn</translation>
     </message>
     <message>
-        <source>Levels</source>
-        <translation>Mức</translation>
-    </message>
-    <message>
         <source>Kafka&apos;s protocol gives no access to broker logs. The cluster&apos;s log has the changes that Riparium has observed.</source>
         <translation>Giao thức Kafka không cho truy cập log của broker. Log của cluster có các thay đổi mà Riparium đã quan sát được.</translation>
     </message>
@@ -19644,15 +19858,31 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>This program</source>
         <translation>Chương trình này</translation>
     </message>
-    <message>
-        <source>Healthy brokers log little. Use Levels for more detail.</source>
-        <translation>Broker khỏe ghi ít log. Dùng Mức để xem chi tiết hơn.</translation>
-    </message>
     <message numerus="yes">
         <source>Showing the newest %1 line(s). Filters search the whole log.</source>
         <translation>
             <numerusform>Đang hiện %1 dòng mới nhất. Bộ lọc tìm trong toàn bộ log.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Show in Events</source>
+        <translation>Xem trong Sự kiện</translation>
+    </message>
+    <message>
+        <source>Levels…</source>
+        <translation>Mức…</translation>
+    </message>
+    <message>
+        <source>Healthy brokers log little. For more detail, choose More → Levels.</source>
+        <translation>Broker khỏe ghi ít log. Để xem chi tiết hơn, chọn Khác → Mức.</translation>
+    </message>
+    <message>
+        <source>This line is older than the oldest event.</source>
+        <translation>Dòng này cũ hơn sự kiện cũ nhất.</translation>
     </message>
 </context>
 <context>
@@ -19716,6 +19946,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Close anyway</source>
         <translation>Vẫn đóng</translation>
+    </message>
+    <message>
+        <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
+        <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
     </message>
 </context>
 <context>
@@ -19880,10 +20114,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mở &amp;gần đây</translation>
     </message>
     <message>
-        <source>Reset &amp;layout</source>
-        <translation>Đặt lại &amp;bố cục</translation>
-    </message>
-    <message>
         <source>Open a cluster first.</source>
         <translation>Hãy mở một cluster trước.</translation>
     </message>
@@ -19908,12 +20138,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dữ &amp;liệu</translation>
     </message>
     <message>
-        <source>&amp;Page</source>
-        <translation>&amp;Trang</translation>
-    </message>
-    <message>
         <source>This cluster</source>
         <translation>Cluster này</translation>
+    </message>
+    <message>
+        <source>C&amp;hange</source>
+        <translation>T&amp;hay đổi</translation>
     </message>
 </context>
 <context>
@@ -20089,22 +20319,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::MskClusterDialog</name>
+    <name>ui::MskClusterOptions</name>
     <message>
-        <source>Create and start</source>
-        <translation>Tạo và khởi động</translation>
+        <source>The name must have 1 to 64 letters, digits or hyphens, and must not start with a hyphen.</source>
+        <translation>Tên phải có 1 đến 64 chữ cái, chữ số hoặc gạch nối, và không bắt đầu bằng gạch nối.</translation>
     </message>
     <message>
-        <source>Cluster name</source>
-        <translation>Tên cluster</translation>
+        <source>MSK needs two or three AZs, with the same number of brokers in each.</source>
+        <translation>MSK cần hai hoặc ba AZ, mỗi AZ có cùng số broker.</translation>
     </message>
     <message>
-        <source>Cluster type</source>
-        <translation>Loại cluster</translation>
-    </message>
-    <message>
-        <source>Provisioned</source>
-        <translation>Cấp trước</translation>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>Apache Kafka version</source>
@@ -20115,16 +20341,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cỡ broker</translation>
     </message>
     <message>
-        <source>Number of zones</source>
-        <translation>Số vùng</translation>
-    </message>
-    <message>
-        <source>Brokers per zone</source>
-        <translation>Số broker mỗi vùng</translation>
-    </message>
-    <message>
-        <source>Storage per broker</source>
-        <translation>Lưu trữ mỗi broker</translation>
+        <source>Tiered storage</source>
+        <translation>Lưu trữ phân tầng</translation>
     </message>
     <message>
         <source>Unauthenticated</source>
@@ -20133,6 +20351,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Access control</source>
         <translation>Kiểm soát truy cập</translation>
+    </message>
+    <message>
+        <source>Client encryption</source>
+        <translation>Mã hóa client</translation>
     </message>
     <message>
         <source>TLS and plaintext</source>
@@ -20151,6 +20373,24 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Giám sát mở với Prometheus</translation>
     </message>
     <message>
+        <source>IAM only, over TLS</source>
+        <translation>Chỉ IAM, qua TLS</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %2 vCPU, %3 GiB, %4 partition(s)</source>
+        <translation>
+            <numerusform>%1 · %2 vCPU, %3 GiB, %4 partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Express brokers ignore the storage size.</source>
+        <translation>Broker Express bỏ qua dung lượng lưu trữ.</translation>
+    </message>
+    <message>
+        <source>On AWS, without traffic: %1 a month</source>
+        <translation>Trên AWS, chưa tính lưu lượng: %1 mỗi tháng</translation>
+    </message>
+    <message>
         <source>Import a cluster</source>
         <translation>Nhập một cluster</translation>
     </message>
@@ -20167,42 +20407,35 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không nhập được %1. %2</translation>
     </message>
     <message>
-        <source>IAM only, over TLS</source>
-        <translation>Chỉ IAM, qua TLS</translation>
-    </message>
-    <message>
         <source>The cluster is imported as %1.</source>
         <translation>Cluster đã được nhập với tên %1.</translation>
     </message>
+</context>
+<context>
+    <name>ui::MskExportPage</name>
     <message>
-        <source>New MSK-style cluster</source>
-        <translation>Cluster kiểu MSK mới</translation>
+        <source>Tool</source>
+        <translation>Công cụ</translation>
     </message>
     <message>
-        <source>Uses MSK&apos;s options, rules and defaults. The brokers run on this machine.</source>
-        <translation>Dùng tùy chọn, quy tắc và mặc định của MSK. Broker chạy trên máy này.</translation>
+        <source>Save as file…</source>
+        <translation>Lưu thành tệp…</translation>
     </message>
     <message>
-        <source>The name must have 1 to 64 letters, digits or hyphens, and must not start with a hyphen.</source>
-        <translation>Tên phải có 1 đến 64 chữ cái, chữ số hoặc gạch nối, và không bắt đầu bằng gạch nối.</translation>
+        <source>the exported text</source>
+        <translation>văn bản đã xuất</translation>
     </message>
     <message>
-        <source>Client encryption</source>
-        <translation>Mã hóa client</translation>
+        <source>Start the cluster first. The export includes its topics and users.</source>
+        <translation>Hãy khởi động cluster trước. Bản xuất gồm topic và người dùng.</translation>
     </message>
     <message>
-        <source>On AWS, without traffic: %1 a month</source>
-        <translation>Trên AWS, chưa tính lưu lượng: %1 mỗi tháng</translation>
+        <source>Creates this cluster on AWS with its topics and users. Only Terraform also creates the ACLs. Passwords are not included.</source>
+        <translation>Tạo cluster này trên AWS cùng topic và người dùng. Chỉ Terraform mới tạo cả ACL. Không gồm mật khẩu.</translation>
     </message>
     <message>
-        <source>Tiered storage</source>
-        <translation>Lưu trữ phân tầng</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · %2 vCPU, %3 GiB, %4 partition(s)</source>
-        <translation>
-            <numerusform>%1 · %2 vCPU, %3 GiB, %4 partition</numerusform>
-        </translation>
+        <source>AWS would reject this cluster: %1</source>
+        <translation>AWS sẽ từ chối cluster này: %1</translation>
     </message>
 </context>
 <context>
@@ -20323,10 +20556,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cấu hình</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>Tóm tắt</translation>
-    </message>
-    <message>
         <source>Operations</source>
         <translation>Thao tác</translation>
     </message>
@@ -20355,10 +20584,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Các bước</translation>
     </message>
     <message>
-        <source>No operations yet</source>
-        <translation>Chưa có thao tác nào</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Bỏ</translation>
     </message>
@@ -20369,26 +20594,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Key</source>
         <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>No tags</source>
-        <translation>Chưa có thẻ</translation>
-    </message>
-    <message>
-        <source>Select a tag first.</source>
-        <translation>Hãy chọn một thẻ trước.</translation>
-    </message>
-    <message>
-        <source>Tool</source>
-        <translation>Công cụ</translation>
-    </message>
-    <message>
-        <source>Save as file…</source>
-        <translation>Lưu thành tệp…</translation>
-    </message>
-    <message>
-        <source>the exported text</source>
-        <translation>văn bản đã xuất</translation>
     </message>
     <message>
         <source>plaintext</source>
@@ -20423,24 +20628,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Bắt đầu</translation>
     </message>
     <message>
-        <source>Updates through the API appear here, such as adding brokers, applying a configuration or a reboot.</source>
-        <translation>Các cập nhật qua API hiện ở đây, như thêm broker, áp dụng cấu hình hoặc khởi động lại.</translation>
-    </message>
-    <message>
-        <source>Tags are included in every export.</source>
-        <translation>Thẻ được đưa vào mọi bản xuất.</translation>
-    </message>
-    <message>
         <source>A tag with the same key is replaced.</source>
         <translation>Thẻ có cùng khóa sẽ bị thay.</translation>
     </message>
     <message>
         <source>Removed tag %1.</source>
         <translation>Đã xóa thẻ %1.</translation>
-    </message>
-    <message>
-        <source>AWS would reject this cluster: %1</source>
-        <translation>AWS sẽ từ chối cluster này: %1</translation>
     </message>
     <message>
         <source>Storage mode</source>
@@ -20507,12 +20700,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Lưu</translation>
     </message>
     <message>
-        <source>Start the cluster first. The export includes its topics and users.</source>
-        <translation>Hãy khởi động cluster trước. Bản xuất gồm topic và người dùng.</translation>
-    </message>
-    <message>
-        <source>Creates this cluster on AWS with its topics and users. Only Terraform also creates the ACLs. Passwords are not included.</source>
-        <translation>Tạo cluster này trên AWS cùng topic và người dùng. Chỉ Terraform mới tạo cả ACL. Không gồm mật khẩu.</translation>
+        <source>Manage</source>
+        <translation>Quản lý</translation>
     </message>
 </context>
 <context>
@@ -20557,6 +20746,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>A file that creates the cluster and its topics on AWS. Leaves out records and passwords. Only Terraform also creates the ACLs.</source>
         <translation>Tệp dùng để tạo cluster và các topic trên AWS. Không gồm bản ghi và mật khẩu. Chỉ Terraform mới tạo cả ACL.</translation>
     </message>
+    <message>
+        <source>MSK configurations</source>
+        <translation>Các cấu hình MSK</translation>
+    </message>
+    <message>
+        <source>SCRAM secrets</source>
+        <translation>Secret SCRAM</translation>
+    </message>
+    <message>
+        <source>Export to Amazon MSK</source>
+        <translation>Xuất sang Amazon MSK</translation>
+    </message>
 </context>
 <context>
     <name>ui::MskStatus</name>
@@ -20582,7 +20783,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::NetworkTab</name>
+    <name>ui::NetworkPage</name>
     <message>
         <source>Network rules</source>
         <translation>Quy tắc mạng</translation>
@@ -20590,38 +20791,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Addresses and ports</source>
         <translation>Địa chỉ và cổng</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Bỏ</translation>
-    </message>
-    <message>
-        <source>Add rule…</source>
-        <translation>Thêm quy tắc…</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>Hoàn tác</translation>
-    </message>
-    <message>
-        <source>Add network rule</source>
-        <translation>Thêm quy tắc mạng</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>Địa chỉ</translation>
-    </message>
-    <message>
-        <source>Ports</source>
-        <translation>Cổng</translation>
-    </message>
-    <message>
-        <source>all; or 9096, or 9092-9096</source>
-        <translation>tất cả; hoặc 9096, hoặc 9092-9096</translation>
-    </message>
-    <message>
-        <source>Add rule</source>
-        <translation>Thêm quy tắc</translation>
     </message>
     <message>
         <source>Accepted connections</source>
@@ -20636,8 +20805,24 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mọi địa chỉ đều kết nối được.</translation>
     </message>
     <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
         <source>Removed %1. Existing connections stay open.</source>
         <translation>Đã xóa %1. Kết nối hiện có vẫn mở.</translation>
+    </message>
+    <message>
+        <source>Add rule…</source>
+        <translation>Thêm quy tắc…</translation>
+    </message>
+    <message>
+        <source>No client can connect: the security groups %1 have no inbound rule.</source>
+        <translation>Không client nào kết nối được: các security group %1 không có quy tắc inbound nào.</translation>
+    </message>
+    <message>
+        <source>The security groups %1 allow only these sources and ports: %2.</source>
+        <translation>Các security group %1 chỉ cho phép những nguồn và cổng sau: %2.</translation>
     </message>
     <message>
         <source>No client can connect</source>
@@ -20646,6 +20831,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Add a rule to allow inbound connections.</source>
         <translation>Thêm quy tắc để cho phép kết nối vào.</translation>
+    </message>
+    <message>
+        <source>Security groups decide who connects</source>
+        <translation>Security group quyết định ai được kết nối</translation>
     </message>
     <message>
         <source>All addresses can connect</source>
@@ -20664,28 +20853,40 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Xóa mọi quy tắc</translation>
     </message>
     <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+    <message>
         <source>Previous rules restored.</source>
         <translation>Đã khôi phục các quy tắc trước.</translation>
+    </message>
+    <message>
+        <source>Add network rule</source>
+        <translation>Thêm quy tắc mạng</translation>
     </message>
     <message>
         <source>Connections that match no rule are rejected. Local programs connect from 127.0.0.1. The cluster&apos;s own nodes are always allowed.</source>
         <translation>Kết nối không khớp quy tắc nào sẽ bị từ chối. Chương trình cục bộ kết nối từ 127.0.0.1. Các node của cluster luôn được phép.</translation>
     </message>
     <message>
+        <source>Addresses</source>
+        <translation>Địa chỉ</translation>
+    </message>
+    <message>
         <source>Enter an address or a range.</source>
         <translation>Hãy nhập một địa chỉ hoặc một dải.</translation>
     </message>
     <message>
-        <source>No client can connect: the security groups %1 have no inbound rule.</source>
-        <translation>Không client nào kết nối được: các security group %1 không có quy tắc inbound nào.</translation>
+        <source>Ports</source>
+        <translation>Cổng</translation>
     </message>
     <message>
-        <source>The security groups %1 allow only these sources and ports: %2.</source>
-        <translation>Các security group %1 chỉ cho phép những nguồn và cổng sau: %2.</translation>
+        <source>all; or 9096, or 9092-9096</source>
+        <translation>tất cả; hoặc 9096, hoặc 9092-9096</translation>
     </message>
     <message>
-        <source>Security groups decide who connects</source>
-        <translation>Security group quyết định ai được kết nối</translation>
+        <source>Add rule</source>
+        <translation>Thêm quy tắc</translation>
     </message>
 </context>
 <context>
@@ -20747,14 +20948,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         </translation>
     </message>
     <message>
-        <source>MSK-style…</source>
-        <translation>Kiểu MSK…</translation>
-    </message>
-    <message>
-        <source>Choose the instance type, version, storage and access control, and see the price</source>
-        <translation>Chọn loại máy, phiên bản, dung lượng và kiểm soát truy cập, rồi xem giá</translation>
-    </message>
-    <message>
         <source>You can change listeners, users and ACLs later on the Security page.</source>
         <translation>Bạn có thể đổi listener, người dùng và ACL sau ở trang Bảo mật.</translation>
     </message>
@@ -20805,6 +20998,49 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Enforces the storage size, as MSK does.</source>
         <translation>Áp đặt giới hạn dung lượng, như MSK.</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>Tùy chỉnh</translation>
+    </message>
+    <message>
+        <source>MSK Provisioned</source>
+        <translation>MSK Provisioned</translation>
+    </message>
+    <message>
+        <source>MSK Serverless</source>
+        <translation>MSK Serverless</translation>
+    </message>
+    <message>
+        <source>Cluster type</source>
+        <translation>Loại cluster</translation>
+    </message>
+    <message>
+        <source>Uses MSK&apos;s options, rules and defaults. The brokers run on this machine.</source>
+        <translation>Dùng tùy chọn, quy tắc và mặc định của MSK. Broker chạy trên máy này.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::NodeInspector</name>
+    <message>
+        <source>Actions</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Copy address</source>
+        <translation>Sao chép địa chỉ</translation>
+    </message>
+    <message>
+        <source>Quorum epoch</source>
+        <translation>Epoch của quorum</translation>
+    </message>
+    <message>
+        <source>Metadata log end offset</source>
+        <translation>Offset cuối log metadata</translation>
+    </message>
+    <message>
+        <source>It is not part of the cluster.</source>
+        <translation>Nó không thuộc cluster.</translation>
     </message>
 </context>
 <context>
@@ -21329,6 +21565,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>for 10 seconds</source>
         <translation>trong 10 giây</translation>
     </message>
+    <message>
+        <source>Plan a change</source>
+        <translation>Lên kế hoạch thay đổi</translation>
+    </message>
 </context>
 <context>
     <name>ui::OutcomeModel</name>
@@ -21351,146 +21591,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>depends on the quorum</source>
         <translation>phụ thuộc vào quorum</translation>
-    </message>
-</context>
-<context>
-    <name>ui::OverviewCharts</name>
-    <message>
-        <source>Bytes in</source>
-        <translation>Byte vào</translation>
-    </message>
-    <message>
-        <source>Records in</source>
-        <translation>Bản ghi vào</translation>
-    </message>
-    <message>
-        <source>Produce time, p99</source>
-        <translation>Thời gian ghi, p99</translation>
-    </message>
-    <message>
-        <source>Consumer lag</source>
-        <translation>Độ trễ của consumer</translation>
-    </message>
-    <message>
-        <source>Disk used</source>
-        <translation>Đĩa đã dùng</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Khởi động</translation>
-    </message>
-    <message>
-        <source>No topics yet</source>
-        <translation>Chưa có topic</translation>
-    </message>
-    <message>
-        <source>A topic holds records in partitions, spread over the brokers.</source>
-        <translation>Topic giữ các bản ghi trong partition, trải trên các broker.</translation>
-    </message>
-    <message>
-        <source>Create topic…</source>
-        <translation>Tạo topic…</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Thử lại</translation>
-    </message>
-    <message>
-        <source>%1 is starting</source>
-        <translation>%1 đang khởi động</translation>
-    </message>
-    <message>
-        <source>%1 is stopping</source>
-        <translation>%1 đang dừng</translation>
-    </message>
-    <message>
-        <source>%1 did not start</source>
-        <translation>%1 không khởi động được</translation>
-    </message>
-    <message>
-        <source>%1 is stopped</source>
-        <translation>%1 đã dừng</translation>
-    </message>
-    <message>
-        <source>Its records stay on disk. Start it so that Kafka clients can connect.</source>
-        <translation>Bản ghi vẫn còn trên đĩa. Hãy khởi động để client Kafka kết nối.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::OverviewToolbar</name>
-    <message>
-        <source>Topic on the canvas</source>
-        <translation>Topic trên sơ đồ</translation>
-    </message>
-    <message>
-        <source>Edit layout…</source>
-        <translation>Sửa bố cục…</translation>
-    </message>
-    <message>
-        <source>Add brokers…</source>
-        <translation>Thêm broker…</translation>
-    </message>
-    <message>
-        <source>Balance…</source>
-        <translation>Cân bằng…</translation>
-    </message>
-    <message>
-        <source>Show where a topic&apos;s replicas and leaders are (Ctrl+F)</source>
-        <translation>Xem vị trí các replica và leader của một topic (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Bars: replicas</source>
-        <translation>Thanh: replica</translation>
-    </message>
-    <message>
-        <source>Bars: leaders</source>
-        <translation>Thanh: leader</translation>
-    </message>
-    <message>
-        <source>Bars: disk %</source>
-        <translation>Thanh: % đĩa</translation>
-    </message>
-    <message>
-        <source>Bars: disk bytes</source>
-        <translation>Thanh: byte đĩa</translation>
-    </message>
-    <message>
-        <source>Bars: bytes in</source>
-        <translation>Thanh: byte vào</translation>
-    </message>
-    <message>
-        <source>What the bars measure</source>
-        <translation>Đại lượng mà các thanh biểu thị</translation>
-    </message>
-    <message>
-        <source>Choose a topic</source>
-        <translation>Chọn topic</translation>
-    </message>
-    <message>
-        <source>Topic: %1</source>
-        <translation>Topic: %1</translation>
-    </message>
-    <message>
-        <source>Replay of %1, read-only</source>
-        <translation>Phát lại lúc %1, chỉ đọc</translation>
-    </message>
-    <message>
-        <source>No topic</source>
-        <translation>Không chọn topic</translation>
-    </message>
-    <message>
-        <source>Filter topics</source>
-        <translation>Lọc topic</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>thêm %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Load sample</source>
-        <translation>Nạp ví dụ</translation>
     </message>
 </context>
 <context>
@@ -21529,25 +21629,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PageList</name>
-    <message>
-        <source>Data</source>
-        <translation>Dữ liệu</translation>
-    </message>
-    <message>
-        <source>Pipelines</source>
-        <translation>Pipeline</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Giám sát</translation>
-    </message>
-    <message>
-        <source>Favourites</source>
-        <translation>Yêu thích</translation>
-    </message>
-</context>
-<context>
     <name>ui::PageParts</name>
     <message>
         <source>Export</source>
@@ -21573,8 +21654,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PageTabs</name>
     <message>
-        <source>Related pages</source>
-        <translation>Các trang liên quan</translation>
+        <source>Pages of the section</source>
+        <translation>Các trang của mục</translation>
     </message>
 </context>
 <context>
@@ -21682,36 +21763,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PartitionInspector</name>
     <message>
-        <source>Replica sync</source>
-        <translation>Đồng bộ replica</translation>
-    </message>
-    <message>
         <source>Elect preferred leader</source>
         <translation>Bầu leader ưu tiên</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
-    </message>
-    <message>
-        <source>has no leader since epoch %1</source>
-        <translation>không có leader từ epoch %1</translation>
-    </message>
-    <message>
-        <source>led by broker %1, epoch %2</source>
-        <translation>broker %1 làm leader, epoch %2</translation>
-    </message>
-    <message>
-        <source>leader moved %1 → %2, epoch %3</source>
-        <translation>leader chuyển %1 → %2, epoch %3</translation>
-    </message>
-    <message>
-        <source>, because %1</source>
-        <translation>, vì %1</translation>
-    </message>
-    <message>
-        <source>Select a partition to see its replication progress.</source>
-        <translation>Chọn một partition để xem tiến độ sao chép.</translation>
     </message>
     <message>
         <source>Broker %1 is already the preferred leader.</source>
@@ -21722,8 +21775,62 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Replica ưu tiên trên broker %1 chưa đồng bộ.</translation>
     </message>
     <message>
-        <source>Make broker %1 the leader again</source>
-        <translation>Đưa broker %1 trở lại làm leader</translation>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Preferred leader</source>
+        <translation>Leader ưu tiên</translation>
+    </message>
+    <message>
+        <source>In sync</source>
+        <translation>Đồng bộ</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 trên %2</translation>
+    </message>
+    <message>
+        <source>High watermark</source>
+        <translation>High watermark</translation>
+    </message>
+    <message>
+        <source>Last stable offset</source>
+        <translation>Offset ổn định cuối</translation>
+    </message>
+    <message>
+        <source>▲ %1 has committed</source>
+        <translation>▲ %1 đã commit</translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 has %2 record(s) that the leader lacks. It will truncate its log when it returns.</source>
+        <translation>
+            <numerusform>Broker %1 có %2 bản ghi mà leader không có. Nó sẽ cắt bớt log khi trở lại.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Diễn biến</translation>
+    </message>
+    <message>
+        <source>Show records</source>
+        <translation>Xem bản ghi</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>What if its leader fails?</source>
+        <translation>Nếu leader của nó hỏng thì sao?</translation>
+    </message>
+    <message>
+        <source>Show log segments</source>
+        <translation>Xem các segment của log</translation>
+    </message>
+    <message>
+        <source>The cluster does not report this partition.</source>
+        <translation>Cluster không báo cáo partition này.</translation>
     </message>
 </context>
 <context>
@@ -21945,14 +22052,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Partition</translation>
     </message>
     <message>
-        <source>All</source>
-        <translation>Tất cả</translation>
-    </message>
-    <message>
-        <source>By topic</source>
-        <translation>Theo topic</translation>
-    </message>
-    <message>
         <source>By broker</source>
         <translation>Theo broker</translation>
     </message>
@@ -21971,18 +22070,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Larger squares</source>
         <translation>Ô lớn hơn</translation>
-    </message>
-    <message>
-        <source>Broker %1</source>
-        <translation>Broker %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 trên %2</translation>
-    </message>
-    <message>
-        <source>worst first</source>
-        <translation>tệ nhất trước</translation>
     </message>
     <message>
         <source>Show all partitions</source>
@@ -22005,14 +22092,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có partition để hiện</translation>
     </message>
     <message>
-        <source>Topics</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
         <source>No matching partitions</source>
         <translation>Không có partition nào khớp</translation>
     </message>
@@ -22029,22 +22108,38 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Thu vừa mọi ô</translation>
     </message>
     <message numerus="yes">
-        <source>%1 in %2 topic(s)</source>
-        <translation>
-            <numerusform>%1 trong %2 topic</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 partition(s) are filtered out.</source>
         <translation>
             <numerusform>%1 partition bị lọc đi.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %2 partition(s) are not healthy</source>
-        <translation>
-            <numerusform>%1 trong %2 partition không ổn</numerusform>
-        </translation>
+    <message>
+        <source>All states</source>
+        <translation>Mọi trạng thái</translation>
+    </message>
+    <message>
+        <source>not healthy</source>
+        <translation>không ổn</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>All brokers</source>
+        <translation>Mọi broker</translation>
     </message>
 </context>
 <context>
@@ -22060,10 +22155,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Add partitions</source>
         <translation>Thêm partition</translation>
-    </message>
-    <message>
-        <source>★ preferred leader; filled: leader; outlined: in sync; hatched: catching up; dashed ✕: offline. The colour shows the AZ. Enter shows a partition&apos;s records.</source>
-        <translation>★ leader ưu tiên; tô đặc: leader; viền: đồng bộ; gạch chéo: đang bắt kịp; nét đứt ✕: ngoại tuyến. Màu cho biết AZ. Enter hiện bản ghi của partition.</translation>
     </message>
     <message>
         <source>Increase the partition count. Keys may then map to other partitions</source>
@@ -22082,6 +22173,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>%1 có %2 partition. Sau đó khóa có thể ứng với partition khác, và không thể giảm số partition.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>★ preferred leader; filled: leader; outlined: in sync; dashed: out of sync; ✕: offline</source>
+        <translation>★ leader ưu tiên; tô đặc: leader; viền: đồng bộ; nét đứt: mất đồng bộ; ✕: ngoại tuyến</translation>
     </message>
 </context>
 <context>
@@ -22185,6 +22280,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Not found.</source>
         <translation>Không tìm thấy.</translation>
+    </message>
+    <message>
+        <source>Raw</source>
+        <translation>Nguyên bản</translation>
     </message>
 </context>
 <context>
@@ -22501,10 +22600,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có pipeline</translation>
     </message>
     <message>
-        <source>An event source mapping invokes a Lambda function, a local command or a local URL with a topic&apos;s records. A Firehose stream writes them to S3. Pipelines that you create with the AWS CLI or Terraform also appear here.</source>
-        <translation>Event source mapping gọi một hàm Lambda, lệnh cục bộ hoặc URL cục bộ với các bản ghi của topic. Stream Firehose ghi chúng vào S3. Pipeline tạo bằng AWS CLI hoặc Terraform cũng xuất hiện ở đây.</translation>
-    </message>
-    <message>
         <source>As on AWS, a Firehose stream cannot be disabled.</source>
         <translation>Như trên AWS, không thể tắt stream Firehose.</translation>
     </message>
@@ -22547,6 +22642,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Records that are being retried, or were given up</source>
         <translation>Các bản ghi đang được thử lại, hoặc đã bị bỏ</translation>
+    </message>
+    <message>
+        <source>A mapping invokes a Lambda function with a topic&apos;s records, and a Firehose stream writes them to S3.</source>
+        <translation>Mapping gọi một hàm Lambda với các bản ghi của topic, còn stream Firehose ghi chúng vào S3.</translation>
     </message>
 </context>
 <context>
@@ -22732,10 +22831,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PlanDraftView</name>
     <message>
-        <source>Planned changes</source>
-        <translation>Thay đổi dự kiến</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Hoàn tác</translation>
     </message>
@@ -22854,10 +22949,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PlanGoalDialog</name>
     <message>
-        <source>Reassign partitions</source>
-        <translation>Gán lại partition</translation>
-    </message>
-    <message>
         <source>Balance across all brokers</source>
         <translation>Cân bằng trên mọi broker</translation>
     </message>
@@ -22868,10 +22959,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Change the replication factor</source>
         <translation>Đổi hệ số sao chép</translation>
-    </message>
-    <message>
-        <source>Goal</source>
-        <translation>Mục tiêu</translation>
     </message>
     <message>
         <source>Replication factor</source>
@@ -22894,30 +22981,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Sau đó gỡ chúng khỏi cluster</translation>
     </message>
     <message>
-        <source>Add to planned changes</source>
-        <translation>Thêm vào thay đổi dự kiến</translation>
-    </message>
-    <message>
-        <source>Apply now</source>
-        <translation>Áp dụng ngay</translation>
-    </message>
-    <message>
         <source>Select at least one broker.</source>
         <translation>Hãy chọn ít nhất một broker.</translation>
     </message>
     <message>
         <source>Select at least one topic.</source>
         <translation>Hãy chọn ít nhất một topic.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This includes %n change(s) that you have already planned.</source>
-        <translation>
-            <numerusform>Đã gồm %n thay đổi mà bạn dự kiến trước đó.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Review it on Overview, together with other changes (Enter)</source>
-        <translation>Xem lại ở trang Tổng quan, cùng các thay đổi khác (Enter)</translation>
     </message>
     <message>
         <source>Exclude</source>
@@ -22943,16 +23012,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Giới hạn tốc độ sao chép mỗi broker, cả chiều vào và ra</translation>
     </message>
     <message>
-        <source>How many replicas one broker sends or receives at a time</source>
-        <translation>Số replica mà một broker gửi hoặc nhận cùng lúc</translation>
-    </message>
-    <message>
         <source>Throttle per broker</source>
         <translation>Giới hạn mỗi broker</translation>
     </message>
     <message>
         <source>Moves per broker</source>
         <translation>Số lượt mỗi broker</translation>
+    </message>
+    <message>
+        <source>How many replicas one broker sends or receives at a time. Many nearly empty ones count as one.</source>
+        <translation>Số replica mà một broker gửi hoặc nhận cùng lúc. Nhiều replica gần rỗng được tính là một.</translation>
     </message>
 </context>
 <context>
@@ -23017,10 +23086,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 </context>
 <context>
     <name>ui::PlanStatusButton</name>
-    <message>
-        <source>Show it on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
-    </message>
     <message numerus="yes">
         <source>%n planned change(s)</source>
         <translation>
@@ -23213,10 +23278,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::PlannedChanges</name>
     <message>
-        <source>Another plan has not ended. Let it finish, or cancel it on Overview.</source>
-        <translation>Một kế hoạch khác chưa kết thúc. Hãy chờ nó xong, hoặc hủy nó ở trang Tổng quan.</translation>
-    </message>
-    <message>
         <source>A plan file or a revert cannot be edited. Apply or discard it first.</source>
         <translation>Không sửa được tệp kế hoạch hay kế hoạch đảo ngược. Hãy áp dụng hoặc bỏ nó trước.</translation>
     </message>
@@ -23227,6 +23288,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>The plan is starting.</source>
         <translation>Kế hoạch đang bắt đầu.</translation>
+    </message>
+    <message>
+        <source>Another plan has not ended. Let it finish, or cancel it on the canvas.</source>
+        <translation>Một kế hoạch khác chưa kết thúc. Hãy chờ nó xong, hoặc hủy nó trên sơ đồ.</translation>
     </message>
 </context>
 <context>
@@ -23426,10 +23491,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Thay đổi dự kiến</translation>
     </message>
     <message>
-        <source>Reassign partitions…</source>
-        <translation>Gán lại partition…</translation>
-    </message>
-    <message>
         <source>Only a local cluster can add and remove brokers.</source>
         <translation>Chỉ cluster cục bộ mới thêm và gỡ được broker.</translation>
     </message>
@@ -23438,8 +23499,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Chuyển sang broker khác…</translation>
     </message>
     <message>
-        <source>Show on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
+        <source>Show on the canvas</source>
+        <translation>Xem trên sơ đồ</translation>
     </message>
 </context>
 <context>
@@ -23506,7 +23567,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::PluginsTab</name>
+    <name>ui::PluginsPage</name>
     <message>
         <source>Third party</source>
         <translation>Bên thứ ba</translation>
@@ -23875,10 +23936,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>không còn replica đồng bộ</translation>
     </message>
     <message>
-        <source>You can undo this at any time in the Problems tab.</source>
-        <translation>Có thể hoàn tác bất cứ lúc nào trong thẻ Vấn đề.</translation>
-    </message>
-    <message>
         <source>Undoing the fault restores power. Acknowledged records are safe because other in-sync replicas have them.</source>
         <translation>Hoàn tác sự cố sẽ có điện lại. Bản ghi đã xác nhận an toàn vì các replica đồng bộ khác có chúng.</translation>
     </message>
@@ -23983,6 +24040,43 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Remove</source>
         <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>You can undo this at any time in Problems.</source>
+        <translation>Bạn có thể hoàn tác bất cứ lúc nào trong Vấn đề.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProblemsButton</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
+    </message>
+    <message>
+        <source>Monitoring degraded</source>
+        <translation>Giám sát suy giảm</translation>
+    </message>
+    <message>
+        <source>A fault is active</source>
+        <translation>Đang có sự cố</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Không có vấn đề</translation>
+    </message>
+    <message>
+        <source>Show problems and injected faults</source>
+        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
     </message>
 </context>
 <context>
@@ -24092,6 +24186,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some data cannot be read from the cluster, so problems may be missing.</source>
         <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
+    </message>
+    <message>
+        <source>Show alarms</source>
+        <translation>Xem cảnh báo</translation>
     </message>
 </context>
 <context>
@@ -24239,6 +24337,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Use text</source>
         <translation>Dùng văn bản</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Mới</translation>
+    </message>
+    <message>
+        <source>New draft</source>
+        <translation>Bản nháp mới</translation>
+    </message>
+    <message>
+        <source>Start an empty draft. History keeps this one</source>
+        <translation>Bắt đầu bản nháp trống. Lịch sử giữ lại bản này</translation>
     </message>
 </context>
 <context>
@@ -24535,10 +24645,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>(không có client.id)</translation>
     </message>
     <message>
-        <source>Select a quota first.</source>
-        <translation>Hãy chọn một quota trước.</translation>
-    </message>
-    <message>
         <source>No quotas to show</source>
         <translation>Không có quota để hiện</translation>
     </message>
@@ -24593,6 +24699,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>No client is throttled.</source>
         <translation>Không client nào bị hãm.</translation>
+    </message>
+    <message>
+        <source>Limits</source>
+        <translation>Giới hạn</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) throttled</source>
+        <translation>
+            <numerusform>%n client bị giới hạn tốc độ</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -24714,12 +24830,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Reading was stopped. Read again to continue.</source>
         <translation>Đã dừng đọc. Hãy đọc lại để tiếp tục.</translation>
     </message>
-    <message numerus="yes">
-        <source>0 matches in %1 of %2 record(s).</source>
-        <translation>
-            <numerusform>0 kết quả trong %1 trên %2 bản ghi.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No records here</source>
         <translation>Không có bản ghi ở đây</translation>
@@ -24793,6 +24903,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Some records could not be searched</source>
         <translation>Không thể tìm trong một số bản ghi</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 matches in %1 scanned record(s).</source>
+        <translation>
+            <numerusform>0 kết quả khớp trong %1 bản ghi đã quét.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -24896,10 +25012,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Gửi lại các bản ghi đã chọn vào topic này hoặc topic khác</translation>
     </message>
     <message>
-        <source>Copy this record into the Produce panel</source>
-        <translation>Chép bản ghi này vào khung gửi</translation>
-    </message>
-    <message>
         <source>Send the selected records back to the topic in which they failed</source>
         <translation>Gửi trả các bản ghi đã chọn về topic nơi chúng gặp lỗi</translation>
     </message>
@@ -24938,6 +25050,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Infer a schema from these records…</source>
         <translation>Suy ra schema từ các bản ghi này…</translation>
+    </message>
+    <message>
+        <source>Edit a copy of this record. A dead letter goes back to its original topic.</source>
+        <translation>Sửa bản sao của bản ghi này. Dead letter được gửi trả về topic gốc.</translation>
     </message>
 </context>
 <context>
@@ -25080,6 +25196,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>A header matches the search.</source>
         <translation>Một header khớp với nội dung tìm kiếm.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
     </message>
 </context>
 <context>
@@ -25464,6 +25584,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Header: %1</source>
         <translation>Header: %1</translation>
     </message>
+    <message>
+        <source>sent back</source>
+        <translation>đã gửi trả</translation>
+    </message>
+    <message>
+        <source>You have already sent this record back.</source>
+        <translation>Bạn đã gửi trả bản ghi này rồi.</translation>
+    </message>
 </context>
 <context>
     <name>ui::RecordsTab</name>
@@ -25530,6 +25658,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Select a record first.</source>
         <translation>Hãy chọn một bản ghi trước.</translation>
+    </message>
+    <message>
+        <source>Produce</source>
+        <translation>Ghi</translation>
+    </message>
+    <message>
+        <source>Show or hide the Produce panel</source>
+        <translation>Hiện hoặc ẩn khung gửi</translation>
     </message>
 </context>
 <context>
@@ -25673,6 +25809,29 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::RepairDialog</name>
+    <message>
+        <source>Repair a dead letter</source>
+        <translation>Sửa dead letter</translation>
+    </message>
+    <message>
+        <source>It goes back to %1, without its dead-letter headers.</source>
+        <translation>Bản ghi được gửi trả về %1, không kèm các header dead letter.</translation>
+    </message>
+    <message>
+        <source>You have already sent this record back.</source>
+        <translation>Bạn đã gửi trả bản ghi này rồi.</translation>
+    </message>
+    <message>
+        <source>The record is still being sent. If you close now, it may arrive without being marked.</source>
+        <translation>Bản ghi vẫn đang được gửi. Nếu đóng bây giờ, nó có thể đến nơi mà không được đánh dấu.</translation>
+    </message>
+    <message>
+        <source>It failed with: %1</source>
+        <translation>Lỗi đã gặp: %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::ReplaceBrokerDialog</name>
     <message>
         <source>Move a broker to another AZ</source>
@@ -25744,10 +25903,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Sự kiện sau</translation>
     </message>
     <message>
-        <source>Replay speed</source>
-        <translation>Tốc độ phát lại</translation>
-    </message>
-    <message>
         <source>Replay speed. Time in which nothing happens is skipped.</source>
         <translation>Tốc độ phát lại. Khoảng thời gian không có gì xảy ra được bỏ qua.</translation>
     </message>
@@ -25792,10 +25947,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Sơ đồ đang hiển thị hiện tại.</translation>
     </message>
     <message>
-        <source>The axis shows the whole recording.</source>
-        <translation>Trục đang hiển thị toàn bộ thời gian đã ghi.</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>Tạm dừng</translation>
     </message>
@@ -25822,6 +25973,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Replay</source>
         <translation>Phát lại</translation>
+    </message>
+    <message>
+        <source>Replay speed and zoom</source>
+        <translation>Tốc độ phát lại và thu phóng</translation>
     </message>
 </context>
 <context>
@@ -26155,44 +26310,65 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::ReplicaSync</name>
+    <name>ui::ReplicaLogText</name>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>In sync</source>
+        <translation>Đồng bộ</translation>
+    </message>
+    <message>
+        <source>Out of sync</source>
+        <translation>Mất đồng bộ</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>Ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>about %1 behind</source>
+        <translation>chậm khoảng %1</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>chậm %1</translation>
+    </message>
+    <message>
+        <source>last known log end offset %1</source>
+        <translation>offset cuối log được biết gần nhất %1</translation>
+    </message>
+    <message>
+        <source>%1 to be truncated</source>
+        <translation>%1 sẽ bị cắt</translation>
+    </message>
     <message>
         <source>high watermark %1</source>
         <translation>high watermark %1</translation>
     </message>
     <message>
-        <source>Replicas of %1-%2</source>
-        <translation>Replica của %1-%2</translation>
+        <source>committed offset %1</source>
+        <translation>offset đã commit %1</translation>
     </message>
+</context>
+<context>
+    <name>ui::ReplicaSync</name>
     <message>
         <source>Broker %1</source>
         <translation>Broker %1</translation>
     </message>
     <message>
-        <source>LEO %1</source>
-        <translation>LEO %1</translation>
+        <source>position unknown</source>
+        <translation>chưa rõ vị trí</translation>
     </message>
     <message>
-        <source>Fetch lag,
-last minute</source>
-        <translation>Độ trễ fetch,
-phút vừa qua</translation>
+        <source>Replicas of %1</source>
+        <translation>Các replica của %1</translation>
     </message>
     <message>
-        <source>at most %1</source>
-        <translation>nhiều nhất %1</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>không</translation>
-    </message>
-    <message>
-        <source>last stable offset %1</source>
-        <translation>last stable offset %1</translation>
-    </message>
-    <message>
-        <source>no fetch yet</source>
-        <translation>chưa fetch</translation>
+        <source>Lag in the last minute: up to %1</source>
+        <translation>Độ trễ phút vừa qua: tối đa %1</translation>
     </message>
 </context>
 <context>
@@ -26427,10 +26603,6 @@ phút vừa qua</translation>
     <message>
         <source>MessageLag: the offsets that have not been copied yet</source>
         <translation>MessageLag: số offset chưa được sao chép</translation>
-    </message>
-    <message>
-        <source>Select a replicator first.</source>
-        <translation>Hãy chọn một replicator trước.</translation>
     </message>
     <message>
         <source>A replicator needs two clusters. Create or open a second local cluster.</source>
@@ -26798,20 +26970,12 @@ phút vừa qua</translation>
         <translation>Định dạng, cột, mức cô lập và bản ghi điều khiển</translation>
     </message>
     <message>
-        <source>Produce</source>
-        <translation>Ghi</translation>
-    </message>
-    <message>
         <source>Click, or press F5, to read again</source>
         <translation>Nhấp hoặc nhấn F5 để đọc lại</translation>
     </message>
     <message>
         <source>Save the matching records as JSON lines or CSV</source>
         <translation>Lưu các bản ghi khớp dưới dạng JSON lines hoặc CSV</translation>
-    </message>
-    <message>
-        <source>Show or hide the Produce panel</source>
-        <translation>Hiện hoặc ẩn khung gửi</translation>
     </message>
 </context>
 <context>
@@ -26990,10 +27154,6 @@ phút vừa qua</translation>
     <message>
         <source>Could not read from S3</source>
         <translation>Không đọc được từ S3</translation>
-    </message>
-    <message>
-        <source>Select an object first.</source>
-        <translation>Hãy chọn một đối tượng trước.</translation>
     </message>
     <message>
         <source>Select a bucket first.</source>
@@ -27417,10 +27577,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <translation>Các topic đầu ra</translation>
     </message>
     <message>
-        <source>Separate several with commas. For a database, see the Output tab.</source>
-        <translation>Phân tách bằng dấu phẩy. Với cơ sở dữ liệu, hãy xem thẻ Đầu ra.</translation>
-    </message>
-    <message>
         <source>ID field</source>
         <translation>Trường ID</translation>
     </message>
@@ -27620,6 +27776,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <source>A shell runs it with KAFKA_BOOTSTRAP_SERVERS. Leave it empty if it already runs on the chosen cluster.</source>
         <translation>Shell chạy lệnh với KAFKA_BOOTSTRAP_SERVERS. Để trống nếu ứng dụng đang chạy trên cluster đã chọn.</translation>
     </message>
+    <message>
+        <source>Separate several with commas. For a database, see Output.</source>
+        <translation>Phân cách bằng dấu phẩy. Với cơ sở dữ liệu, xem mục Đầu ra.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ScenarioSection</name>
@@ -27763,14 +27923,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <translation>Mọi kịch bản có sẵn áp dụng được cho ứng dụng.</translation>
     </message>
     <message>
-        <source>The faults affect all its clients, and the records stay in it.</source>
-        <translation>Sự cố ảnh hưởng đến mọi client của cluster, và các bản ghi sẽ ở lại trong đó.</translation>
-    </message>
-    <message>
-        <source>It has Kafka&apos;s timeouts, and is deleted unless a check fails.</source>
-        <translation>Cluster dùng thời gian chờ của Kafka, và bị xóa trừ khi có kiểm tra không đạt.</translation>
-    </message>
-    <message>
         <source>Open a local cluster first.</source>
         <translation>Hãy mở một cluster cục bộ trước.</translation>
     </message>
@@ -27785,6 +27937,22 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>Skip those scenarios</source>
         <translation>Bỏ qua các kịch bản đó</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>The faults affect all clients of %1, and the records stay in it.</source>
+        <translation>Sự cố ảnh hưởng đến mọi client của %1, và các bản ghi được giữ lại trong đó.</translation>
+    </message>
+    <message>
+        <source>The temporary cluster has Kafka&apos;s timeouts, and is deleted unless a check fails.</source>
+        <translation>Cluster tạm dùng thời gian chờ của Kafka, và bị xóa trừ khi có kiểm tra thất bại.</translation>
+    </message>
+    <message>
+        <source>Open a scenario file…</source>
+        <translation>Mở tệp kịch bản…</translation>
     </message>
 </context>
 <context>
@@ -28132,10 +28300,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Schema Registry đang tắt</translation>
     </message>
     <message>
-        <source>It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent&apos;s serializers.</source>
-        <translation>Registry lưu các schema Avro, Protobuf và JSON của bản ghi, và dùng được với serializer của Confluent.</translation>
-    </message>
-    <message>
         <source>No schemas to show</source>
         <translation>Không có schema để hiển thị</translation>
     </message>
@@ -28159,9 +28323,25 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Stores Avro, Protobuf and JSON schemas.</source>
         <translation>Lưu schema Avro, Protobuf và JSON.</translation>
     </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Copy %1</source>
+        <translation>Sao chép %1</translation>
+    </message>
+    <message>
+        <source>Disable Schema Registry</source>
+        <translation>Tắt Schema Registry</translation>
+    </message>
+    <message>
+        <source>It stores the Avro, Protobuf and JSON schemas of your records.</source>
+        <translation>Nơi lưu các schema Avro, Protobuf và JSON của bản ghi.</translation>
+    </message>
 </context>
 <context>
-    <name>ui::ScramSecretsTab</name>
+    <name>ui::ScramSecretsPage</name>
     <message>
         <source>Disassociate…</source>
         <translation>Hủy liên kết…</translation>
@@ -28207,12 +28387,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>chưa liên kết</translation>
     </message>
     <message>
-        <source>Select a secret that is not associated.</source>
-        <translation>Hãy chọn một secret chưa liên kết.</translation>
+        <source>Associated with this cluster.</source>
+        <translation>Đã liên kết với cluster này.</translation>
     </message>
     <message>
-        <source>Select an associated secret.</source>
-        <translation>Hãy chọn một secret đã liên kết.</translation>
+        <source>Its user cannot log in until you associate it with this cluster.</source>
+        <translation>Người dùng của secret chỉ đăng nhập được sau khi bạn liên kết nó với cluster này.</translation>
     </message>
     <message>
         <source>New secret</source>
@@ -28235,6 +28415,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Hãy nhập tên.</translation>
     </message>
     <message>
+        <source>Enter a user name.</source>
+        <translation>Hãy nhập tên người dùng.</translation>
+    </message>
+    <message>
         <source>Enter a password.</source>
         <translation>Hãy nhập mật khẩu.</translation>
     </message>
@@ -28254,17 +28438,9 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Disassociate</source>
         <translation>Hủy liên kết</translation>
     </message>
-    <message>
-        <source>Enter a user name.</source>
-        <translation>Hãy nhập tên người dùng.</translation>
-    </message>
 </context>
 <context>
     <name>ui::SearchPage</name>
-    <message>
-        <source>Search records</source>
-        <translation>Tìm bản ghi</translation>
-    </message>
     <message>
         <source>Search results</source>
         <translation>Kết quả tìm kiếm</translation>
@@ -28306,14 +28482,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Hãy chọn ít nhất một topic.</translation>
     </message>
     <message>
-        <source>Select a record first.</source>
-        <translation>Hãy chọn một bản ghi trước.</translation>
-    </message>
-    <message>
-        <source>Show the record in its topic (Enter)</source>
-        <translation>Xem bản ghi trong topic của nó (Enter)</translation>
-    </message>
-    <message>
         <source>Matches: %1 · Records scanned: %2 · Topics searched: %3 of %4</source>
         <translation>Kết quả khớp: %1 · Bản ghi đã quét: %2 · Topic đã tìm: %3 trên %4</translation>
     </message>
@@ -28336,14 +28504,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Searching…</source>
         <translation>Đang tìm…</translation>
-    </message>
-    <message>
-        <source>Search several topics</source>
-        <translation>Tìm trong nhiều topic</translation>
-    </message>
-    <message>
-        <source>Select the topics, type a text or a filter expression, and press Enter.</source>
-        <translation>Chọn các topic, nhập văn bản hoặc biểu thức lọc rồi nhấn Enter.</translation>
     </message>
     <message>
         <source>The search was stopped</source>
@@ -28377,12 +28537,132 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>The matches are too large to keep them all. Open this record to read it.</source>
         <translation>Các kết quả quá lớn nên không thể giữ hết. Hãy mở bản ghi này để đọc.</translation>
     </message>
+    <message>
+        <source>Choose the topics to search</source>
+        <translation>Chọn các topic cần tìm</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>Truy vết</translation>
+    </message>
+    <message>
+        <source>All topics…</source>
+        <translation>Mọi topic…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s)…</source>
+        <translation>
+            <numerusform>%n topic…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search for an ID or a filter first.</source>
+        <translation>Hãy tìm theo ID hoặc bộ lọc trước.</translation>
+    </message>
+    <message>
+        <source>Show the matches in time order, with their changes and consumer groups</source>
+        <translation>Hiện các kết quả theo thời gian, kèm thay đổi và consumer group</translation>
+    </message>
+    <message>
+        <source>Search and trace records</source>
+        <translation>Tìm và truy vết bản ghi</translation>
+    </message>
+    <message>
+        <source>Type an ID, a text or a filter expression, and press Enter.</source>
+        <translation>Nhập ID, văn bản hoặc biểu thức lọc rồi nhấn Enter.</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Tìm</translation>
+    </message>
 </context>
 <context>
     <name>ui::SearchPopup</name>
     <message>
         <source>Matches</source>
         <translation>Kết quả</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SectionList</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Ứng dụng</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Bảo mật</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Test and learn</source>
+        <translation>Kiểm thử và học</translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation>Các mục</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SecurityActions</name>
+    <message>
+        <source>Added %1.</source>
+        <translation>Đã thêm %1.</translation>
+    </message>
+    <message>
+        <source>Added %1, but no SCRAM listener is enabled yet.</source>
+        <translation>Đã thêm %1, nhưng chưa bật listener SCRAM nào.</translation>
+    </message>
+    <message>
+        <source>%1 can log in now.</source>
+        <translation>%1 đăng nhập được rồi.</translation>
+    </message>
+    <message>
+        <source>Changed the password of %1. Existing connections stay open until they reauthenticate.</source>
+        <translation>Đã đổi mật khẩu của %1. Kết nối hiện có vẫn mở cho đến khi xác thực lại.</translation>
+    </message>
+    <message>
+        <source>Remove user %1?</source>
+        <translation>Bỏ người dùng %1?</translation>
+    </message>
+    <message>
+        <source>The user can no longer log in. Existing connections stay open until they reauthenticate. The user&apos;s ACLs remain and apply to any future user with this name.</source>
+        <translation>Người dùng không thể đăng nhập nữa. Kết nối hiện có vẫn mở cho đến khi xác thực lại. ACL của người dùng vẫn còn và áp dụng cho người dùng cùng tên sau này.</translation>
+    </message>
+    <message>
+        <source>Remove user</source>
+        <translation>Bỏ người dùng</translation>
+    </message>
+    <message>
+        <source>Removed user %1.</source>
+        <translation>Đã xóa người dùng %1.</translation>
+    </message>
+    <message>
+        <source>Removed the ACL “%1”.</source>
+        <translation>Đã xóa ACL “%1”.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
     </message>
 </context>
 <context>
@@ -28401,89 +28681,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::SecurityPage</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
-    <message>
-        <source>Listeners</source>
-        <translation>Listener</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>Certificates</source>
-        <translation>Chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>Mạng</translation>
-    </message>
-    <message>
-        <source>ACLs</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>Encryption at rest</source>
-        <translation>Mã hóa khi lưu trữ</translation>
-    </message>
-    <message>
-        <source>Denied</source>
-        <translation>Bị từ chối</translation>
-    </message>
-    <message>
-        <source>Access</source>
-        <translation>Truy cập</translation>
-    </message>
-    <message>
-        <source>Listeners: %1</source>
-        <translation>Listener: %1</translation>
-    </message>
-    <message>
-        <source>Denied %1</source>
-        <translation>Từ chối %1</translation>
-    </message>
-    <message>
-        <source>Riparium connects with %1</source>
-        <translation>Riparium kết nối bằng %1</translation>
-    </message>
-</context>
-<context>
     <name>ui::SecurityPanes</name>
-    <message>
-        <source>Security</source>
-        <translation>Bảo mật</translation>
-    </message>
-    <message>
-        <source>Show users</source>
-        <translation>Hiện người dùng</translation>
-    </message>
-    <message>
-        <source>Show certificates</source>
-        <translation>Hiện chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Show network rules</source>
-        <translation>Xem quy tắc mạng</translation>
-    </message>
     <message>
         <source>Configure listeners: TLS, SCRAM, plaintext</source>
         <translation>Cấu hình listener: TLS, SCRAM, plaintext</translation>
     </message>
     <message>
-        <source>Show ACLs</source>
-        <translation>Hiện ACL</translation>
-    </message>
-    <message>
         <source>Show encryption at rest</source>
         <translation>Hiện mã hóa khi lưu trữ</translation>
-    </message>
-    <message>
-        <source>Show denied requests</source>
-        <translation>Hiện yêu cầu bị từ chối</translation>
     </message>
     <message>
         <source>Add a SCRAM user…</source>
@@ -28504,6 +28709,34 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add a network rule…</source>
         <translation>Thêm quy tắc mạng…</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Truy cập</translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>Certificates and keys</source>
+        <translation>Chứng chỉ và khóa</translation>
+    </message>
+    <message>
+        <source>Denied</source>
+        <translation>Bị từ chối</translation>
+    </message>
+    <message>
+        <source>Network rules</source>
+        <translation>Quy tắc mạng</translation>
+    </message>
+    <message>
+        <source>Entry points</source>
+        <translation>Các điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Test access…</source>
+        <translation>Kiểm tra quyền…</translation>
     </message>
 </context>
 <context>
@@ -28638,10 +28871,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         </translation>
     </message>
     <message>
-        <source>Edit first…</source>
-        <translation>Sửa trước…</translation>
-    </message>
-    <message>
         <source>None of the records can be sent back.</source>
         <translation>Không thể gửi trả bản ghi nào.</translation>
     </message>
@@ -28680,6 +28909,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Sending to %1 failed: %2</source>
         <translation>Gửi đến %1 thất bại: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have already sent %n record(s) back.</source>
+        <translation>
+            <numerusform>Bạn đã gửi trả %n bản ghi trước đó.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -29018,13 +29253,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show all settings</source>
         <translation>Hiện mọi thiết lập</translation>
-    </message>
-</context>
-<context>
-    <name>ui::Sidebar</name>
-    <message>
-        <source>Pages of the cluster</source>
-        <translation>Các trang của cluster</translation>
     </message>
 </context>
 <context>
@@ -29411,14 +29639,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bật hoặc tắt SQL</translation>
     </message>
     <message>
-        <source>Show SQL servers</source>
-        <translation>Xem các máy chủ SQL</translation>
-    </message>
-    <message>
-        <source>Editor</source>
-        <translation>Soạn thảo</translation>
-    </message>
-    <message>
         <source>Servers</source>
         <translation>Máy chủ</translation>
     </message>
@@ -29427,16 +29647,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bật SQL</translation>
     </message>
     <message>
-        <source>REST API URL</source>
-        <translation>URL của REST API</translation>
-    </message>
-    <message>
         <source>Installation progress</source>
         <translation>Tiến độ cài đặt</translation>
-    </message>
-    <message>
-        <source>This connection uses its own ksqlDB server.</source>
-        <translation>Kết nối này dùng máy chủ ksqlDB riêng.</translation>
     </message>
     <message>
         <source>Streams, tables and queries are kept while SQL is off</source>
@@ -29517,6 +29729,22 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Queries and joins topics. Needs Java.</source>
         <translation>Truy vấn và nối các topic. Cần Java.</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Show servers</source>
+        <translation>Xem máy chủ</translation>
+    </message>
+    <message>
+        <source>Copy REST API URL</source>
+        <translation>Sao chép URL của REST API</translation>
+    </message>
+    <message>
+        <source>Disable SQL</source>
+        <translation>Tắt SQL</translation>
     </message>
 </context>
 <context>
@@ -29651,7 +29879,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::SqlServersView</name>
+    <name>ui::SqlServersPage</name>
+    <message>
+        <source>This connection uses its own ksqlDB server.</source>
+        <translation>Kết nối này dùng máy chủ ksqlDB riêng.</translation>
+    </message>
     <message>
         <source>Number of servers</source>
         <translation>Số máy chủ</translation>
@@ -29659,6 +29891,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Apply</source>
         <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Could not load the servers</source>
+        <translation>Không tải được danh sách máy chủ</translation>
+    </message>
+    <message>
+        <source>No server is running</source>
+        <translation>Không có máy chủ nào đang chạy</translation>
     </message>
     <message>
         <source>Servers</source>
@@ -29675,10 +29915,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Restarts</source>
         <translation>Khởi động lại</translation>
-    </message>
-    <message>
-        <source>No server is running</source>
-        <translation>Không có máy chủ nào đang chạy</translation>
     </message>
     <message>
         <source>Server log</source>
@@ -30057,103 +30293,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::StatusLine</name>
-    <message>
-        <source>Attached</source>
-        <translation>Gắn vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n broker(s)</source>
-        <translation>
-            <numerusform>%n broker</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n controller(s)</source>
-        <translation>
-            <numerusform>%n controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 local time</source>
-        <translation>%1 giờ địa phương</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n vấn đề</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>this process %1, %2 core</source>
-        <translation>tiến trình này %1, %2 lõi</translation>
-    </message>
-    <message>
-        <source>%1 in ALARM</source>
-        <translation>%1 đang ALARM</translation>
-    </message>
-    <message>
-        <source>Local cluster</source>
-        <translation>Cluster cục bộ</translation>
-    </message>
-    <message>
-        <source>Running in another process</source>
-        <translation>Đang chạy trong tiến trình khác</translation>
-    </message>
-    <message>
-        <source>Show problems and injected faults</source>
-        <translation>Hiện vấn đề và sự cố đã gây ra</translation>
-    </message>
-    <message>
-        <source>monitoring is degraded</source>
-        <translation>giám sát bị suy giảm</translation>
-    </message>
-    <message>
-        <source>A fault is active</source>
-        <translation>Đang có sự cố</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>Không có vấn đề</translation>
-    </message>
-    <message>
-        <source>External cluster</source>
-        <translation>Cluster bên ngoài</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>Dữ liệu cũ</translation>
-    </message>
-    <message>
-        <source>metadata read %1</source>
-        <translation>metadata được đọc %1</translation>
-    </message>
-    <message>
-        <source>Show internal</source>
-        <translation>Hiện mục nội bộ</translation>
-    </message>
-    <message>
-        <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
-        <translation>Liệt kê cả các topic, group và client mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 broker(s) online</source>
-        <translation>
-            <numerusform>%1 trên %2 broker trực tuyến</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %2 controller(s)</source>
-        <translation>
-            <numerusform>%1 trên %2 controller</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Applications: %1</source>
-        <translation>Ứng dụng: %1</translation>
-    </message>
-</context>
-<context>
     <name>ui::StoragePage</name>
     <message>
         <source>Metrics</source>
@@ -30517,10 +30656,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Topic</translation>
     </message>
     <message>
-        <source>Select a subject</source>
-        <translation>Hãy chọn một subject</translation>
-    </message>
-    <message>
         <source>Loading…</source>
         <translation>Đang tải…</translation>
     </message>
@@ -30642,6 +30777,22 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>%1: live tail paused</source>
         <translation>%1: đã tạm dừng theo dõi trực tiếp</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>All topics (Ctrl+Shift+T)</source>
+        <translation>Mọi topic (Ctrl+Shift+T)</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Actions for this topic and its tab</source>
+        <translation>Thao tác với topic này và thẻ của nó</translation>
     </message>
 </context>
 <context>
@@ -30900,6 +31051,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Click a name to isolate its series (Space). Drag over the chart to zoom.</source>
         <translation>Bấm một tên để chỉ xem chuỗi đó (Space). Kéo trên biểu đồ để phóng to.</translation>
     </message>
+    <message>
+        <source>Peak %1</source>
+        <translation>Đỉnh %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimeEdit</name>
@@ -31115,22 +31270,26 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::TimelinePanel</name>
+    <name>ui::TimelinePage</name>
     <message>
         <source>Filter events</source>
         <translation>Lọc sự kiện</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>Chi tiết</translation>
+        <source>All events</source>
+        <translation>Mọi sự kiện</translation>
+    </message>
+    <message>
+        <source>Kind of event</source>
+        <translation>Loại sự kiện</translation>
     </message>
     <message>
         <source>Time range of the axis</source>
         <translation>Khoảng thời gian của trục</translation>
     </message>
     <message>
-        <source>All</source>
-        <translation>Tất cả</translation>
+        <source>All time</source>
+        <translation>Toàn bộ thời gian</translation>
     </message>
     <message>
         <source>15 min</source>
@@ -31145,12 +31304,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>1 phút</translation>
     </message>
     <message>
-        <source>Events</source>
-        <translation>Sự kiện</translation>
+        <source>Show on canvas</source>
+        <translation>Xem trên sơ đồ</translation>
     </message>
     <message>
-        <source>Hide details</source>
-        <translation>Ẩn chi tiết</translation>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
     </message>
     <message>
         <source>No matching events</source>
@@ -31169,14 +31328,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bầu chọn, thay đổi ISR, sự cố và thiết lập hiện ở đây khi xảy ra.</translation>
     </message>
     <message>
-        <source>Show on canvas</source>
-        <translation>Xem trên sơ đồ</translation>
-    </message>
-    <message>
-        <source>Show the events on a time axis</source>
-        <translation>Hiển thị các sự kiện trên trục thời gian</translation>
-    </message>
-    <message>
         <source>Select an event first.</source>
         <translation>Hãy chọn một sự kiện trước.</translation>
     </message>
@@ -31188,10 +31339,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TimelinePanes</name>
     <message>
-        <source>Timeline</source>
-        <translation>Dòng thời gian</translation>
-    </message>
-    <message>
         <source>Set log levels…</source>
         <translation>Đặt mức log…</translation>
     </message>
@@ -31199,28 +31346,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Configure log delivery…</source>
         <translation>Cấu hình chuyển log…</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>Sự kiện</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopBar</name>
     <message>
         <source>Go to…  Ctrl+K</source>
         <translation>Đi tới…  Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Back (Alt+Left)</source>
-        <translation>Lùi (Alt+Trái)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Lùi</translation>
-    </message>
-    <message>
-        <source>Forward (Alt+Right)</source>
-        <translation>Tới (Alt+Phải)</translation>
-    </message>
-    <message>
-        <source>Forward</source>
-        <translation>Tới</translation>
     </message>
     <message>
         <source>Go to a page, a topic or an action</source>
@@ -31235,67 +31370,32 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đang dừng…</translation>
     </message>
     <message>
-        <source>Stop every broker cleanly</source>
-        <translation>Dừng gọn mọi broker</translation>
-    </message>
-    <message>
         <source>Start every broker (Ctrl+R)</source>
         <translation>Khởi động mọi broker (Ctrl+R)</translation>
-    </message>
-    <message>
-        <source>What if…</source>
-        <translation>Giả sử…</translation>
-    </message>
-    <message>
-        <source>Start the cluster first.</source>
-        <translation>Hãy khởi động cluster trước.</translation>
-    </message>
-    <message>
-        <source>Stop cluster…</source>
-        <translation>Dừng cluster…</translation>
     </message>
     <message>
         <source>Start cluster</source>
         <translation>Khởi động cluster</translation>
     </message>
     <message>
-        <source>Client config…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Client configuration: bootstrap servers and example settings</source>
         <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
     </message>
     <message>
-        <source>Start the cluster first. It has addresses only while it is running.</source>
-        <translation>Hãy khởi động cluster trước. Cluster chỉ có địa chỉ khi đang chạy.</translation>
+        <source>Copy the bootstrap servers</source>
+        <translation>Sao chép bootstrap server</translation>
     </message>
     <message>
-        <source>Predict the effect of an AZ or node failure (Ctrl+Shift+W)</source>
-        <translation>Dự đoán tác động khi một AZ hoặc node hỏng (Ctrl+Shift+W)</translation>
-    </message>
-</context>
-<context>
-    <name>ui::TopTopics</name>
-    <message>
-        <source>Busiest topics</source>
-        <translation>Topic bận nhất</translation>
+        <source>Copied %1</source>
+        <translation>Đã sao chép %1</translation>
     </message>
     <message>
-        <source>All topics</source>
-        <translation>Mọi topic</translation>
+        <source>Connect…</source>
+        <translation>Kết nối…</translation>
     </message>
-    <message numerus="yes">
-        <source>at most %1 record(s)</source>
-        <translation>
-            <numerusform>nhiều nhất %1 bản ghi</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s)</source>
-        <translation>
-            <numerusform>%1 bản ghi</numerusform>
-        </translation>
+    <message>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
     </message>
 </context>
 <context>
@@ -31357,6 +31457,53 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>
             <numerusform>Chưa hoàn tất với %n topic. %1: %2</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopicMenu</name>
+    <message>
+        <source>Internal topics cannot be deleted.</source>
+        <translation>Không thể xóa topic nội bộ.</translation>
+    </message>
+    <message>
+        <source>Change configuration…</source>
+        <translation>Đổi cấu hình…</translation>
+    </message>
+    <message>
+        <source>Delete all records…</source>
+        <translation>Xóa toàn bộ bản ghi…</translation>
+    </message>
+    <message>
+        <source>Delete topics…</source>
+        <translation>Xóa các topic…</translation>
+    </message>
+    <message>
+        <source>Clone topic…</source>
+        <translation>Nhân bản topic…</translation>
+    </message>
+    <message>
+        <source>Write a bad record…</source>
+        <translation>Ghi một bản ghi lỗi…</translation>
+    </message>
+    <message>
+        <source>Run retention and compaction…</source>
+        <translation>Xóa dữ liệu hết hạn và thu gọn…</translation>
+    </message>
+    <message>
+        <source>Delete records</source>
+        <translation>Xóa bản ghi</translation>
+    </message>
+    <message>
+        <source>In one partition…</source>
+        <translation>Trong một partition…</translation>
+    </message>
+    <message>
+        <source>In all partitions…</source>
+        <translation>Trong mọi partition…</translation>
+    </message>
+    <message>
+        <source>Delete topic…</source>
+        <translation>Xóa topic…</translation>
     </message>
 </context>
 <context>
@@ -31502,10 +31649,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Phân tích</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>Thêm</translation>
-    </message>
-    <message>
         <source>Metrics</source>
         <translation>Chỉ số</translation>
     </message>
@@ -31523,20 +31666,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>at most %1</source>
         <translation>nhiều nhất %1</translation>
     </message>
-    <message>
-        <source>%1, all replicas</source>
-        <translation>%1, mọi replica</translation>
-    </message>
-    <message>
-        <source>%1 in</source>
-        <translation>%1 vào</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 replica(s)</source>
-        <translation>
-            <numerusform>%1 replica</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
 %2 bytes on disk, all replicas</source>
@@ -31546,25 +31675,29 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         </translation>
     </message>
     <message>
-        <source>Partitions ⚠ %1</source>
-        <translation>Partition ⚠ %1</translation>
+        <source>ACLs</source>
+        <translation>ACL</translation>
     </message>
     <message>
-        <source>Partitions %1</source>
-        <translation>Partition %1</translation>
-    </message>
-    <message>
-        <source>Configuration • %1 unsaved</source>
-        <translation>Cấu hình • %1 chưa lưu</translation>
-    </message>
-    <message>
-        <source>Configuration %1</source>
-        <translation>Cấu hình %1</translation>
+        <source>Show the topic&apos;s partitions, configuration or another view</source>
+        <translation>Xem partition, cấu hình hoặc phần khác của topic</translation>
     </message>
     <message numerus="yes">
-        <source>%1 entries are overridden by this topic</source>
+        <source>%1 partition(s)</source>
         <translation>
-            <numerusform>%1 mục được topic này đặt riêng</numerusform>
+            <numerusform>%1 partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unhealthy partition(s)</source>
+        <translation>
+            <numerusform>%n partition có vấn đề</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved setting(s)</source>
+        <translation>
+            <numerusform>%n thiết lập chưa lưu</numerusform>
         </translation>
     </message>
 </context>
@@ -31619,10 +31752,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Topic nội bộ %1</translation>
     </message>
     <message>
-        <source>High watermark minus log start offset. Compaction and transaction markers leave gaps.</source>
-        <translation>High watermark trừ log start offset. Compaction và dấu giao dịch để lại khoảng trống.</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>không</translation>
     </message>
@@ -31660,17 +31789,13 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>On disk</source>
         <translation>Trên đĩa</translation>
     </message>
+    <message>
+        <source>High watermark minus log start offset. It includes transaction markers and compacted records.</source>
+        <translation>High watermark trừ log start offset. Số này gồm cả dấu giao dịch và bản ghi đã bị compaction loại bỏ.</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicsPane</name>
-    <message>
-        <source>Write a bad record…</source>
-        <translation>Ghi một bản ghi lỗi…</translation>
-    </message>
-    <message>
-        <source>Run retention and compaction…</source>
-        <translation>Xóa dữ liệu hết hạn và thu gọn…</translation>
-    </message>
     <message>
         <source>Topics</source>
         <translation>Topic</translation>
@@ -31684,20 +31809,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Xuất CSV…</translation>
     </message>
     <message>
-        <source>Delete…</source>
-        <translation>Xóa…</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 trên %2</translation>
     </message>
     <message>
         <source>Select a topic first.</source>
         <translation>Hãy chọn topic trước.</translation>
-    </message>
-    <message>
-        <source>There is nothing to export.</source>
-        <translation>Không có gì để xuất.</translation>
     </message>
     <message>
         <source>Clear the filter</source>
@@ -31728,24 +31845,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chép tên</translation>
     </message>
     <message>
-        <source>Delete topic…</source>
-        <translation>Xóa topic…</translation>
-    </message>
-    <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
     </message>
     <message>
         <source>Create a topic (Ctrl+N on this page)</source>
         <translation>Tạo topic (Ctrl+N ở trang này)</translation>
-    </message>
-    <message>
-        <source>Internal topics cannot be deleted.</source>
-        <translation>Không thể xóa topic nội bộ.</translation>
-    </message>
-    <message>
-        <source>Export the filtered table with unformatted numbers</source>
-        <translation>Xuất bảng đã lọc với số chưa định dạng</translation>
     </message>
     <message>
         <source>Filter topics</source>
@@ -31771,10 +31876,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
             <numerusform>%1 partition</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Show on Overview</source>
-        <translation>Xem ở trang Tổng quan</translation>
-    </message>
     <message numerus="yes">
         <source>Select at most %n topic(s).</source>
         <translation>
@@ -31792,10 +31893,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Hold Ctrl or Shift to select several topics</source>
         <translation>Giữ Ctrl hoặc Shift để chọn nhiều topic</translation>
-    </message>
-    <message>
-        <source>Delete the selected topics with all their records (Del)</source>
-        <translation>Xóa các topic đã chọn cùng toàn bộ bản ghi (Del)</translation>
     </message>
     <message>
         <source>Remove from favourites</source>
@@ -31826,28 +31923,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Tìm bản ghi</translation>
     </message>
     <message>
-        <source>Change configuration…</source>
-        <translation>Đổi cấu hình…</translation>
+        <source>Show internal</source>
+        <translation>Hiện mục nội bộ</translation>
     </message>
     <message>
-        <source>Delete all records…</source>
-        <translation>Xóa toàn bộ bản ghi…</translation>
-    </message>
-    <message>
-        <source>Delete topics…</source>
-        <translation>Xóa các topic…</translation>
-    </message>
-    <message>
-        <source>Delete records</source>
-        <translation>Xóa bản ghi</translation>
-    </message>
-    <message>
-        <source>In one partition…</source>
-        <translation>Trong một partition…</translation>
-    </message>
-    <message>
-        <source>In all partitions…</source>
-        <translation>Trong mọi partition…</translation>
+        <source>Show on the canvas</source>
+        <translation>Xem trên sơ đồ</translation>
     </message>
 </context>
 <context>
@@ -31894,10 +31975,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Some groups could not be read.</source>
         <translation>Không đọc được một số group.</translation>
-    </message>
-    <message>
-        <source>No group was found for this topic.</source>
-        <translation>Không tìm thấy group nào cho topic này.</translation>
     </message>
     <message>
         <source>No timestamp</source>
@@ -32262,10 +32339,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Producer có transactional.id có thể ghi nguyên tử vào nhiều partition. Consumer read_committed thấy tất cả hoặc không thấy bản ghi nào.</translation>
     </message>
     <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
         <source>Abort the open transaction of %1?</source>
         <translation>Hủy giao dịch đang mở của %1?</translation>
     </message>
@@ -32300,6 +32373,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Finding a hanging transaction needs the partition’s leader, and the permission Read on its topic.</source>
         <translation>Để tìm giao dịch bị treo, cần có leader của partition và quyền Read trên topic của nó.</translation>
+    </message>
+    <message>
+        <source>Connect a client…</source>
+        <translation>Kết nối client…</translation>
     </message>
 </context>
 <context>
@@ -32443,10 +32520,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>tùy chọn</translation>
     </message>
     <message>
-        <source>Topics without ACLs stay open to all users. To close them, turn on “Deny by default” on the ACLs tab.</source>
-        <translation>Topic không có ACL vẫn mở cho mọi người dùng. Để đóng chúng, hãy bật “Mặc định từ chối” trên thẻ ACL.</translation>
-    </message>
-    <message>
         <source>Role</source>
         <translation>Vai trò</translation>
     </message>
@@ -32470,148 +32543,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>The user was added, but not its ACLs: %1</source>
         <translation>Đã thêm người dùng, nhưng chưa thêm ACL: %1</translation>
     </message>
+    <message>
+        <source>Topics without ACLs stay open to all users. To close them, turn on “Deny by default” in Access settings.</source>
+        <translation>Topic không có ACL vẫn mở cho mọi người dùng. Để đóng, hãy bật “Mặc định từ chối” trong Thiết lập truy cập.</translation>
+    </message>
 </context>
 <context>
-    <name>ui::UsersTab</name>
+    <name>ui::ViewStack</name>
     <message>
-        <source>Users</source>
-        <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>No users yet</source>
-        <translation>Chưa có người dùng</translation>
-    </message>
-    <message>
-        <source>Add user…</source>
-        <translation>Thêm người dùng…</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>New password…</source>
-        <translation>Mật khẩu mới…</translation>
-    </message>
-    <message>
-        <source>Remove…</source>
-        <translation>Bỏ…</translation>
-    </message>
-    <message>
-        <source>%1 can log in now.</source>
-        <translation>%1 đăng nhập được rồi.</translation>
-    </message>
-    <message>
-        <source>Remove user %1?</source>
-        <translation>Bỏ người dùng %1?</translation>
-    </message>
-    <message>
-        <source>Remove user</source>
-        <translation>Bỏ người dùng</translation>
-    </message>
-    <message>
-        <source>Show listeners</source>
-        <translation>Xem các listener</translation>
-    </message>
-    <message>
-        <source>Users authenticate with a name and a password (SASL/SCRAM). ACLs control what they can do.</source>
-        <translation>Người dùng xác thực bằng tên và mật khẩu (SASL/SCRAM). ACL quyết định họ được làm gì.</translation>
-    </message>
-    <message>
-        <source>Mechanisms</source>
-        <translation>Cơ chế</translation>
-    </message>
-    <message>
-        <source>Client configuration…</source>
-        <translation>Cấu hình client…</translation>
-    </message>
-    <message>
-        <source>Show the client configuration for this user</source>
-        <translation>Hiện cấu hình client cho người dùng này</translation>
-    </message>
-    <message>
-        <source>No SCRAM listener is enabled. Enable one on the Listeners tab.</source>
-        <translation>Chưa bật listener SCRAM nào. Hãy bật ở thẻ Listener.</translation>
-    </message>
-    <message>
-        <source>Replace the user&apos;s password (Enter)</source>
-        <translation>Thay mật khẩu của người dùng (Enter)</translation>
-    </message>
-    <message>
-        <source>Delete the user&apos;s SCRAM credentials</source>
-        <translation>Xóa thông tin xác thực SCRAM của người dùng</translation>
-    </message>
-    <message>
-        <source>Create a SCRAM user</source>
-        <translation>Tạo người dùng SCRAM</translation>
-    </message>
-    <message>
-        <source>Added %1, but no SCRAM listener is enabled yet.</source>
-        <translation>Đã thêm %1, nhưng chưa bật listener SCRAM nào.</translation>
-    </message>
-    <message>
-        <source>Changed the password of %1. Existing connections stay open until they reauthenticate.</source>
-        <translation>Đã đổi mật khẩu của %1. Kết nối hiện có vẫn mở cho đến khi xác thực lại.</translation>
-    </message>
-    <message>
-        <source>The user can no longer log in. Existing connections stay open until they reauthenticate. The user&apos;s ACLs remain and apply to any future user with this name.</source>
-        <translation>Người dùng không thể đăng nhập nữa. Kết nối hiện có vẫn mở cho đến khi xác thực lại. ACL của người dùng vẫn còn và áp dụng cho người dùng cùng tên sau này.</translation>
-    </message>
-    <message>
-        <source>Removed user %1.</source>
-        <translation>Đã xóa người dùng %1.</translation>
-    </message>
-    <message>
-        <source>Added %1.</source>
-        <translation>Đã thêm %1.</translation>
-    </message>
-    <message>
-        <source>denied on %1: %2</source>
-        <translation>bị từ chối trên %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>%1 từ %2</translation>
-    </message>
-    <message>
-        <source>Rights</source>
-        <translation>Quyền</translation>
-    </message>
-    <message>
-        <source>super user: all operations</source>
-        <translation>super user: mọi thao tác</translation>
-    </message>
-    <message>
-        <source>The ACLs cannot be read: %1</source>
-        <translation>Không đọc được ACL: %1</translation>
-    </message>
-    <message>
-        <source>no ACLs</source>
-        <translation>không có ACL</translation>
-    </message>
-    <message>
-        <source>the brokers&apos; settings may allow more</source>
-        <translation>thiết lập của broker có thể cho phép thêm</translation>
-    </message>
-    <message>
-        <source>resources without ACLs: all operations</source>
-        <translation>tài nguyên không có ACL: mọi thao tác</translation>
-    </message>
-    <message>
-        <source>none: no ACL allows anything</source>
-        <translation>không có: không ACL nào cho phép</translation>
-    </message>
-    <message>
-        <source>Hash iterations: %1</source>
-        <translation>Số vòng băm: %1</translation>
-    </message>
-    <message>
-        <source>more on the ACLs tab</source>
-        <translation>xem thêm ở thẻ ACL</translation>
-    </message>
-    <message>
-        <source>all operations: the cluster has no authorizer</source>
-        <translation>mọi thao tác: cluster không có authorizer</translation>
+        <source>View</source>
+        <translation>Xem</translation>
     </message>
 </context>
 <context>
@@ -32623,14 +32564,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Alarms</source>
         <translation>Cảnh báo</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Client</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -32651,6 +32584,18 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Add chart…</source>
         <translation>Thêm biểu đồ…</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
+    </message>
+    <message>
+        <source>Pause, manage or export the dashboard</source>
+        <translation>Tạm dừng, quản lý hoặc xuất bảng theo dõi</translation>
+    </message>
+    <message>
+        <source>Export captured requests</source>
+        <translation>Xuất các yêu cầu đã bắt</translation>
     </message>
 </context>
 <context>
@@ -32962,10 +32907,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chuyển tới vùng kế tiếp</translation>
     </message>
     <message>
-        <source>Toggle the bottom panel</source>
-        <translation>Mở hoặc thu gọn bảng dưới</translation>
-    </message>
-    <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cluster (*.riparium *.yaml *.yml *.json)</translation>
     </message>
@@ -32976,10 +32917,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
         <translation>Bản sao của tệp cluster, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
-    </message>
-    <message>
-        <source>Next related page</source>
-        <translation>Trang liên quan tiếp theo</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -33018,8 +32955,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Cửa sổ mới</translation>
     </message>
     <message>
-        <source>It is created in the temporary AWS account of %1, and is deleted with it.</source>
-        <translation>Cluster được tạo trong tài khoản AWS tạm của %1, và bị xóa cùng tài khoản đó.</translation>
+        <source>Go to %1</source>
+        <translation>Đi tới %1</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>Mục</translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation>Thẻ kế tiếp</translation>
     </message>
 </context>
 <context>
@@ -33027,10 +32972,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Fault rule…</source>
         <translation>Quy tắc lỗi…</translation>
-    </message>
-    <message>
-        <source>Wire inspector</source>
-        <translation>Soi giao thức</translation>
     </message>
     <message>
         <source>Client</source>
@@ -33063,10 +33004,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Errors</source>
         <translation>Lỗi</translation>
-    </message>
-    <message>
-        <source>Followers</source>
-        <translation>Follower</translation>
     </message>
     <message>
         <source>Requests</source>
@@ -33123,10 +33060,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Trace</source>
         <translation>Truy vết</translation>
-    </message>
-    <message>
-        <source>The list is paused while a request is selected (Esc)</source>
-        <translation>Danh sách tạm dừng khi đang chọn một yêu cầu (Esc)</translation>
     </message>
     <message>
         <source>Stop capture</source>
@@ -33217,8 +33150,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Xuất cho Wireshark (pcap)…</translation>
     </message>
     <message>
-        <source>Export</source>
-        <translation>Xuất</translation>
+        <source>More</source>
+        <translation>Thêm</translation>
     </message>
 </context>
 <context>
@@ -33296,7 +33229,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::WorkersTab</name>
+    <name>ui::WorkersPage</name>
     <message>
         <source>Starting</source>
         <translation>Đang khởi động</translation>
@@ -33330,6 +33263,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Áp dụng</translation>
     </message>
     <message>
+        <source>Show log</source>
+        <translation>Xem nhật ký</translation>
+    </message>
+    <message>
         <source>Workers</source>
         <translation>Worker</translation>
     </message>
@@ -33360,6 +33297,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A worker is a Java process that runs the tasks of connectors.</source>
         <translation>Worker là tiến trình Java chạy các task của connector.</translation>
+    </message>
+    <message>
+        <source>Worker log</source>
+        <translation>Log của worker</translation>
     </message>
     <message>
         <source>Change the number first.</source>
@@ -33432,18 +33373,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Vẫn đóng</translation>
     </message>
     <message>
-        <source>No topic is open</source>
-        <translation>Chưa mở topic nào</translation>
-    </message>
-    <message>
-        <source>Each tab has its own filter, live tail and draft, and two can stand side by side.</source>
-        <translation>Mỗi thẻ có bộ lọc, chế độ theo dõi trực tiếp và bản nháp riêng. Có thể đặt hai thẻ cạnh nhau.</translation>
-    </message>
-    <message>
-        <source>Open a topic…</source>
-        <translation>Mở topic…</translation>
-    </message>
-    <message>
         <source>%1 (draft)</source>
         <translation>%1 (bản nháp)</translation>
     </message>
@@ -33483,10 +33412,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Ghi từ một tệp…</translation>
     </message>
     <message>
-        <source>Workspace</source>
-        <translation>Không gian làm việc</translation>
-    </message>
-    <message>
         <source>Edit and resend…</source>
         <translation>Sửa và gửi lại…</translation>
     </message>
@@ -33497,6 +33422,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Export records…</source>
         <translation>Xuất bản ghi…</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,5 @@
 #pragma once
-// Large scripted clusters on the Overview page, and mouse input for its canvas. UI thread.
+// Large scripted clusters on the Canvas page, and mouse input for its canvas. UI thread.
 
 #include "support/scenes.h"
 #include "ui/features/canvas/az_canvas.h"

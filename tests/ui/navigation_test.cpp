@@ -173,8 +173,7 @@ private slots:
 
         ui::style::chooseLanguage(u"en"_s);
         ui::style::startLanguage();
-        QCOMPARE(QCoreApplication::translate("ui::TopBar", "Client configuration…"),
-                 u"Client configuration…"_s);
+        QCOMPARE(QCoreApplication::translate("ui::TopBar", "Connect a client…"), u"Connect a client…"_s);
     }
     void an_invalid_document_is_reported_with_its_path() {
         support::WindowFixture f;

@@ -225,7 +225,7 @@ void MainWindow::newWindow() {
     if (!group_.openWindow(start)) showMessage(tr("No more windows can be opened. Close one first."));
 }
 
-void MainWindow::showLocationOrOverview(const Location& location) {
+void MainWindow::showLocationOrCanvas(const Location& location) {
     ClusterContext* cluster = openClusters_->find(location.cluster);
     const PaneInfo* pane = registry_.pane(location.page);
     const bool exists = pane && (pane->area == PaneArea::page || pane->area == PaneArea::child_page) &&

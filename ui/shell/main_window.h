@@ -93,7 +93,7 @@ private:
 
     void setUp();
     void takeOver(MainWindow& former);
-    void showLocationOrOverview(const Location& location);
+    void showLocationOrCanvas(const Location& location);
     void showFailure(const QString& message);
     /// Asks about the running copies and unfinished plans of all windows, and then calls `then`.
     void confirmQuitting(const std::function<void()>& then);

@@ -30,7 +30,7 @@ public:
     /// Opens a document, a data folder or the key of a saved context, or returns its cluster if it is already
     /// open. On failure, emits `operationFailed` and returns null.
     ClusterContext* open(const QString& document);
-    /// Opens the cluster like open(), and goes to its Overview page.
+    /// Opens the cluster like open(), and goes to its Canvas page.
     void show(const QString& document);
     /// Writes a new document and opens it. On failure, emits `operationFailed` and returns null.
     ClusterContext* create(const api::ClusterLayout& layout, const QString& document, const QString& dataDir);

@@ -71,7 +71,7 @@ MainWindow* WindowGroup::openWindow(const Location& location) {
 
     MainWindow& window = windowWithId(id);
     setCurrent(window);
-    window.showLocationOrOverview(location);
+    window.showLocationOrCanvas(location);
 
     window.setWindowState(window.windowState() & ~Qt::WindowMinimized);
     window.show();
@@ -103,7 +103,7 @@ void WindowGroup::restoreSession() {
     for (const auto& [id, location] : stored.windows) {
         MainWindow& window = windowWithId(id);
         setCurrent(window);
-        window.showLocationOrOverview(location);
+        window.showLocationOrCanvas(location);
         if (&window != &first_) window.show();
     }
     if (std::ranges::count(stored.windows, 0, &SessionRestore::Window::id) == 0) closeWindow(first_);

@@ -5,6 +5,7 @@
 #include "support/test_program.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/features/canvas/canvas_state.h"
+#include "ui/features/home/health_sentence.h"
 #include "ui/features/replay/replay_text.h"
 #include "ui/rig.h"
 
@@ -227,9 +228,8 @@ private slots:
             it.bridge->drainNow();
 
             it.replay.seek(it.replay.history().present());
-            const ui::CanvasState state =
-                ui::canvasStateOf(it.replay.rows(), {.timeMs = it.replay.timeMs(), .isPast = true});
-            QCOMPARE(state.summary.contains(u"all in sync"), availability == api::Availability::available);
+            const QString word = ui::healthSentence(it.replay.rows(), {}, {}, it.replay.timeMs()).word;
+            QCOMPARE(word != u"Stale", availability == api::Availability::available);
         }
     }
 

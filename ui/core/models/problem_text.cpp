@@ -118,7 +118,7 @@ QString lossText(const api::Loss& loss) {
 
 QString undoText(const api::WhatIf& whatIf, bool power) {
     const std::int64_t alone = whatIf.without_survivor();
-    if (!power) return Problems::tr("You can undo this at any time in the Problems tab.");
+    if (!power) return Problems::tr("You can undo this at any time in Problems.");
 
     if (alone == 0) {
         return Problems::tr("Undoing the fault restores power. Acknowledged records are safe because other "

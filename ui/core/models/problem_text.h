@@ -28,7 +28,7 @@ struct ProblemText {
 
 /// How the window presents a feature's service outside the feature's own pages. Each member is optional.
 struct ServiceText {
-    QString shortName; ///< For the status bar.
+    QString shortName; ///< For the cluster switcher's tooltip.
     QString linkText;
     QString page; ///< The link's destination.
     QStringList path;

@@ -22,7 +22,7 @@ struct StateColors {
 struct Colors {
     bool dark = false;
     QColor window;     ///< The background behind cards.
-    QColor menuBar;    ///< menu bar and status bar
+    QColor menuBar;    ///< menu bar
     QColor surface;    ///< cards, lists, fields
     QColor raised;     ///< hovered rows, code, read-only fields
     QColor line;       ///< borders of cards and fields

@@ -34,8 +34,8 @@ struct BrokerTransfers {
     api::StuckMove stuckCause;
 };
 
-std::vector<std::int32_t> brokersOnlyIn(std::vector<std::int32_t> ids,
-                                        const std::vector<std::int32_t>& others) {
+std::vector<std::int32_t> replicasMissingFrom(std::vector<std::int32_t> ids,
+                                              const std::vector<std::int32_t>& others) {
     std::erase_if(ids, [&](std::int32_t id) { return api::contains(others, id); });
     return ids;
 }
@@ -299,9 +299,9 @@ private:
         if (api::is_moving(row)) addMoves(row, row.removing, row.adding, false);
         if (!planned) return;
 
-        const std::vector<std::int32_t> arriving = brokersOnlyIn(planned->to, row.replicas);
+        const std::vector<std::int32_t> arriving = replicasMissingFrom(planned->to, row.replicas);
         for (const std::int32_t id : arriving) add(id, Move::arriving);
-        addMoves(row, brokersOnlyIn(row.replicas, planned->to), arriving, true);
+        addMoves(row, replicasMissingFrom(row.replicas, planned->to), arriving, true);
     }
 
     /// Pairs each new replica with one that leaves, if possible in its own AZ, or else with the leader.

@@ -28,7 +28,8 @@ public:
     const ComponentStatus* find(const QString& name) const;
     /// The error message of the last poll; empty if it succeeded.
     const QString& failure() const { return failure_; }
-    /// The running components for the status bar: "aws-emulator 84 MiB, 0.02 core". Empty if none runs.
+    /// The running components for the cluster switcher's tooltip: "aws-emulator 84 MiB, 0.02 core". Empty if
+    /// none runs.
     QString usageText() const;
 
     /// Polls now, which opens the account. Responses to earlier polls are ignored.

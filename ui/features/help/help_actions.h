@@ -15,7 +15,7 @@ GuideLink paneHelp(const PaneInfo* pane, const QWidget& window);
 /// Returns the guide's file `name`.md, for a dialog.
 GuideLink helpTopic(const QString& name);
 
-/// `focusedPane` returns the id of the page or bottom panel tab that F1 explains. `registry` must not move.
+/// `focusedPane` returns the id of the page or inspector pane that F1 explains. `registry` must not move.
 void addGuideActions(PaneRegistry& registry, const std::function<QString()>& focusedPane);
 
 } // namespace ui

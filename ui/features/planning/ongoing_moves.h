@@ -31,7 +31,7 @@ private:
     std::string topic_;
 };
 
-/// For the status bar: the running plan, other moves, unapplied changes or new brokers. It leads to the
+/// For the sidebar: the running plan, other moves, unapplied changes or new brokers. It leads to the
 /// panel.
 class PlanStatusButton : public QToolButton {
     Q_OBJECT

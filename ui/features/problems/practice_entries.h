@@ -1,5 +1,5 @@
 #pragma once
-// Presents the findings of the best-practice check in the Problems tab, each with its fix. UI thread.
+// Presents the findings of the best-practice check in the Problems pane, each with its fix. UI thread.
 
 #include "planner/best_practices.h"
 #include "ui/core/panes/cluster_context.h"

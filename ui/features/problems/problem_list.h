@@ -1,5 +1,5 @@
 #pragma once
-// The cards of the Problems tab. While the list is held, no card moves or changes its meaning. UI thread.
+// The cards of the Problems pane. While the list is held, no card moves or changes its meaning. UI thread.
 
 #include "ui/core/models/problem_text.h"
 

@@ -66,7 +66,7 @@ QString quickFixLabel(QuickFix fix) {
     case QuickFix::none:
         break;
     case QuickFix::configuration:
-        return DeniedPage::tr("Client configuration…");
+        return DeniedPage::tr("Connect a client…");
     case QuickFix::add_user:
         return DeniedPage::tr("Add this user…");
     case QuickFix::set_password:

@@ -30,7 +30,7 @@ void reportNewUser(ClusterContext& cluster, Banner& banner, const ConnectAs& log
     }
 
     banner.showMessage(Banner::Kind::info, SecurityActions::tr("%1 can log in now.").arg(login.user),
-                       SecurityActions::tr("Client configuration…"), [&cluster, &banner, login] {
+                       SecurityActions::tr("Connect a client…"), [&cluster, &banner, login] {
                            openDialog(cluster, new ConnectDialog(cluster, login, banner.window()));
                        });
 }

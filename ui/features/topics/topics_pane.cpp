@@ -292,7 +292,7 @@ void TopicsPane::addOneTopicActions(QMenu& menu, const api::TopicRow& topic) {
                            [this, name, page = service.page] { cluster_.go(page, {u"topic"_s, name}); });
         }
     }
-    menu.addAction(tr("Show on Overview"), this,
+    menu.addAction(tr("Show on the canvas"), this,
                    [this, name] { cluster_.go(u"home"_s, {u"topic"_s, name}); });
 }
 

@@ -257,7 +257,7 @@ void TransactionsPage::showEmptyState() {
                 ? tr("Kafka lists only the transactional IDs on which you have the permission Describe.")
                 : tr("A producer with a transactional.id can write to several partitions atomically. "
                      "read_committed consumers see all of the records or none."),
-            tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
+            tr("Connect a client…"), [this] { cluster_.run(u"cluster.connect"_s); });
     }
 }
 

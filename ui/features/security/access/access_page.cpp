@@ -113,7 +113,7 @@ void AccessPage::fillPrincipalMenu(QMenu& menu, const std::string& principal) {
     if (!cluster_.isExternal()) {
         const api::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
         addSecurityAction(
-            menu, tr("Client configuration…"),
+            menu, tr("Connect a client…"),
             plan.scram || plan.sasl_plaintext ? QString() : tr("Switch on SASL/SCRAM first."), [this, name] {
                 openDialog(cluster_,
                            new ConnectDialog(cluster_, {api::ListenerKind::scram, name, {}}, window()));
