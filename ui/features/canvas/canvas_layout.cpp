@@ -32,7 +32,7 @@ CardLimits cardLimits(CardDensity density, const CanvasRequest& request) {
                 8,
                 scaled(26)};
     if (density == CardDensity::rich)
-        return {density, scaled(190 + longId), scaled(720), scaled(100), scaled(720), 8, 8, scaled(26)};
+        return {density, scaled(160 + longId), scaled(720), scaled(100), scaled(720), 8, 8, scaled(26)};
     if (density == CardDensity::compact)
         return {density, scaled(160 + longId), scaled(420), scaled(34), scaled(72), 4, 7, scaled(22)};
     return {density, scaled(121 + longId), scaled(320), scaled(20), scaled(34), 2, 5, scaled(20)};

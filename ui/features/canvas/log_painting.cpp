@@ -96,7 +96,8 @@ void drawReplicaLog(QPainter& painter, const QRectF& rect, const QString& title,
     QRectF track(rect.left(), qRound(rect.center().y()) + 1, rect.width(), 8);
     QRectF text(rect.left(), track.top() - 18 * scale, rect.width(), 16 * scale);
     if (!hasTwoLines) {
-        track.adjust(0, -6, -84 * scale, -6);
+        const qreal textWidth = rect.width() >= 150 * scale ? 84 * scale : 0;
+        track.adjust(0, -6, -textWidth, -6);
         text = rect.adjusted(track.width() + 4, 0, 0, 0);
     }
     drawLogBar(painter, track, state, log);

@@ -10,7 +10,7 @@ class QRectF;
 namespace ui {
 
 /// At scale 1: the height from which the texts are above the bar, and not beside it.
-inline constexpr int two_line_log_height = 32;
+inline constexpr int two_line_log_height = 30;
 
 /// Without a `log`, it draws only `title` and an empty outline.
 void drawReplicaLog(QPainter& painter, const QRectF& rect, const QString& title, api::ReplicaState state,

@@ -27,8 +27,6 @@ FactList::Facts partitionFacts(const api::RowStore& rows, const api::PartitionRo
     FactList::Facts facts{{PartitionInspector::tr("Leader"), broker(row.leader)},
                           {PartitionInspector::tr("Preferred leader"),
                            broker(row.replicas.empty() ? -1 : row.replicas.front())},
-                          {PartitionInspector::tr("In sync"),
-                           PartitionInspector::tr("%1 of %2").arg(row.isr.size()).arg(row.replicas.size())},
                           {PartitionInspector::tr("High watermark"),
                            row.offsets_unknown ? QString(format::none) : format::id(row.high_watermark)}};
 

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 int replicaSyncRowHeight() {
-    return qRound((two_line_log_height + 4) * canvasScale());
+    return qRound((two_line_log_height + 6) * canvasScale());
 }
 
 QPolygonF lagLine(const LagHistory& history, const api::PartitionKey& key, std::int32_t broker) {

@@ -44,20 +44,18 @@ QString severityName(api::Severity severity) {
 } // namespace
 
 ProblemCard::ProblemCard(QWidget* parent) : QWidget(parent) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(16, 6, 10, 6);
-
-    auto* column = new QVBoxLayout;
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 6, 10, 6);
     column->setSpacing(2);
     title_ = makeNote({}, this, style::Text::strong, style::Tone::normal);
     detail_ = makeNote({}, this, style::Text::caption);
+    for (QLabel* label : {title_, detail_}) label->setMinimumWidth(1);
     column->addWidget(title_);
     column->addWidget(detail_);
 
     linkColumn_ = new QVBoxLayout;
     linkColumn_->setSpacing(0);
-    row->addLayout(column, 1);
-    row->addLayout(linkColumn_);
+    column->addLayout(linkColumn_);
 
     QSizePolicy tall(QSizePolicy::Preferred, QSizePolicy::Minimum);
     tall.setHeightForWidth(true);
@@ -77,11 +75,12 @@ void ProblemCard::set(api::Severity severity, const ProblemText& text) {
     while (links_.size() < text.links.size()) {
         auto* link = new QPushButton(this);
         style::setKind(link, "link"_L1);
+        link->setMinimumWidth(1); // A long one must not widen the inspector.
         const int index = static_cast<int>(links_.size());
         connect(link, &QPushButton::clicked, this, [this, index] { emit linkClicked(index); });
 
         linkColumn_->addWidget(link);
-        linkColumn_->setAlignment(link, Qt::AlignRight);
+        linkColumn_->setAlignment(link, Qt::AlignLeft);
         links_.push_back(link);
     }
 

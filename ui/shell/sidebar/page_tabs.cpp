@@ -23,7 +23,10 @@ void PageTabs::refresh(const QString& page, const ClusterContext* cluster) {
     const QSignalBlocker blocker(this);
     while (count() > std::ssize(tabs)) removeTab(count() - 1);
     for (int index = 0; const PaneInfo* tab : tabs) {
-        if (index == count()) addTab(tab->title);
+        if (index == count()) {
+            addTab(tab->title);
+            updateGeometry(); // QTabBar omits this while it is hidden.
+        }
         if (tabText(index) != tab->title) setTabText(index, tab->title);
         setTabData(index, tab->id);
         if (tab == current) setCurrentIndex(index);
