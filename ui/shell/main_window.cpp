@@ -185,7 +185,9 @@ void MainWindow::connectParts() {
 
     connect(topBar_, &TopBar::paletteClicked, this, &MainWindow::showPalette);
     connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, menus_, &Menus::fillSwitcherMenu);
-    connect(inspector_, &Inspector::closed, this, &MainWindow::focusPage);
+    connect(inspector_, &Inspector::closed, this, [this] {
+        if (!pages_->isAncestorOf(focusWidget())) focusPage();
+    });
     connect(closing_, &Closing::aboutToQuit, this, [this] {
         platform::begin_shutdown();
         group_.session().saveAndStopRecording();

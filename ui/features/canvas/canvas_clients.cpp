@@ -3,8 +3,8 @@
 #include "analysis/progress.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/bridge/replica_log.h"
 #include "ui/core/models/application_text.h"
-#include "ui/core/models/replica_log.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 
@@ -98,16 +98,17 @@ private:
 
         const auto* writes = std::get_if<api::ProducerPlan>(&generator.plan);
         const auto* reads = std::get_if<api::ConsumerPlan>(&generator.plan);
-        if (writes ? !isShown(writes->topic) : !entries_.contains({Kind::group, reads->group})) return;
+        const auto isShownTopic = [this](const std::string& topic) { return isShown(topic); };
+        if (writes ? !isShown(writes->topic) : std::ranges::none_of(reads->topics, isShownTopic)) return;
 
         Entry& entry = writes ? entryOf(Kind::producer, generator.name) : entryOf(Kind::group, reads->group);
         entry.clientIds.insert(generator.name);
         entry.client.loadGenerator = id;
+        if (entry.client.status.isEmpty()) entry.client.status = format::recordRate(generator.rate);
         if (!writes) return;
 
         CanvasClient& client = entry.client;
 
-        if (client.status.isEmpty()) client.status = format::recordRate(generator.rate);
         if (generator.state != api::LoadGeneratorState::running) client.status = displayName(generator.state);
         if (api::is_stuck(rows_, generator)) {
             client.status = tr("gets no response");

@@ -4,7 +4,7 @@
 
 #include "analysis/partition_state.h"
 #include "analysis/replica_counts.h"
-#include "ui/core/models/replica_log.h"
+#include "ui/core/bridge/replica_log.h"
 #include "ui/core/style/colors.h"
 #include "ui/features/planning/plan_preview.h"
 

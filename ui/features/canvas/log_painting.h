@@ -2,7 +2,7 @@
 // Draws a replica as the recent end of its log, on the canvas and in the inspector. The tick is the high
 // watermark, the triangle is the group's commit, and a hatched tail will be truncated. UI thread.
 
-#include "ui/core/models/replica_log.h"
+#include "ui/core/bridge/replica_log.h"
 
 class QPainter;
 class QRectF;

@@ -84,10 +84,13 @@ HealthSentence healthSentence(const api::RowStore& rows, const std::vector<api::
     const api::Problem* problem = leadingProblem(problems);
     if (problem && !api::is_application_problem(*problem)) {
         text.prepend(textOf(*problem, rows, timeMs).title + QStringLiteral(". "));
+    } else if (problem && summary.verdict <= api::Verdict::at_risk) {
+        const bool isHealthy = summary.verdict == api::Verdict::healthy;
+        const QString sentence =
+            isHealthy ? HealthWords::tr("The brokers are fine. %1.") : QStringLiteral("%1.");
+        text = sentence.arg(textOf(*problem, rows, timeMs).title);
     } else if (summary.verdict == api::Verdict::at_risk) {
         text = HealthWords::tr("Nothing has failed, but the setup is fragile.");
-    } else if (problem && summary.verdict == api::Verdict::healthy) {
-        text = HealthWords::tr("The brokers are fine. %1.").arg(textOf(*problem, rows, timeMs).title);
     }
 
     return {translated(api::verdict_text(summary.verdict)), verdictTone(summary.verdict), text};

@@ -97,12 +97,16 @@ void HomePage::followCluster() {
     connect(bridge, &SessionBridge::azsChanged, this,
             within(5s)); // Heartbeats change these two even when idle.
     connect(bridge, &SessionBridge::linksChanged, this, within(5s));
-    for (const auto signal :
-         {&SessionBridge::clusterChanged, &SessionBridge::controllersChanged, &SessionBridge::brokersChanged,
-          &SessionBridge::groupsChanged, &SessionBridge::applicationsChanged})
+    for (const auto signal : {&SessionBridge::controllersChanged, &SessionBridge::brokersChanged,
+                              &SessionBridge::groupsChanged, &SessionBridge::applicationsChanged})
         connect(bridge, signal, this, later);
     connect(bridge, &SessionBridge::partitionsChanged, this, later);
     connect(&InternalItems::instance(), &InternalItems::changed, this, soon);
+
+    connect(bridge, &SessionBridge::clusterChanged, this, [this, later, shown = cluster_.state()]() mutable {
+        if (std::exchange(shown, cluster_.state()) == cluster_.state()) return later();
+        refresh();
+    });
 
     // The sentence changes together with the sidebar.
     connect(&Health::of(*bridge), &Health::changed, this, [this, bridge] {

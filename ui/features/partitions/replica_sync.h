@@ -3,7 +3,7 @@
 // accessible description. UI thread.
 
 #include "ui/core/bridge/lag_history.h"
-#include "ui/core/models/replica_log.h"
+#include "ui/core/bridge/replica_log.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #include "ui/core/bridge/history/recorded_logs.h"
 
-#include "ui/core/models/replica_log.h"
+#include "ui/core/bridge/replica_log.h"
 
 #include <algorithm>
 

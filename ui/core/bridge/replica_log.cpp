@@ -1,4 +1,4 @@
-#include "ui/core/models/replica_log.h"
+#include "ui/core/bridge/replica_log.h"
 
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
