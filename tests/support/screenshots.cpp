@@ -69,36 +69,33 @@ public:
         startService("payments", 3, "checkout", 150, "fraud-detection", 1);
         cluster_.go(u"home"_s);
         produceFor(40);
-        save(u"overview.png"_s, Panel::collapsed);
+        save(u"overview.png"_s);
 
         cluster_.go(u"topic"_s, {u"orders"_s, u"records"_s});
         selectFirstRow();
-        save(u"records.png"_s, Panel::collapsed);
+        save(u"records.png"_s);
 
         cluster_.go(u"topic"_s, {u"payments"_s, u"beside"_s});
         cluster_.go(u"topic"_s, {u"orders"_s, u"produce"_s});
         produceFor(1);
         for (QPlainTextEdit* editor : window_.findChildren<QPlainTextEdit*>(u"produceValue"_s))
             editor->insertPlainText(u"{\n  \"order_id\": {{sequence}},\n  \"total\": 230.00\n}"_s);
-        save(u"workspace.png"_s, Panel::collapsed);
+        save(u"workspace.png"_s);
 
         cluster_.go(u"home"_s);
-        setPanel(Panel::expanded);
         execute(api::CutAz{"b"});
         produceFor(14);
-        save(u"az-outage.png"_s, Panel::expanded);
+        save(u"az-outage.png"_s);
 
         execute(api::HealAz{"b"});
         produceFor(10);
         QSettings().setValue("dashboards/span"_L1, 60); // Seconds, so that the outage is easy to see.
         cluster_.go(u"dashboards"_s);
         produceFor(15);
-        save(u"dashboards.png"_s, Panel::collapsed);
+        save(u"dashboards.png"_s);
     }
 
 private:
-    enum class Panel { collapsed, expanded };
-
     void execute(api::Command command) {
         std::optional<api::ResponseBody> response;
         QObject context;
@@ -139,15 +136,8 @@ private:
         });
     }
 
-    void setPanel(Panel panel) {
-        const QString action = panel == Panel::expanded ? u"Expand the panel"_s : u"Collapse the panel"_s;
-        for (auto* button : window_.findChildren<QAbstractButton*>())
-            if (button->accessibleName() == action) button->click();
+    void save(const QString& name) {
         produceFor(1); // Lets the window lay itself out again.
-    }
-
-    void save(const QString& name, Panel panel) {
-        setPanel(panel);
         const QString path = folder_.filePath(name);
         const QImage picture = window_.grab().toImage().convertToFormat(QImage::Format_ARGB32);
         // For PNG, quality 0 selects the strongest compression.

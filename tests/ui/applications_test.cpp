@@ -301,7 +301,7 @@ private slots:
         auto* chip = f.window().findChild<ui::ClientCard*>();
         QVERIFY(chip);
         QVERIFY(chip->isVisible());
-        VERIFY_CONTAINS(chip->accessibleDescription(), u"lag"_s);
+        VERIFY_CONTAINS(chip->accessibleName(), u"Consumer group"_s);
 
         QTest::keyClick(chip, Qt::Key_Space);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());

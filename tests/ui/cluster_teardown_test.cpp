@@ -141,14 +141,13 @@ private slots:
         cluster.bridge().drainNow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
 
-        QPushButton* link = nullptr;
-        for (QPushButton* button : f.window().findChildren<QPushButton*>())
-            if (button->isVisible() && button->text() == "All topics"_L1) link = button;
+        cluster.go(u"brokers"_s);
+        auto* link = f.find<QPushButton>("showStorage");
         QVERIFY(link);
 
         link->setFocus();
         QTest::keyClick(link, Qt::Key_Return);
-        QCOMPARE(f.window().navigator().current().page, u"topics"_s);
+        QCOMPARE(f.window().navigator().current().page, u"storage"_s);
     }
     void the_clear_all_faults_shortcut_works_once_there_is_a_fault() {
         support::WindowFixture f;

@@ -60,7 +60,7 @@ private slots:
                                                                 {u"reset offsets"_s, u"Reset offsets…"_s},
                                                                 {u"reassign"_s, u"Balance topics…"_s},
                                                                 {u"isr"_s, u"Partitions"_s},
-                                                                {u"acl"_s, u"Show ACLs"_s},
+                                                                {u"acl"_s, u"ACLs"_s},
                                                                 {u"bill"_s, u"Cost"_s},
                                                                 {u"billi"_s, u"billing"_s},
                                                                 {u"retention.ms"_s, u"retention.ms"_s}}) {
@@ -126,10 +126,7 @@ private slots:
     void a_tab_is_shown_again_after_the_user_left_it() {
         ShellSearch f;
         f.choose(u"acl"_s);
-        auto* tabs = qobject_cast<QTabBar*>(f.window().focusWidget());
-        QVERIFY(tabs);
-        QVERIFY(f.window().pageArea()->isAncestorOf(tabs));
-
+        auto* tabs = f.find<QTabBar>("pageTabs");
         const int acls = tabs->currentIndex();
         tabs->setCurrentIndex(0);
         f.choose(u"acl"_s);

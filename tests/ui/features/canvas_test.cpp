@@ -239,6 +239,15 @@ private slots:
         QCOMPARE(row.findChild<QPushButton*>()->text(), u"2 more, 1 unhealthy"_s);
     }
 
+    void the_arrow_keys_step_through_logs_and_the_inspector_follows() {
+        CanvasFixture f(3);
+        f.card(1)->setFocus();
+        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Return, Qt::Key_Down, Qt::Key_Right}) f.press(key);
+
+        VERIFY_CONTAINS(f.window().focusWidget()->accessibleName(), u"Broker 2, online, orders-1");
+        QCOMPARE(f.window().findChild<ui::PartitionInspector*>()->accessibleName(), u"orders-1"_s);
+    }
+
     void one_inspector_is_open_at_a_time() {
         CanvasFixture f(3);
         const auto* partition = f.window().findChild<ui::PartitionInspector*>();
@@ -361,12 +370,14 @@ private slots:
 
     void the_keyboard_elects_a_leader_and_removes_and_adds_brokers() {
         CanvasFixture f;
-        f.card(2)->setFocus();
-        f.press(Qt::Key_Down);
-        f.press(Qt::Key_L);
-        TRY_VERIFY_CONTAINS(f.card(2)->accessibleName(), u"orders-0, in sync, planned to lead");
+        f.choose(u"clicks"_s); // Its replicas are chips, which are in a row.
 
-        for (std::size_t i = 0; i < f.card(2)->broker().replicas.size(); ++i) f.press(Qt::Key_Down);
+        f.card(2)->setFocus();
+        f.press(Qt::Key_Right);
+        f.press(Qt::Key_L);
+        TRY_VERIFY_CONTAINS(f.card(2)->accessibleName(), u"clicks-0, in sync, planned to lead");
+
+        f.press(Qt::Key_Down);
         f.press(Qt::Key_Right, Qt::ShiftModifier);
         QCOMPARE(f.canvas.input().selection(), (Brokers{5, 6}));
         f.press(Qt::Key_Delete);

@@ -376,7 +376,7 @@ private slots:
         QCOMPARE(f.dialog()->findChild<QProgressBar*>()->value(), 40);
 
         f.setEmulator("{}");
-        QVERIFY(f.shows(u"Create a Firehose stream"_s));
+        QCOMPARE(f.dialog()->windowTitle(), u"Create a Firehose stream"_s);
         QCOMPARE(f.calls("CancelComponentInstall"), 0);
     }
     void closing_the_prompt_cancels_the_installation() {
