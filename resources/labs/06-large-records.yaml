@@ -192,7 +192,7 @@ steps:
     hint: >-
       On **Amazon MSK → Manage → Configurations**, click **New configuration…**, paste the settings and save. Select it and click
       **Apply to this cluster**.
-    page: msk/configurations
+    page: msk-configurations
     check:
       - shell: ripariumctl aws call kafka DescribeCluster clusterArn="$MSK_CLUSTER_ARN"
         until: $.clusterInfo.currentBrokerSoftwareInfo.configurationArn && $.clusterInfo.state == "ACTIVE"

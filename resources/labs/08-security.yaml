@@ -117,7 +117,7 @@ steps:
       which is encrypted with your own KMS key.
     task: Create the secret `AmazonMSK_shop` for the user `shop`, and associate it with the cluster.
     hint: On **Amazon MSK → Manage → SCRAM secrets**, click **New secret…**. Then select the secret and click **Associate**.
-    page: msk/secrets
+    page: msk-secrets
     check:
       - {shell: ripariumctl aws call kafka ListScramSecrets clusterArn="$MSK_CLUSTER_ARN", until: '$.secretArnList[0]'}
       - {run: user list, until: '$[*].user == "shop"'}

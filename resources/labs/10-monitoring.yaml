@@ -179,7 +179,7 @@ steps:
       previews a level without changing it.
     task: You need `OffsetLag`, which tells which partition is behind. Set the monitoring level that has it.
     hint: On **AWS → Amazon MSK**, click **Monitoring level…** and choose the most detailed level.
-    page: msk/summary
+    page: msk
     check:
       - shell: ripariumctl aws call kafka DescribeCluster clusterArn="$MSK_CLUSTER_ARN"
         until: $.clusterInfo.enhancedMonitoring == "PER_TOPIC_PER_PARTITION" && $.clusterInfo.state == "ACTIVE"
