@@ -97,9 +97,10 @@ private slots:
         QCOMPARE(static_cast<int>(f.summary().verdict), verdict);
 
         VERIFY_CONTAINS(f.home(), ui::translated(api::verdict_text(f.summary().verdict)));
-        if (online < 3)
+        if (online < 3) {
             VERIFY_CONTAINS(f.window().sidebar().switcher().details(),
                             u"%1 of 3 brokers online"_s.arg(online));
+        }
 
         f.cluster.go(u"partitions"_s);
         QTRY_COMPARE(f.partitionCounts().contains(u"under-replicated: %1"_s.arg(missing)), missing > 0);

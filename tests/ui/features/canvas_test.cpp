@@ -214,10 +214,11 @@ private slots:
 
     void a_route_outlasts_a_pause_but_not_its_broker() {
         api::RowStore rows;
-        for (const int id : {1, 2})
+        for (const int id : {1, 2}) {
             rows.brokers[{id}] = {.id = id,
                                   .state = api::NodeState::online,
                                   .clients = {{.client_id = "shop", .bytes_in_rate = 10}}};
+        }
 
         ui::ClientRoutes routes;
         routes.observe(rows, 0);

@@ -207,9 +207,10 @@ void AzCanvas::placeWidgets() {
             placeNodeCard(controllers_.at(az.controllers[i]), column, place.controllers[i]);
     }
 
-    for (std::size_t i = 0; i < state_.racklessControllers.size(); ++i)
+    for (std::size_t i = 0; i < state_.racklessControllers.size(); ++i) {
         placeNodeCard(controllers_.at(state_.racklessControllers[i]), this,
                       layout.racklessControllers[i].translated(0, top));
+    }
 
     // The arcs need the AZs side by side.
     links_->setVisible(linksHeight > 0 && layout.azs.back().frame.top() == 0);

@@ -211,9 +211,10 @@ private:
     }
 
     Wordings leadershipText() const {
-        if (broker_.topic.isEmpty())
+        if (broker_.topic.isEmpty()) {
             return broker_.counts ? Wordings{leaderCountText({shownCount(broker_.counts->leaders), 0})}
                                   : Wordings();
+        }
 
         const auto led =
             std::ranges::count(broker_.replicas, api::ReplicaState::leader, &CanvasReplica::state);

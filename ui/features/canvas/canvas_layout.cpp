@@ -22,7 +22,7 @@ CardLimits cardLimits(CardDensity density, const CanvasRequest& request) {
     const int longId = 8 * std::max(0, request.idDigits - 3);
 
     const int logsHeight = card_header_height + 20 * request.logRows + 4;
-    if (density == CardDensity::logs)
+    if (density == CardDensity::logs) {
         return {density,
                 scaled(160 + longId),
                 scaled(720),
@@ -31,6 +31,7 @@ CardLimits cardLimits(CardDensity density, const CanvasRequest& request) {
                 8,
                 8,
                 scaled(26)};
+    }
     if (density == CardDensity::rich)
         return {density, scaled(160 + longId), scaled(720), scaled(100), scaled(720), 8, 8, scaled(26)};
     if (density == CardDensity::compact)

@@ -92,10 +92,11 @@ CanvasToolbar::NextStep CanvasToolbar::nextStep() {
     if (leading && api::is_application_problem(*leading)) {
         const std::vector<ProblemLink> links =
             textOf(*leading, rows, Replay::of(cluster_.bridge()).timeMs()).links;
-        if (!links.empty())
+        if (!links.empty()) {
             return {links.front().text, [this, problem = *leading, link = links.front()] {
                         applyRemedy(cluster_, problem, link, window());
                     }};
+        }
     }
 
     if (currentProblemCount(cluster_) > 0)

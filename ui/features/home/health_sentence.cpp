@@ -62,18 +62,21 @@ QString verdictEffect(const api::Summary& summary) {
 
 const api::Problem* leadingProblem(const std::vector<api::Problem>& problems) {
     for (const bool ofApplication : {false, true}) {
-        for (const api::Problem& problem : problems)
-            if (!api::is_notice(problem) && api::is_application_problem(problem) == ofApplication)
+        for (const api::Problem& problem : problems) {
+            if (!api::is_notice(problem) && api::is_application_problem(problem) == ofApplication) {
                 return &problem;
+            }
+        }
     }
     return nullptr;
 }
 
 HealthSentence healthSentence(const api::RowStore& rows, const std::vector<api::Problem>& problems,
                               const api::Summary& summary, qint64 timeMs) {
-    if (isMetadataStale(rows.cluster, timeMs))
+    if (isMetadataStale(rows.cluster, timeMs)) {
         return {HealthWords::tr("Stale"), style::Tone::warning,
                 HealthWords::tr("This is the last known state.")};
+    }
 
     if (rows.cluster.state != api::ClusterState::running) {
         const bool hasFailed = rows.cluster.state == api::ClusterState::failed;

@@ -34,9 +34,10 @@ FactList::Facts partitionFacts(const api::RowStore& rows, const api::PartitionRo
         facts.append({PartitionInspector::tr("Last stable offset"), format::id(*row.last_stable_offset)});
 
     const api::GroupRow* group = shownGroupOf(rows, row.key.topic);
-    if (const auto committed = group ? committedOffset(*group, row.key) : std::nullopt)
+    if (const auto committed = group ? committedOffset(*group, row.key) : std::nullopt) {
         facts.append({PartitionInspector::tr("▲ %1 has committed").arg(readableName(group->id)),
                       format::id(*committed)});
+    }
     return facts;
 }
 

@@ -113,7 +113,7 @@ void addWorkspacePanes(PaneRegistry& registry) {
                  .tabHelp = {{"view.storage", "tiered-storage.md#watch-the-tiers-in-the-window"},
                              {"view.analysis", "records.md#analyze-a-topic"},
                              {"view.acls", "security.md#control-access-with-acls"},
-{"view.partitions", "topics.md#inspect-a-topic"},
+                             {"view.partitions", "topics.md#inspect-a-topic"},
                              {"view.consumers", "topics.md#inspect-a-topic"},
                              {"view.configuration", "configuration.md#configure-a-topic"},
                              {"view.records", "records.md#read-records"}},

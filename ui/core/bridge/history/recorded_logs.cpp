@@ -43,9 +43,10 @@ void RecordedLogs::Sample::addTopic(const api::RowStore& live, const api::TopicR
     for (auto it = live.partitions.lower_bound({topic.name, 0});
          it != live.partitions.end() && it->first.topic == topic.name; ++it) {
         const api::PartitionRow& row = it->second;
-        if (!row.offsets_unknown)
+        if (!row.offsets_unknown) {
             recorded.logs.push_back({row.key.partition, row.log_start_offset, row.high_watermark,
                                      row.log_end_offset, row.progress});
+        }
     }
     entries += recorded.logs.size();
 }
