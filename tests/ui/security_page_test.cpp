@@ -108,6 +108,14 @@ api::AccessRefused refusal(api::RefusalCause cause) {
 class SecurityPageTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_pending_edit_does_not_reopen_a_listener_that_someone_has_closed() {
+        const api::ListenerPlan original{.scram = true}, edited{.scram = true, .iam = true};
+        const api::ListenerPlan rebased =
+            ui::rebasedPlan(edited, original, {.plaintext = false, .scram = true});
+        QVERIFY(rebased.iam);
+        QVERIFY(!rebased.plaintext);
+    }
+
     void unsupported_actions_are_disabled_with_a_reason() {
         SecurityPageFixture rig(false);
         QWidget page;

@@ -74,11 +74,8 @@ void GrantInspector::discardPreview() {
     delete std::exchange(preview_, nullptr);
 }
 
+/// The group in a denied request is never proposed, because the client could have named anyone's.
 QString GrantInspector::proposedGroup() const {
-    if (const Refusal* denial = matrix_.denial(*cell_)) {
-        const std::optional<Access> needed = sources_.refusals().neededAccess(denial->event);
-        if (needed && !needed->group.empty()) return qt(needed->group);
-    }
 
     for (const api::Acl& acl : sources_.acls()) {
         const bool isOneGroup = acl.resource.kind == api::ResourceKind::group &&

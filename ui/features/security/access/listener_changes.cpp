@@ -103,4 +103,15 @@ std::vector<api::Command> accessChangeCommands(const AccessSettings& before, con
     return {listeners, defaultAccess};
 }
 
+api::ListenerPlan rebasedPlan(const api::ListenerPlan& edited, const api::ListenerPlan& original,
+                              api::ListenerPlan current) {
+    for (const api::ListenerKind kind : api::listener_kinds)
+        if (edited.is_open(kind) != original.is_open(kind)) current.open(kind, edited.is_open(kind));
+
+    if (edited.certificate != original.certificate) current.certificate = edited.certificate;
+    if (edited.in_cluster_tls != original.in_cluster_tls) current.in_cluster_tls = edited.in_cluster_tls;
+    if (edited.reach != original.reach) current.reach = edited.reach;
+    return current;
+}
+
 } // namespace ui

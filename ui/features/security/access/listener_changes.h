@@ -26,4 +26,8 @@ QStringList accessChangeWarnings(const AccessSettings& before, const AccessSetti
 /// restart.
 std::vector<api::Command> accessChangeCommands(const AccessSettings& before, const AccessSettings& after);
 
+/// `current` with only the settings in which `edited` differs from `original`.
+api::ListenerPlan rebasedPlan(const api::ListenerPlan& edited, const api::ListenerPlan& original,
+                              api::ListenerPlan current);
+
 } // namespace ui

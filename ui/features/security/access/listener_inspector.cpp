@@ -33,6 +33,9 @@ ListenerInspector::ListenerInspector(ClusterContext& cluster, Banner& banner, QW
     addActions({apply_, fixForMsk_});
 
     connect(this, &Inspector::closed, this, [this] {
+        // The user may grant access in another inspector first. The switches still show the edits.
+        if (std::ranges::any_of(window()->findChildren<Inspector*>(), &QWidget::isVisible)) return;
+
         pending_.reset();
         refresh();
     });
@@ -133,7 +136,7 @@ QString ListenerInspector::restartText() const {
 void ListenerInspector::refresh() {
     // The part that the user has not touched follows the cluster, so that Apply does not undo another change.
     const AccessSettings previous = std::exchange(lastApplied_, applied());
-    if (pending_ && pending_->plan == previous.plan) pending_->plan = applied().plan;
+    if (pending_) pending_->plan = rebasedPlan(pending_->plan, previous.plan, applied().plan);
     if (pending_ && pending_->deniesByDefault == previous.deniesByDefault)
         pending_->deniesByDefault = applied().deniesByDefault;
     if (pending_ == applied()) pending_.reset();
