@@ -1,6 +1,7 @@
 #include "ui/features/dead_letters/repair_dialog.h"
 
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/dead_letters/send_back.h"
 #include "ui/features/dead_letters/sent_back_log.h"
 #include "ui/features/produce/produce_panel.h"
 #include "ui/features/records/topic_view_settings.h"
@@ -32,6 +33,7 @@ RepairDialog::RepairDialog(ClusterContext& cluster, const QString& topic, const 
     const QString destination = qt(route.topic);
 
     addText(tr("It goes back to %1, without its dead-letter headers.").arg(destination));
+    addOverwriteWarnings(*this, cluster, plan);
     if (SentBackLog::of(cluster).contains(source, record))
         addText(tr("You have already sent this record back."), style::Tone::warning);
 
@@ -41,6 +43,13 @@ RepairDialog::RepairDialog(ClusterContext& cluster, const QString& topic, const 
     panel_ = new ProducePanel(cluster, destination, this);
     body().addWidget(panel_, 1);
     panel_->loadDraft(std::move(draft));
+
+    // Another record in its place would mark the dead letter as sent back.
+    for (const char* name : {"newDraft", "templates", "history"}) {
+        auto* button = panel_->findChild<QPushButton*>(QLatin1StringView(name));
+        button->setEnabled(false);
+        button->hide();
+    }
 
     connect(panel_, &ProducePanel::closeRequested, this, &QDialog::reject);
     connect(panel_, &ProducePanel::sent, this, [this, &cluster, source, record] {

@@ -92,28 +92,7 @@ SendBackDialog::SendBackDialog(ClusterContext& cluster, const QString& topic, ap
     routes_->setReadOnly(true);
     body().addWidget(routes_, 1);
 
-    QStringList compacted, unknown;
-    for (const std::string& name : plan_.impact().names) {
-        const QString policy = qt(cluster.bridge().topics().at({name}).cleanup_policy);
-        if (policy.isEmpty()) unknown << qt(name);
-        if (policy.contains("compact"_L1)) compacted << qt(name);
-    }
-
-    if (!compacted.isEmpty()) {
-        addText(tr("Compacted: %1. The records replace any newer values of their keys.")
-                    .arg(compacted.join(u", "_s)),
-                style::Tone::warning);
-    }
-    if (!unknown.isEmpty()) {
-        addText(tr("Unknown cleanup.policy: %1. In a compacted topic, the records replace any "
-                   "newer values of their keys.")
-                    .arg(unknown.join(u", "_s)),
-                style::Tone::warning);
-    }
-    if (plan_.tombstones() > 0) {
-        addText(tr("This sends %n tombstone(s).", nullptr, format::plural(plan_.tombstones())),
-                style::Tone::warning);
-    }
+    addOverwriteWarnings(*this, cluster, plan_);
     warnOfRepeats();
     result_ = withName(addText({}, style::Tone::ok), "sendBackResult");
 
@@ -205,6 +184,34 @@ void SendBackDialog::onResponse(const api::ResponseBody& response) {
 }
 
 } // namespace
+
+void addOverwriteWarnings(DialogFrame& dialog, const ClusterContext& cluster, const api::SendBackPlan& plan) {
+    QStringList compacted, unknown;
+    for (const std::string& name : plan.impact().names) {
+        const QString policy = qt(cluster.bridge().topics().at({name}).cleanup_policy);
+        if (policy.isEmpty()) unknown << qt(name);
+        if (policy.contains("compact"_L1)) compacted << qt(name);
+    }
+
+    if (!compacted.isEmpty()) {
+        dialog.addText(
+            SendBackDialog::tr("Compacted: %1. The records replace any newer values of their keys.")
+                .arg(compacted.join(u", "_s)),
+            style::Tone::warning);
+    }
+    if (!unknown.isEmpty()) {
+        dialog.addText(
+            SendBackDialog::tr("Unknown cleanup.policy: %1. In a compacted topic, the records replace any "
+                               "newer values of their keys.")
+                .arg(unknown.join(u", "_s)),
+            style::Tone::warning);
+    }
+    if (plan.tombstones() > 0) {
+        dialog.addText(
+            SendBackDialog::tr("This sends %n tombstone(s).", nullptr, format::plural(plan.tombstones())),
+            style::Tone::warning);
+    }
+}
 
 void promptSendBack(ClusterContext& cluster, QWidget* owner, const QString& topic,
                     std::vector<api::Record> records, api::TransactionOutcomes outcomes) {

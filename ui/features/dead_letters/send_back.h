@@ -9,7 +9,11 @@ class QWidget;
 namespace ui {
 
 class ClusterContext;
+class DialogFrame;
 struct RecordDecoder;
+
+/// Warns of compacted destinations and of tombstones, which can replace newer values.
+void addOverwriteWarnings(DialogFrame& dialog, const ClusterContext& cluster, const api::SendBackPlan& plan);
 
 /// Opens a dialog that lists the destinations of these records of `topic`, and sends them if the user
 /// confirms. The dialog closes with `owner`.
