@@ -132,10 +132,13 @@ void RecordActions::copy(std::vector<api::Record> records) {
     const RecordDecoder& decoder = settings_.recordDecoder();
     const serde::RecordWriter writer{
         .topic = topic_.toStdString(), .key_decoder = decoder.keys, .value_decoder = decoder.values};
-    auto formatLines = [writer, schemas = decoder.schemas, copied = std::move(records)] {
+    auto formatLines = [writer, decoder, copied = std::move(records)] {
         std::string lines;
-        for (const api::Record& record : copied)
-            writer.append(lines, serde::fields_of(record, schemas.get()));
+        for (const api::Record& record : copied) {
+            serde::RecordFields fields = serde::fields_of(record, decoder.schemas.get());
+            fields.topic_decoder = decoder.topicDecoder;
+            writer.append(lines, fields);
+        }
         return qt(lines);
     };
 
