@@ -21783,14 +21783,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Leader ưu tiên</translation>
     </message>
     <message>
-        <source>In sync</source>
-        <translation>Đồng bộ</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 trên %2</translation>
-    </message>
-    <message>
         <source>High watermark</source>
         <translation>High watermark</translation>
     </message>
