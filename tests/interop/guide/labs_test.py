@@ -106,7 +106,7 @@ class BuiltIn(LabTest):
 
     def test_every_page_exists_in_the_window(self):
         panes = {pane for file in ROOT.glob('ui/**/*.cpp')
-                 for pane in re.findall(r'PaneInfo[^;.]*\.id = u"([^"]+)"', file.read_text(encoding='utf-8'))}
+                 for pane in re.findall(r'(?:PaneInfo[^;.]*| add\(\{)\.id = u"([^"]+)"', file.read_text(encoding='utf-8'))}
         for name, lab in LABS.items():
             self.assertEqual({step['page'].split('/')[0] for step in lab['steps']} - panes, set(), name)
 
