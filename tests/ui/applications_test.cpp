@@ -314,10 +314,10 @@ private slots:
         const auto steered = f.sent<api::ControlLoadGenerator>();
         QCOMPARE(steered.size(), std::size_t{1});
         QCOMPARE(steered[0].action, api::LoadGeneratorAction::kill);
-        TRY_VERIFY_CONTAINS(chip->accessibleName(), u"killed"_s);
+        TRY_VERIFY_CONTAINS(chip->accessibleDescription(), u"killed"_s);
 
         QTest::keyClick(chip, Qt::Key_Return);
-        QCOMPARE(f.window().navigator().current().page, u"applications"_s);
+        QCOMPARE(f.window().navigator().current().page, u"groups"_s);
     }
     void disabled_actions_give_a_reason() {
         LoadGeneratorFixture f;

@@ -105,7 +105,11 @@ private:
         entry.clientIds.insert(generator.name);
         entry.client.loadGenerator = id;
         if (entry.client.status.isEmpty()) entry.client.status = format::recordRate(generator.rate);
-        if (!writes) return;
+        if (!writes) {
+            if (generator.state != api::LoadGeneratorState::running)
+                entry.client.status += u" · %1 %2"_s.arg(qt(generator.name), displayName(generator.state));
+            return;
+        }
 
         CanvasClient& client = entry.client;
 
