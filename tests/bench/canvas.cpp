@@ -64,7 +64,7 @@ int main(int argc, char** argv) {
     cluster.go(u"home"_s, {u"topic"_s, u"clicks"_s});
 
     auto& canvas = *fixture.window().findChild<ui::AzCanvas*>();
-    fmt::print("{}\n", canvas.state().summary.toStdString());
+    fmt::print("{} brokers, {} partitions\n", canvas.cards().size(), cluster.bridge().partitions().size());
 
     QTimer second;
     second.callOnTimeout(&second, [&] { fixture.session().tick(); });

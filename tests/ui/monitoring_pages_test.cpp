@@ -419,7 +419,7 @@ private slots:
         VERIFY_STARTS_WITH(f.find<QLabel>("applicationCause")->text(), u"Cause: shop may not write");
 
         f.press("showDenied");
-        QVERIFY(f.find<QWidget>("refusals")->isVisible());
+        QVERIFY(f.find<QWidget>("denied-requests")->isVisible());
 
         f.cluster.bridge().submit(api::DeleteTopics{{"restricted"}});
         f.cluster.go(u"home"_s);

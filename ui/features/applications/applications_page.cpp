@@ -98,7 +98,7 @@ QString flowNodeIdOf(const Application& application, const FlowGraph& graph) {
 
 void addApplicationPanes(PaneRegistry& registry) {
     const QString page = u"groups"_s;
-    registry.add(PaneInfo{.id = page,
+    registry.add(PaneInfo{.id = u"groups"_s,
                           .title = ApplicationsPage::tr("Groups and clients"),
                           .help = "groups.md#find-the-slowest-application",
                           .tabHelp = {{"ui::FlowPanel", "data-flow.md#read-the-graph"}},
