@@ -151,6 +151,12 @@ void AclPreview::refresh() {
     // Where the default is unknown, the box could give access that nobody had.
     keepOthersAccess_->setVisible(!open.isEmpty() && !cluster_.isExternal());
 
+    // On the cluster, it would make everyone an administrator, even after a later "Deny by default".
+    if (std::ranges::count(newlyRestricted(), api::ResourceKind::cluster, &api::ResourcePattern::kind) > 0) {
+        keepOthersAccess_->setChecked(false);
+        keepOthersAccess_->hide();
+    }
+
     if (opensMore) keepOthersAccess_->setChecked(false);
     enableUnless(keepOthersAccess_,
                  opensMore ? tr("Some matching resources have ACLs. This would open them to all principals.")
