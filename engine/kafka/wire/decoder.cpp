@@ -216,7 +216,7 @@ void Decoder::visit(const char* name, StructRef& v, const FieldSpec& spec) {
     number(name, marker);
 
     // In a tagged field, Kafka writes null as 0 instead of -1.
-    if (failed_ || marker < 0 || (marker == 0 && spec.tag >= 0)) return;
+    if (failed_ || marker < 0 || (marker == 0 && spec.tag >= 0)) return v.set_null();
     read(v.make());
 }
 

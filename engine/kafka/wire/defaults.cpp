@@ -26,7 +26,10 @@ public:
     void visit(const char*, std::optional<std::vector<Byte>>& v, const FieldSpec&) override { expect(!v); }
     void visit(const char*, Records& v, const FieldSpec&) override { expect(v.null); }
     void visit(const char*, Struct& v, const FieldSpec&) override { v.fields(*this); }
-    void visit(const char*, StructRef& v, const FieldSpec&) override { expect(v.get() == nullptr); }
+    void visit(const char*, StructRef& v, const FieldSpec& spec) override {
+        const Struct* part = v.get();
+        expect(spec.tag < 0 ? part == nullptr : part != nullptr && wire::all_default(*part));
+    }
     void visit(const char*, ArrayRef& v, const FieldSpec&) override { expect(v.is_null() || v.size() == 0); }
 
 private:

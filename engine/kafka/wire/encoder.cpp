@@ -134,9 +134,10 @@ void Encoder::visit(const char*, Records& v, const FieldSpec& spec) {
     splices_.push_back({size_, &v.parts});
 }
 
-void Encoder::visit(const char*, StructRef& v, const FieldSpec&) {
+void Encoder::visit(const char*, StructRef& v, const FieldSpec& spec) {
+    const Byte null_marker = spec.tag >= 0 ? 0 : 0xff;
     const Struct* part = v.get();
-    byte(part != nullptr ? 1 : 0xff);
+    byte(part != nullptr ? 1 : null_marker);
     if (part != nullptr) append(*part);
 }
 

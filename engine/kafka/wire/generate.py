@@ -58,6 +58,8 @@ def member(parts):
     if parts['null'] and cpp != 'Records':
         cpp = f'std::optional<{cpp}>'
     default = parts['or_else'] or ('false' if cpp == 'bool' else '0' if cpp in NUMBERS.values() else '')
+    if parts['null'] and parts['tag'] and not parts['array'] and parts['type'] not in TYPES:
+        default = f'{parts["type"]}()'  # Kafka reads an absent tagged struct as one with default fields, and not as null.
     return f'{cpp} {parts["name"]}{default and " = " + default};' + (f' ///< {parts["about"]}' if parts['about'] else '')
 
 

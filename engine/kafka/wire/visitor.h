@@ -221,6 +221,8 @@ void Visitor::value(const char* name, T& member, const FieldSpec& spec) {
 template <class T>
 bool Visitor::is_default(const T& member, const FieldSpec& spec) {
     if constexpr (detail::is_optional<T>) {
+        if constexpr (std::derived_from<typename T::value_type, Struct>)
+            return member && all_default(*member);
         return !member.has_value();
     } else if constexpr (std::derived_from<T, Struct>) {
         return all_default(member);

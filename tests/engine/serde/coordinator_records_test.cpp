@@ -1,7 +1,10 @@
+#include "kafka/wire/codec.h"
 #include "kafka/wire/coordinator_json.h"
+#include "kafka/wire/messages/groups/consumer_group_records.h"
 #include "serde/filter.h"
 #include "serde/record_draft.h"
 #include "serde/record_writer.h"
+#include "support/bytes.h"
 #include "support/test_program.h"
 
 #include <fstream>
@@ -41,6 +44,16 @@ private slots:
             QCOMPARE(imported.key, record.key);
             QCOMPARE(imported.value, record.value);
         }
+    }
+
+    void a_member_without_classic_metadata_is_written_as_kafka_writes_it() {
+        const auto member = std::ranges::find(records_, 5, [](const auto& it) { return it.key->at(1); });
+        const std::vector<base::Byte> body(member->value->begin() + 2, member->value->end());
+
+        wire::ConsumerGroupMemberMetadataValue value;
+        QVERIFY(wire::decode(base::Buffer::copy_of(body), 0, value));
+        QVERIFY(!value.classic_member_metadata);
+        QCOMPARE(support::flat(wire::encode(value, 0)), body);
     }
 
     void a_filter_sees_their_fields() {

@@ -151,6 +151,7 @@ ConsumerRecord metadata_record(const ConsumerMember& member) {
     value.subscribed_topic_regex = member.pattern;
     value.server_assignor = member.assignor;
 
+    value.classic_member_metadata.reset();
     if (member.classic) {
         auto& classic = value.classic_member_metadata.emplace(
             wire::ConsumerGroupMemberMetadataValue::ClassicMemberMetadata());
