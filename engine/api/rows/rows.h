@@ -238,11 +238,12 @@ struct PartitionKey {
     auto operator<=>(const PartitionKey&) const = default;
 };
 
-/// The replication progress of one replica, as seen by the leader.
+/// The replication progress of one replica. Until it fetches from the current leader, this is what earlier
+/// leaders last saw (decision 0189).
 struct ReplicaProgress {
     std::int32_t broker = -1;
-    std::int64_t log_end_offset = -1; ///< -1 if the replica has not fetched from this leader yet.
-    std::int64_t lag = 0;             ///< Records behind the leader's log end offset; -1 if unknown.
+    std::int64_t log_end_offset = -1; ///< Includes a tail that will be truncated; -1 if unknown.
+    std::int64_t lag = 0;             ///< The leader's records that the replica lacks; -1 if unknown.
     /// Milliseconds since the replica was last caught up, or 0 if it is caught up now.
     std::int64_t behind_ms = 0;
 };

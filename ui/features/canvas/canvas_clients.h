@@ -18,7 +18,7 @@ struct CanvasClient {
     Kind kind = Kind::producer;
     std::string name; ///< A group ID, or else a client ID.
     QString status;   ///< Its rate, lag or problem.
-    QString cause;    ///< Of its problem.
+    QString cause;    ///< Why the client has a problem.
     const style::StateColors* alert = nullptr;
     std::optional<std::int32_t> loadGenerator;
     std::set<std::int32_t> brokers; ///< Empty on an external cluster, whose protocol does not tell.
