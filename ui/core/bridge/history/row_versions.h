@@ -64,6 +64,10 @@ public:
     /// REQUIRES: `from` is 0 or not forgotten, and no version at or before it was added since.
     template <class Row, class Assign>
     void seek(std::map<Key, Row>& rows, Moment from, Moment to, Assign assign) const {
+        const bool isUnchanged =
+            std::ranges::upper_bound(changes_, from) == std::ranges::upper_bound(changes_, to);
+        if (from != 0 && isUnchanged) return;
+
         auto row = rows.begin(); // It advances with the tracks that have a value at `from`.
         for (const auto& [key, track] : tracks_) {
             const Value* shown = valueAt(track, from);
@@ -89,6 +93,7 @@ public:
             if (track.capacity() > 2 * track.size()) track.shrink_to_fit();
         }
         std::erase_if(tracks_, [](const auto& entry) { return entry.second.empty(); });
+        changes_.erase(changes_.begin(), std::ranges::lower_bound(changes_, moment));
     }
 
     /// The number of versions that were ever added.
@@ -111,10 +116,12 @@ private:
 
     void append(Track& track, Moment moment, std::optional<Value> value) {
         track.push_back({moment, std::move(value)});
+        if (changes_.empty() || changes_.back() != moment) changes_.push_back(moment);
         ++added_;
     }
 
     std::map<Key, Track> tracks_;
+    std::vector<Moment> changes_; ///< When any row changed, oldest first.
     std::size_t added_ = 0;
 };
 
