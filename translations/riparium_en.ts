@@ -1148,6 +1148,13 @@
             <numerusform>%1, and %2 partitions in sync.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 (and %n similar problem(s))</source>
+        <translation>
+            <numerusform>%1 (and %n similar problem)</numerusform>
+            <numerusform>%1 (and %n similar problems)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::InferDialog</name>

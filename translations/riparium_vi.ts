@@ -17778,6 +17778,12 @@ Bảng cho biết những việc còn lại.</translation>
         <source>The brokers are fine. %1.</source>
         <translation>Các broker vẫn ổn. %1.</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 (and %n similar problem(s))</source>
+        <translation>
+            <numerusform>%1 (và %n sự cố tương tự)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::HelpActions</name>

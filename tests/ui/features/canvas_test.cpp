@@ -452,6 +452,15 @@ private slots:
         QVERIFY(!f.window().findChild<ui::BrokerCard*>()->broker().counts);
     }
 
+    void the_headline_does_not_name_one_of_several_cut_links_as_the_only_one() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = f.openRunning("ha");
+        for (const char* az : {"a", "c"})
+            cluster.bridge().submit(api::SetLink{"b", az, {.cut = true}, false});
+
+        TRY_VERIFY_CONTAINS(f.find<ui::Headline>("clusterHealth")->sentence(), u"(and 1 similar problem)");
+    }
+
     void an_action_in_the_past_is_disabled_or_returns_to_the_present() {
         CanvasFixture f;
         ui::Replay& replay = ui::Replay::of(f.cluster.bridge());

@@ -86,7 +86,13 @@ HealthSentence healthSentence(const api::RowStore& rows, const std::vector<api::
     QString text = verdictEffect(summary);
     const api::Problem* problem = leadingProblem(problems);
     if (problem && !api::is_application_problem(*problem)) {
-        text.prepend(textOf(*problem, rows, timeMs).title + QStringLiteral(". "));
+        const QString title = textOf(*problem, rows, timeMs).title;
+        const auto others =
+            static_cast<int>(std::ranges::count(problems, problem->kind, &api::Problem::kind)) - 1;
+        const QString cause =
+            others == 0 ? title
+                        : HealthWords::tr("%1 (and %n similar problem(s))", nullptr, others).arg(title);
+        text.prepend(cause + QStringLiteral(". "));
     } else if (problem && summary.verdict <= api::Verdict::at_risk) {
         const bool isHealthy = summary.verdict == api::Verdict::healthy;
         const QString sentence =
