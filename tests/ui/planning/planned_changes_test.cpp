@@ -7,6 +7,7 @@
 #include "ui/core/bridge/replay.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/widgets/data_table.h"
+#include "ui/features/canvas/az_canvas.h"
 #include "ui/features/planning/ongoing_moves.h"
 #include "ui/features/planning/plan_activity.h"
 #include "ui/features/planning/plan_apply.h"
@@ -313,6 +314,21 @@ private slots:
         f.settle();
         QVERIFY(f.changes().isEmpty());
         VERIFY_EMPTY(ui::planningDisabledReason(f.cluster));
+    }
+
+    void a_planned_broker_stays_on_the_canvas_until_its_plan_ends() {
+        PlanningFixture f;
+        f.plan(api::change::AddBrokers{{"a"}});
+        f.click("applyChanges");
+        f.submit();
+
+        const auto* canvas = f.window().findChild<ui::AzCanvas*>();
+        QVERIFY(f.changes().isEmpty());
+        QCOMPARE(f.cluster.bridge().rows().brokers.size(), 6U);
+        QCOMPARE(canvas->state().brokers.size(), 7U);
+
+        f.reportPlan(api::PlanState::failed);
+        QTRY_COMPARE(canvas->state().brokers.size(), 6U);
     }
 
     void a_long_list_scrolls_to_a_new_change_and_to_a_refused_one() {
