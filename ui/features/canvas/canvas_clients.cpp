@@ -73,7 +73,7 @@ private:
     }
 
     void addTraffic(const api::TopicTraffic& traffic) {
-        if (!isShown(traffic.topic) || isClientHidden(traffic.client_id)) return;
+        if (!isShown(traffic.topic)) return;
 
         bool isMember = false;
         for (const std::string& group : traffic.groups) {
@@ -82,7 +82,7 @@ private:
             entryOf(Kind::group, group).clientIds.insert(traffic.client_id);
             isMember = true;
         }
-        if (isMember) return;
+        if (isMember || isClientHidden(traffic.client_id)) return;
 
         Entry& entry = entryOf(traffic.produced ? Kind::producer : Kind::consumer, traffic.client_id);
         entry.clientIds.insert(traffic.client_id);
