@@ -106,7 +106,11 @@ void drawReplicaLog(QPainter& painter, const QRectF& rect, const QString& title,
     const QColor figureColor = state > api::ReplicaState::in_sync ? c.warning.text : c.textMuted;
     const qreal used =
         log ? drawFitting(painter, text, Qt::AlignRight, logFigure(state, *log), figureColor) : 0;
-    drawFitting(painter, text.adjusted(0, 0, -used - 4, 0), Qt::AlignLeft, {title, title.section(u',', 0, 0)},
+    if (!hasTwoLines && used > 0) return;
+
+    text.setRight(text.right() - (used > 0 ? used + 4 : 0));
+    drawFitting(painter, text, hasTwoLines ? Qt::AlignLeft : Qt::AlignRight,
+                {title, title.section(u',', 0, 0)},
                 state == api::ReplicaState::leader ? c.text : c.textMuted);
 }
 
