@@ -6,7 +6,6 @@
 #include "ui/core/style/icons.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/form_layout.h"
-#include "ui/core/widgets/status_pill.h"
 #include "ui/features/replay/replay_axis.h"
 #include "ui/features/replay/replay_text.h"
 
@@ -84,12 +83,10 @@ QLayout* ReplayBar::buildControls() {
     live_ = makePrimaryButton(tr("Go live"), "replayLive", this, [this] { replay_->goLive(); });
     live_->setAccessibleName(tr("Return to the present"));
 
-    // The pill takes the button's place, so that nothing moves.
-    auto* present = new QWidget(this);
-    auto* pill = new StatusPill(present);
-    pill->set(tr("Live"), style::colors().ok);
-    beginColumn(present)->addWidget(pill, 0, Qt::AlignCenter);
-
+    // The label takes the button's place, so that nothing moves.
+    QLabel* present = makeNote(tr("Live"), this);
+    present->setAlignment(Qt::AlignCenter);
+    present->setWordWrap(false);
     liveState_ = new QStackedWidget(this);
     liveState_->addWidget(present);
     liveState_->addWidget(live_);
