@@ -136,12 +136,12 @@
         <translation>Độ trễ ghi, p99</translation>
     </message>
     <message>
-        <source>Largest consumer lag</source>
-        <translation>Độ trễ consumer lớn nhất</translation>
-    </message>
-    <message>
         <source>Fullest disk</source>
         <translation>Đĩa đầy nhất</translation>
+    </message>
+    <message>
+        <source>Consumer lag: time to catch up</source>
+        <translation>Consumer lag: thời gian để bắt kịp</translation>
     </message>
 </context>
 <context>

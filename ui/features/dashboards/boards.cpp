@@ -78,7 +78,7 @@ metrics::Dashboard clusterDashboard(bool isPolled) {
         charts.add(Boards::tr("Produce latency, p99"), "ProduceTotalTimeMsP99", none, peakOfStep);
     }
 
-    charts.add(Boards::tr("Largest consumer lag"), "EstimatedMaxTimeLag", none, peakOfStep);
+    charts.add(Boards::tr("Consumer lag: time to catch up"), "EstimatedMaxTimeLag", none, peakOfStep);
     charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", none, peakOfStep);
     charts.add(Boards::tr("Fullest disk"), "KafkaDataLogsDiskUsed", none, peakOfStep);
     return charts.board;
