@@ -320,7 +320,7 @@ private slots:
         f.drop(1, 7);
         QTRY_COMPARE(f.moveOf(0, 7), Move::arriving);
         QCOMPARE(f.moveOf(0, 1), Move::leaving);
-        QCOMPARE(f.card(7)->broker().bar.text.first(), u"36 → 37"_s);
+        QCOMPARE(f.card(7)->broker().bar.text.first(), u"36 → 37 replicas"_s);
         QCOMPARE(f.canvas.overlay().arrows().size(), 1U);
         QCOMPARE(f.session().count<api::ExecutePlan>(), 0);
 

@@ -79,7 +79,10 @@ Wordings beforeAndAfter(const Wordings& before, const Wordings& after) {
     const qsizetype fromEnd = before.last() == after.last() ? 3 : 1;
     const QString from = before.value(before.size() - fromEnd, before.last());
     const QString to = after.value(after.size() - fromEnd, after.last());
-    return {u"%1 → %2"_s.arg(from, to), u"%1→%2"_s.arg(from, to), u"→ "_s + to, u"→"_s + after.last()};
+    const QString labelled = after.value(after.size() - std::max<qsizetype>(fromEnd, 2), to);
+
+    return {u"%1 → %2"_s.arg(from, labelled), u"%1 → %2"_s.arg(from, to), u"%1→%2"_s.arg(from, to),
+            u"→ "_s + to, u"→"_s + after.last()};
 }
 
 } // namespace

@@ -175,9 +175,16 @@ private:
     void paintBar(const QRectF& rect) {
         const qreal textShare = card_.density == CardDensity::rich ? 0.66 : 0.56;
         const qreal textWidth = std::min(rect.width() * textShare, 160 * canvasScale());
-        paintMeter({rect.left(), qRound(rect.center().y()) - 3.0, rect.width() - textWidth - 6, 6});
+        QRectF text = rect;
+        if (textWidth >= 72 * canvasScale()) {
+            paintMeter({rect.left(), qRound(rect.center().y()) - 3.0, rect.width() - textWidth - 6, 6});
+            text.setLeft(rect.right() - textWidth);
+        } else {
+            // The figure needs the whole width for its label.
+            paintMeter({rect.left(), rect.bottom() - 2, rect.width(), 2});
+            text.translate(0, -2);
+        }
 
-        const QRectF text = rect.adjusted(rect.width() - textWidth, 0, 0, 0);
         const bool prefersNotes = card_.density == CardDensity::line && !broker_.bar.after;
         if (prefersNotes && paintNotes(text, Qt::AlignRight)) return;
 
