@@ -634,6 +634,7 @@ private slots:
         QVERIFY(!cell.data(ui::AccessMatrix::deniedRole).toBool());
 
         named<QCheckBox>(page, u"grant.WRITE"_s)->click();
+        named<QCheckBox>(page, u"grant.DESCRIBE"_s)->click();
         QVERIFY(showsText(page, u"opens it to all clients"_s));
         grant->click();
         QCOMPARE(rig.sent<api::RemoveAcls>().at(0).second.acls, command.acls);
@@ -646,17 +647,54 @@ private slots:
         const std::vector acls{fromHost, shared, deny};
         const ui::AccessCell cell{"User:alice", orders};
 
-        const ui::AclChange change = ui::planAclChange(cell, {api::Operation::write}, {}, acls);
+        const ui::AclChange change =
+            ui::planAclChange(cell, {ui::CellGrant{api::Operation::write}}, {}, acls);
         QCOMPARE(change.removed, std::vector{fromHost});
         const QStringList warnings = ui::aclChangeWarnings(change, acls, true);
-        QCOMPARE(warnings.size(), 2);
-        VERIFY_STARTS_WITH(warnings[0], u"A Deny takes precedence"_s);
-        VERIFY_STARTS_WITH(warnings[1], u"Another ACL still applies: any user"_s);
+        QCOMPARE(warnings.size(), 3);
+        VERIFY_STARTS_WITH(warnings[1], u"A Deny takes precedence"_s);
+        VERIFY_STARTS_WITH(warnings[2], u"Another ACL still applies: any user"_s);
 
         const ui::CellVerdicts verdicts{{api::Operation::read, {true, api::AccessReason::acl}}};
         QCOMPARE(ui::accessCellText(cell, verdicts, {fromHost}).note, u"varies by host"_s);
         QCOMPARE(ui::accessCellText(cell, verdicts, {shared}).note, u"inherited"_s);
         QCOMPARE(ui::accessCellText(cell, verdicts, {deny}).note, u"has a Deny"_s);
+    }
+
+    void a_cell_names_the_host_of_an_acl_and_warns_before_it_grants_to_every_host() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+        rig.listAcls({{orders, "User:alice", "10.0.0.7", api::Operation::read}});
+        selectAccessCell(page, {"User:alice", orders});
+
+        QVERIFY(!named<QCheckBox>(page, u"grant.READ"_s)->isChecked());
+        const auto* fromHost = named<QCheckBox>(page, u"grant.READ.10.0.0.7"_s);
+        QVERIFY(fromHost->isChecked());
+        QCOMPARE(fromHost->text(), u"Read from host 10.0.0.7"_s);
+
+        named<QCheckBox>(page, u"grant.WRITE"_s)->click();
+        QVERIFY(showsText(page, u"from every host, not only from 10.0.0.7"_s));
+    }
+
+    void a_box_revokes_exactly_its_own_acl() {
+        const api::Acl describe{orders, "User:alice", "*", api::Operation::describe};
+        const std::map<QString, api::Acl> aclsByBox{
+            {u"grant.ALL"_s, {orders, "User:alice", "*", api::Operation::all}},
+            {u"grant.ALTER"_s, {orders, "User:alice", "*", api::Operation::alter}},
+            {u"grant.DESCRIBE.::1"_s, {orders, "User:alice", "::1", api::Operation::describe}}};
+
+        for (const auto& [box, acl] : aclsByBox) {
+            SecurityPageFixture rig;
+            ui::AccessPage page(*rig.cluster);
+            page.show();
+            rig.listAcls({describe, acl});
+            selectAccessCell(page, {"User:alice", orders});
+
+            named<QCheckBox>(page, box)->click();
+            named<QPushButton>(page, u"applyGrant"_s)->click();
+            QCOMPARE(rig.sent<api::RemoveAcls>().at(0).second.acls, std::vector{acl});
+        }
     }
 
     void a_large_matrix_checks_only_the_cells_in_view_and_follows_the_default() {

@@ -98,6 +98,17 @@ QStringList overlappingAcls(const api::Acl& acl, bool allow, const std::vector<a
     return sentences;
 }
 
+/// The hosts to which some Allow ACLs of the principal are restricted, on any resource.
+QStringList allowedHostsOf(const std::string& principal, const std::vector<api::Acl>& acls) {
+    QStringList hosts;
+    for (const api::Acl& acl : acls)
+        if (acl.allow && acl.principal == principal && acl.host != "*")
+            hosts << QString::fromStdString(acl.host);
+
+    hosts.removeDuplicates();
+    return hosts;
+}
+
 } // namespace
 
 QString verdictText(const api::AccessVerdict& verdict) {
@@ -159,32 +170,29 @@ AccessCellText accessCellText(const AccessCell& cell, const CellVerdicts& verdic
     return {rights, {}};
 }
 
-std::set<api::Operation> ownGrants(const AccessCell& cell, const std::vector<api::Acl>& acls) {
-    std::set<api::Operation> operations;
+std::set<CellGrant> ownGrants(const AccessCell& cell, const std::vector<api::Acl>& acls) {
+    std::set<CellGrant> grants;
     for (const api::Acl& acl : acls)
-        if (isOwnGrant(cell, acl)) operations.insert(acl.operation);
-    return operations;
+        if (isOwnGrant(cell, acl)) grants.insert({acl.operation, acl.host});
+    return grants;
 }
 
-AclChange planAclChange(const AccessCell& cell, const std::set<api::Operation>& wanted,
-                        const std::string& group, const std::vector<api::Acl>& acls) {
-    const std::set<api::Operation> granted = ownGrants(cell, acls);
+AclChange planAclChange(const AccessCell& cell, const std::set<CellGrant>& wanted, const std::string& group,
+                        const std::vector<api::Acl>& acls) {
+    const std::set<CellGrant> granted = ownGrants(cell, acls);
     AclChange change;
-    if (wanted == granted) return change;
 
-    for (const api::Operation operation : wanted) {
-        if (granted.contains(operation)) continue;
+    for (const CellGrant& grant : wanted) {
+        if (granted.contains(grant)) continue;
 
-        for (const api::Acl& acl : aclsToGrant(cell, operation, group)) {
+        for (const api::Acl& acl : aclsToGrant(cell, grant.operation, group)) {
             const bool isNew = std::ranges::count(acls, acl) + std::ranges::count(change.added, acl) == 0;
             if (isNew && !acl.resource.name.empty()) change.added.push_back(acl);
         }
     }
 
-    // Describe comes with Read and Write, so it goes with the last of them.
-    const bool revokesAll = wanted == std::set{api::Operation::describe};
     for (const api::Acl& acl : acls) {
-        if (isOwnGrant(cell, acl) && (revokesAll || !wanted.contains(acl.operation)))
+        if (isOwnGrant(cell, acl) && !wanted.contains({acl.operation, acl.host}))
             change.removed.push_back(acl);
     }
     return change;
@@ -192,9 +200,19 @@ AclChange planAclChange(const AccessCell& cell, const std::set<api::Operation>& 
 
 QStringList aclChangeWarnings(const AclChange& change, std::vector<api::Acl> acls,
                               std::optional<bool> isOpenByDefault) {
+    QStringList warnings;
+    for (const api::Acl& acl : change.added) {
+        const QStringList hosts = allowedHostsOf(acl.principal, acls);
+        if (acl.host != "*" || hosts.isEmpty()) continue;
+
+        warnings
+            << AccessCells::tr(
+                   "This grants access from every host, not only from %1. To name a host, use the ACLs tab.")
+                   .arg(hosts.join(u", "_s));
+    }
+
     for (const api::Acl& acl : change.removed) std::erase(acls, acl);
 
-    QStringList warnings;
     for (const api::Acl& acl : change.added) {
         for (const QString& denying : overlappingAcls(acl, false, acls))
             warnings << AccessCells::tr("A Deny takes precedence: %1.").arg(denying);

@@ -25,6 +25,14 @@ struct AccessCellText {
     QString note;   ///< What qualifies them, such as "by default". It may be empty.
 };
 
+/// What one Allow ACL of a cell permits.
+struct CellGrant {
+    api::Operation operation;
+    std::string host = "*";
+
+    auto operator<=>(const CellGrant&) const = default;
+};
+
 struct AclChange {
     std::vector<api::Acl> added, removed;
 };
@@ -48,13 +56,14 @@ std::vector<api::Acl> aclsOfCell(const AccessCell& cell, const std::vector<api::
 AccessCellText accessCellText(const AccessCell& cell, const CellVerdicts& verdicts,
                               const std::vector<api::Acl>& applying);
 
-/// The operations of the Allow ACLs with exactly this principal and pattern. A cell revokes only these,
+/// The Allow ACLs with exactly this principal and pattern. A cell revokes only these,
 /// because any other ACL also serves other cells.
-std::set<api::Operation> ownGrants(const AccessCell& cell, const std::vector<api::Acl>& acls);
+std::set<CellGrant> ownGrants(const AccessCell& cell, const std::vector<api::Acl>& acls);
 /// The change that turns ownGrants() into `wanted`. A new reader of a topic also gets its consumer `group`.
-AclChange planAclChange(const AccessCell& cell, const std::set<api::Operation>& wanted,
-                        const std::string& group, const std::vector<api::Acl>& acls);
-/// Says where the change does less or more than it seems to. `isOpenByDefault` is
+/// REQUIRES: each new grant is for every host.
+AclChange planAclChange(const AccessCell& cell, const std::set<CellGrant>& wanted, const std::string& group,
+                        const std::vector<api::Acl>& acls);
+/// Warns of other ACLs that override the change, and of access that it widens. `isOpenByDefault` is
 /// allow.everyone.if.no.acl.found, if that is known. AclPreview warns of a first ACL.
 QStringList aclChangeWarnings(const AclChange& change, std::vector<api::Acl> acls,
                               std::optional<bool> isOpenByDefault);

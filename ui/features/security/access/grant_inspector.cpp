@@ -13,6 +13,12 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr std::array grantableOperations{api::Operation::read, api::Operation::write, api::Operation::all};
+
+} // namespace
+
 GrantInspector::GrantInspector(AccessSources& sources, const AccessMatrix& matrix, QWidget* parent)
     : Inspector(parent), sources_(sources), matrix_(matrix) {
     buildChoices();
@@ -40,24 +46,49 @@ void GrantInspector::buildChoices() {
         makeNote(tr("What should its own ACLs allow?"), this, style::Text::strong, style::Tone::normal));
 
     auto* row = new QHBoxLayout;
-    for (const api::Operation operation :
-         {api::Operation::read, api::Operation::write, api::Operation::all}) {
-        QCheckBox* box = boxes_[operation] = new QCheckBox(operationTitle(operation), this);
-        box->setObjectName(u"grant."_s + qt(api::kafka_name(operation)));
-        row->addWidget(box);
-        connect(box, &QCheckBox::clicked, this, [this, operation](bool on) {
-            choices_[operation] = on;
-            refresh();
-        });
-    }
+    for (const api::Operation operation : grantableOperations) row->addWidget(addBox({operation}));
     row->addStretch();
     body()->addLayout(row);
+    body()->addLayout(otherBoxes_ = new QVBoxLayout);
 
     groupRow_ = new QWidget(this);
     group_ = withName((new FormLayout(groupRow_))->addLine(tr("Group"), {}, tr("optional")), "grantGroup");
     groupRow_->layout()->setContentsMargins(0, 0, 0, 0);
     connect(group_, &QLineEdit::textEdited, this, &GrantInspector::refresh);
     body()->addWidget(groupRow_);
+}
+
+QCheckBox* GrantInspector::addBox(const CellGrant& grant) {
+    QString title = operationTitle(grant.operation);
+    QString name = u"grant."_s + qt(api::kafka_name(grant.operation));
+    if (grant.host != "*") {
+        title = tr("%1 from host %2").arg(title, qt(grant.host).left(60).simplified().replace(u'&', u"&&"_s));
+        name += u'.' + qt(grant.host);
+    }
+
+    QCheckBox* box = boxes_[grant] = new QCheckBox(title, this);
+    box->setObjectName(name);
+    connect(box, &QCheckBox::clicked, this, [this, grant](bool on) {
+        choices_[grant] = on;
+        refresh();
+    });
+    return box;
+}
+
+/// Adds a box for each ACL that names a host or a rarer operation, so that every box stands for one ACL.
+void GrantInspector::showOtherGrants(std::set<CellGrant> granted) {
+    for (const api::Operation operation : grantableOperations) granted.erase({operation});
+    if (granted == otherGrants_) return;
+
+    for (const CellGrant& grant : otherGrants_) delete boxes_.extract(grant).mapped();
+    otherGrants_ = std::move(granted);
+
+    QWidget* previous = boxes_.at({grantableOperations.back()});
+    for (const CellGrant& grant : otherGrants_) {
+        QCheckBox* box = addBox(grant);
+        otherBoxes_->addWidget(box);
+        setTabOrder(std::exchange(previous, box), box);
+    }
 }
 
 void GrantInspector::setCell(const std::optional<AccessCell>& cell) {
@@ -76,7 +107,6 @@ void GrantInspector::discardPreview() {
 
 /// The group in a denied request is never proposed, because the client could have named anyone's.
 QString GrantInspector::proposedGroup() const {
-
     for (const api::Acl& acl : sources_.acls()) {
         const bool isOneGroup = acl.resource.kind == api::ResourceKind::group &&
                                 acl.resource.pattern == api::PatternKind::literal && acl.resource.name != "*";
@@ -90,12 +120,12 @@ QString GrantInspector::proposedGroup() const {
 }
 
 AclChange GrantInspector::plannedChange() const {
-    std::set<api::Operation> wanted = ownGrants(*cell_, sources_.acls());
-    for (const auto& [operation, isWanted] : choices_) {
+    std::set<CellGrant> wanted = ownGrants(*cell_, sources_.acls());
+    for (const auto& [grant, isWanted] : choices_) {
         if (isWanted)
-            wanted.insert(operation);
+            wanted.insert(grant);
         else
-            wanted.erase(operation);
+            wanted.erase(grant);
     }
     return planAclChange(*cell_, wanted, group_->text().trimmed().toStdString(), sources_.acls());
 }
@@ -104,18 +134,21 @@ void GrantInspector::refresh() {
     if (!cell_) return;
 
     // A choice that the ACLs now match is done, and must not undo someone's later change.
-    const std::set<api::Operation> granted = ownGrants(*cell_, sources_.acls());
+    const std::set<CellGrant> granted = ownGrants(*cell_, sources_.acls());
     std::erase_if(choices_,
                   [&](const auto& choice) { return granted.contains(choice.first) == choice.second; });
 
-    for (const auto& [operation, box] : boxes_) {
-        box->setVisible(std::ranges::count(api::operations_of(cell_->resource.kind), operation) > 0);
-        box->setChecked(granted.contains(operation) != choices_.contains(operation));
+    showOtherGrants(granted);
+    for (const auto& [grant, box] : boxes_) {
+        const bool isApplicable =
+            std::ranges::count(api::operations_of(cell_->resource.kind), grant.operation) > 0;
+        box->setVisible(isApplicable || granted.contains(grant));
+        box->setChecked(granted.contains(grant) != choices_.contains(grant));
         enableUnless(box, sources_.aclProblem());
     }
 
     const bool addsReader =
-        choices_.contains(api::Operation::read) && !granted.contains(api::Operation::read);
+        choices_.contains({api::Operation::read}) && !granted.contains({api::Operation::read});
     groupRow_->setVisible(addsReader && cell_->resource.kind == api::ResourceKind::topic);
 
     showCurrentAccess();

@@ -25,6 +25,8 @@ signals:
 
 private:
     void buildChoices();
+    QCheckBox* addBox(const CellGrant& grant);
+    void showOtherGrants(std::set<CellGrant> granted);
     QString proposedGroup() const;
     AclChange plannedChange() const;
     void refresh();
@@ -37,10 +39,12 @@ private:
     AccessSources& sources_;
     const AccessMatrix& matrix_;
     std::optional<AccessCell> cell_;
-    std::map<api::Operation, bool> choices_; ///< Only the boxes that the user has clicked.
+    std::map<CellGrant, bool> choices_; ///< Only the boxes that the user has clicked.
     bool isSubmitting_ = false;
 
-    std::map<api::Operation, QCheckBox*> boxes_;
+    std::map<CellGrant, QCheckBox*> boxes_;
+    std::set<CellGrant> otherGrants_; ///< These have a box only while their ACL exists.
+    QVBoxLayout* otherBoxes_;
     QWidget* groupRow_;
     QLineEdit* group_;
     QLabel *addedTitle_, *removed_, *warnings_, *current_;
