@@ -66,6 +66,11 @@ struct SecurityPageFixture : rig::Context {
         answer(request, api::AccessResponse{std::vector(check.queries.size(), verdict)});
     }
 
+    void deny(const api::AccessRefused& denial) {
+        session->next.events = {{QDateTime::currentMSecsSinceEpoch(), denial}};
+        drain();
+    }
+
     void setPlan(const api::ListenerPlan& plan) {
         next().plan = plan;
         drain();
@@ -695,6 +700,22 @@ private slots:
             named<QPushButton>(page, u"applyGrant"_s)->click();
             QCOMPARE(rig.sent<api::RemoveAcls>().at(0).second.acls, std::vector{acl});
         }
+    }
+
+    void a_cell_shows_the_denial_of_each_operation() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+
+        api::AccessRefused denial = refusal(api::RefusalCause::acl_missing);
+        rig.deny(denial);
+        denial.operation = api::Operation::read;
+        rig.deny(denial);
+        rig.listAcls({});
+
+        selectAccessCell(page, {"User:alice", orders});
+        QVERIFY(showsText(page, u"Read was denied"_s));
+        QVERIFY(showsText(page, u"Write was denied"_s));
     }
 
     void a_large_matrix_checks_only_the_cells_in_view_and_follows_the_default() {

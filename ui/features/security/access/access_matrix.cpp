@@ -140,16 +140,17 @@ QModelIndex AccessMatrix::indexOf(const AccessCell& cell) const {
     return index(static_cast<int>(row), static_cast<int>(column));
 }
 
-const Refusal* AccessMatrix::denial(const AccessCell& cell) const {
+CellDenials AccessMatrix::denials(const AccessCell& cell) const {
     const auto denied = denials_.find(cell);
-    if (denied == denials_.end()) return nullptr;
+    if (denied == denials_.end()) return {};
 
     const auto checked = checked_.find(cell);
-    if (checked == checked_.end() || checked->second.dependsOnHost) return &denied->second;
+    if (checked == checked_.end() || checked->second.dependsOnHost) return denied->second;
 
-    const CellVerdicts& verdicts = checked->second.verdicts;
-    const auto verdict = verdicts.find(*denied->second.event.operation);
-    return verdict != verdicts.end() && verdict->second.allowed ? nullptr : &denied->second;
+    CellDenials remaining = denied->second;
+    for (const auto& [operation, verdict] : checked->second.verdicts)
+        if (verdict.allowed) remaining.erase(operation);
+    return remaining;
 }
 
 QString AccessMatrix::explanation(const AccessCell& cell) const {
@@ -195,16 +196,15 @@ QVariant AccessMatrix::data(const QModelIndex& at, int role) const {
     case noteRole:
         return textOf(cellAt(at)).note;
     case deniedRole:
-        return denial(cellAt(at)) != nullptr;
+        return !denials(cellAt(at)).empty();
     case Qt::ToolTipRole:
         return toolTipOf(cellAt(at));
     case Qt::AccessibleTextRole: {
         const AccessCell cell = cellAt(at);
         const auto [rights, note] = textOf(cell);
-        return u"%1 %2 %3"_s
-            .arg(rights == noRightsMark ? tr("No access") : rights, note,
-                 denial(cell) ? denial(cell)->key : QString())
-            .simplified();
+        QStringList parts{rights == noRightsMark ? tr("No access") : rights, note};
+        for (const auto& [operation, denial] : denials(cell)) parts << denial.key;
+        return parts.join(u' ').simplified();
     }
     }
     return {};

@@ -15,7 +15,7 @@ class AccessMatrix : public QAbstractTableModel {
 public:
     enum Role {
         noteRole = Qt::UserRole, ///< The second line of a cell or of a row's header.
-        deniedRole,              ///< Whether denial() is set.
+        deniedRole,              ///< Whether the cell has denials().
     };
 
     AccessMatrix(AccessSources& sources, QObject* parent);
@@ -28,8 +28,8 @@ public:
     AccessCell cellAt(const QModelIndex& at) const;
     /// Invalid if the cell is not shown.
     QModelIndex indexOf(const AccessCell& cell) const;
-    /// The cell's recent denial. Null if there is none, or if its operation has been allowed since.
-    const Refusal* denial(const AccessCell& cell) const;
+    /// The cell's recent denials, without those whose operation has been allowed since.
+    CellDenials denials(const AccessCell& cell) const;
     /// Explains what the cell's ACLs do not: the default, a super user, or why the rights are unknown.
     QString explanation(const AccessCell& cell) const;
 
@@ -61,7 +61,7 @@ private:
     std::vector<std::string> principals_;
     std::vector<api::ResourcePattern> resources_;
     std::map<std::string, QString> logins_;
-    std::map<AccessCell, Refusal> denials_;
+    std::map<AccessCell, CellDenials> denials_;
     std::map<AccessCell, CheckedCell> checked_;
     LatestRequest request_;
     bool isLoading_ = false;

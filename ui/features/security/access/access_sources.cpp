@@ -83,11 +83,11 @@ const api::User* AccessSources::user(const std::string& principal) const {
     return found == users_.end() ? nullptr : &*found;
 }
 
-std::map<AccessCell, Refusal> AccessSources::recentDenials() const {
+std::map<AccessCell, CellDenials> AccessSources::recentDenials() const {
     constexpr qint64 recent_ms = 300'000;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
 
-    std::map<AccessCell, Refusal> denials;
+    std::map<AccessCell, CellDenials> denials;
     for (const Refusal& refusal : refusals_.all()) {
         const api::AccessRefused& event = refusal.event;
         const bool isByAcls =
@@ -97,7 +97,7 @@ std::map<AccessCell, Refusal> AccessSources::recentDenials() const {
         // The client has chosen these names, and must not lead the user to grant a wildcard.
         if (event.resource->name == "*" || event.principal == "User:*") continue;
 
-        Refusal& latest = denials[{event.principal, *event.resource}];
+        Refusal& latest = denials[{event.principal, *event.resource}][*event.operation];
         if (refusal.lastMs > latest.lastMs) latest = refusal;
     }
     return denials;
@@ -107,7 +107,7 @@ std::map<std::string, QString> AccessSources::principals() const {
     const api::SecurityRow& security = cluster_.bridge().cluster().security;
     std::map<std::string, QString> logins;
     for (const api::Acl& acl : acls_) logins.try_emplace(acl.principal);
-    for (const auto& [cell, denial] : recentDenials()) logins.try_emplace(cell.principal);
+    for (const auto& [cell, denials] : recentDenials()) logins.try_emplace(cell.principal);
     for (const std::string& superUser : security.admins) logins.try_emplace(superUser);
 
     // Of several certificates, the one that stays valid the longest comes last.
@@ -139,7 +139,7 @@ std::vector<api::ResourcePattern> AccessSources::resources() const {
     for (const auto& [key, row] : cluster_.bridge().topics())
         if (!row.internal) named.insert({Kind::topic, key.name});
     for (const api::Acl& acl : acls_) named.insert(acl.resource);
-    for (const auto& [cell, denial] : recentDenials()) named.insert(cell.resource);
+    for (const auto& [cell, denials] : recentDenials()) named.insert(cell.resource);
 
     std::vector<api::ResourcePattern> sorted(named.begin(), named.end());
     std::ranges::stable_sort(sorted, {}, [](const api::ResourcePattern& it) {

@@ -8,6 +8,9 @@
 
 namespace ui {
 
+/// The latest denial of each operation.
+using CellDenials = std::map<api::Operation, Refusal>;
+
 class AccessSources : public QObject {
     Q_OBJECT
 public:
@@ -27,8 +30,8 @@ public:
     std::map<std::string, QString> principals() const;
     /// Topics come first, and the cluster last.
     std::vector<api::ResourcePattern> resources() const;
-    /// The latest denial by the ACLs for each cell, in the last five minutes.
-    std::map<AccessCell, Refusal> recentDenials() const;
+    /// The denials by the ACLs in the last five minutes.
+    std::map<AccessCell, CellDenials> recentDenials() const;
 
     void poll();
 

@@ -156,18 +156,19 @@ void GrantInspector::refresh() {
 }
 
 void GrantInspector::showCurrentAccess() {
-    QString denied;
-    if (const Refusal* denial = matrix_.denial(*cell_)) {
-        denied = denial->event.cause == api::RefusalCause::acl_denies
-                     ? tr("%1 was denied %2 ago by a Deny ACL.")
-                     : tr("%1 was denied %2 ago, because no ACL allowed it.");
-        denied = denied.arg(operationTitle(*denial->event.operation),
-                            format::age(denial->lastMs, QDateTime::currentMSecsSinceEpoch()));
+    QStringList denied;
+    for (const auto& [operation, denial] : matrix_.denials(*cell_)) {
+        const QString message = denial.event.cause == api::RefusalCause::acl_denies
+                                    ? tr("%1 was denied %2 ago by a Deny ACL.")
+                                    : tr("%1 was denied %2 ago, because no ACL allowed it.");
+        denied << message.arg(operationTitle(operation),
+                              format::age(denial.lastMs, QDateTime::currentMSecsSinceEpoch()));
     }
+
     setHeading(tr("%1 on %2")
                    .arg(translated(api::principal_label(cell_->principal)),
                         translated(api::resource_phrase(cell_->resource))),
-               denied);
+               denied.join(u'\n'));
 
     QStringList lines{matrix_.explanation(*cell_)};
     const std::vector<api::Acl> applying = aclsOfCell(*cell_, sources_.acls());
