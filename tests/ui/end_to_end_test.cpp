@@ -86,8 +86,8 @@ private slots:
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, dir_.path());
         ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()));
     }
-    /// Seven clicks suffice if other topics may stay open. One more denies by default.
-    void requiring_scram_and_letting_one_user_read_one_topic_takes_eight_clicks() {
+    /// Creating the cluster takes two more.
+    void requiring_scram_and_letting_one_user_read_one_topic_takes_six_clicks() {
         ui::PaneRegistry registry;
         ui::addStandardPanes(registry);
         ui::MainWindow window(app::engineSessions(), std::move(registry));
@@ -106,8 +106,7 @@ private slots:
         click(sections->viewport(), sections->visualRect(security).center());
 
         const auto* page = window.findChild<ui::AccessPage*>();
-        for (const QString& name :
-             {u"listener.2"_s, u"listener.0"_s, u"denyByDefault"_s, u"applyListeners"_s, u"addUser"_s})
+        for (const QString& name : {u"listener.2"_s, u"applyListeners"_s, u"addUser"_s})
             click(page->findChild<QWidget*>(name), {10, 10});
 
         auto* dialog = findIn<ui::UserDialog>(window);
@@ -117,7 +116,7 @@ private slots:
         click(topic);
         QTest::keyClicks(topic, u"orders"_s);
         click(dialog->submitButton());
-        QCOMPARE(clicks, 8);
+        QCOMPARE(clicks, 6);
 
         const auto* matrix = page->findChild<ui::AccessMatrix*>();
         const auto rightsOn = [&](const char* name) {

@@ -163,7 +163,7 @@ private slots:
         named<QCheckBox>(tab, u"listener.2"_s)->click();
         QVERIFY(apply->isEnabled());
 
-        named<QCheckBox>(tab, u"listener.0"_s)->click();
+        named<QCheckBox>(tab, u"denyByDefault"_s)->click();
         QVERIFY(showsText(tab, u"cuts off any client that uses Plaintext"_s));
 
         apply->click();
@@ -589,7 +589,7 @@ private slots:
     void no_listener_opens_unless_denying_by_default_has_succeeded() {
         SecurityPageFixture rig;
         ui::AccessPage page(*rig.cluster);
-        for (const QString& name : {u"listener.2"_s, u"denyByDefault"_s, u"applyListeners"_s})
+        for (const QString& name : {u"listener.2"_s, u"applyListeners"_s})
             named<QAbstractButton>(page, name)->click();
 
         const auto [request, change] = rig.sent<api::AlterConfig>().at(0);
@@ -716,6 +716,26 @@ private slots:
         selectAccessCell(page, {"User:alice", orders});
         QVERIFY(showsText(page, u"Read was denied"_s));
         QVERIFY(showsText(page, u"Write was denied"_s));
+    }
+
+    void only_the_first_login_is_proposed_as_required() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+        auto* scram = named<QCheckBox>(page, u"listener.2"_s);
+        const auto* plaintext = named<QCheckBox>(page, u"listener.0"_s);
+
+        scram->click();
+        QVERIFY(!plaintext->isChecked());
+        QVERIFY(showsText(page, u"Clients lose access to everything"_s));
+
+        scram->click();
+        QCOMPARE(named<QPushButton>(page, u"applyListeners"_s)->toolTip(), u"No changes."_s);
+
+        rig.setPlan({.iam = true, .in_cluster_tls = true});
+        scram->click();
+        QVERIFY(plaintext->isChecked());
+        QVERIFY(!named<QCheckBox>(page, u"denyByDefault"_s)->isChecked());
     }
 
     void a_large_matrix_checks_only_the_cells_in_view_and_follows_the_default() {

@@ -88,7 +88,24 @@ void ListenerInspector::readFields() {
     propose({plan, denyByDefault_->isChecked()});
 }
 
+/// A login protects nothing while clients can avoid it, or while any user can change the ACLs.
+AccessSettings ListenerInspector::requiringScram(AccessSettings settings) const {
+    settings.plan.scram = settings.plan.in_cluster_tls = true;
+    settings.plan.plaintext = settings.plan.tls = false;
+
+    const bool canChangeDefault =
+        securityDisabledReason(cluster_, &api::SecurityCapabilities::acls).isEmpty();
+    if (canChangeDefault) settings.deniesByDefault = true;
+    return settings;
+}
+
 void ListenerInspector::switchListener(api::ListenerKind kind, bool on) {
+    if (kind == api::ListenerKind::scram) {
+        const bool isFirstLogin = !applied().plan.authenticates() && !wanted().plan.authenticates();
+        if (on && isFirstLogin) return propose(requiringScram(wanted()));
+        if (!on && pending_ == requiringScram(applied()) && !applied().plan.scram) return propose(applied());
+    }
+
     AccessSettings settings = wanted();
     api::ListenerPlan& plan = settings.plan;
     plan.open(kind, on);

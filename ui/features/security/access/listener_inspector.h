@@ -20,6 +20,7 @@ public:
     /// Why the listeners cannot be changed now.
     QString disabledReason() const;
 
+    /// If SCRAM is the cluster's first login, this also proposes to require it and to deny by default.
     void switchListener(api::ListenerKind kind, bool on);
     void proposeDefault(bool denies);
 
@@ -29,6 +30,7 @@ signals:
 
 private:
     AccessSettings applied() const { return AccessSettings::of(cluster_.bridge().cluster().security); }
+    AccessSettings requiringScram(AccessSettings settings) const;
     void buildFields();
     void readFields();
     void propose(const AccessSettings& settings);
