@@ -738,6 +738,17 @@ private slots:
         QVERIFY(!named<QCheckBox>(page, u"denyByDefault"_s)->isChecked());
     }
 
+    void the_switches_show_the_new_settings_while_they_are_applied() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+
+        named<QCheckBox>(page, u"listener.2"_s)->click();
+        named<QPushButton>(page, u"applyListeners"_s)->click();
+        QVERIFY(named<QCheckBox>(page, u"listener.2"_s)->isChecked());
+        QCOMPARE(named<QLabel>(page, u"listenerState.0"_s)->text(), u"Switching off…"_s);
+    }
+
     void a_large_matrix_checks_only_the_cells_in_view_and_follows_the_default() {
         std::vector<api::Acl> acls;
         for (int topic = 0; topic < 1000; ++topic) {

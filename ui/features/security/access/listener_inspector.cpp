@@ -132,8 +132,7 @@ void ListenerInspector::propose(const AccessSettings& settings) {
 }
 
 QString ListenerInspector::disabledReason() const {
-    if (isApplying_ || cluster_.bridge().cluster().maintenance)
-        return tr("A rolling restart is in progress.");
+    if (applying_ || cluster_.bridge().cluster().maintenance) return tr("A rolling restart is in progress.");
     return securityDisabledReason(cluster_, &api::SecurityCapabilities::listeners);
 }
 
@@ -169,7 +168,7 @@ void ListenerInspector::refresh() {
     if (reason.isEmpty()) reason = !pending_ && row.outdated.empty() ? tr("No changes.") : forbidden;
     enableUnless(apply_, reason);
 
-    if (isApplying_ && row.maintenance) {
+    if (applying_ && row.maintenance) {
         const api::MaintenanceProgress& progress = *row.maintenance;
         banner_.progress(tr("Restarting node %1 (%2 of %3)")
                              .arg(progress.broker)
@@ -244,7 +243,7 @@ QString ListenerInspector::showRules() {
 }
 
 void ListenerInspector::apply() {
-    isApplying_ = true;
+    applying_ = wanted();
     banner_.progress(tr("Applying…"));
     submitInTurn(accessChangeCommands(applied(), wanted()), applied());
     dismiss();
@@ -259,7 +258,7 @@ void ListenerInspector::submitInTurn(std::vector<api::Command> commands, const A
                                  const auto* failed = response.get_if<api::Failed>();
                                  if (!failed && !commands.empty()) return submitInTurn(commands, before);
 
-                                 isApplying_ = false;
+                                 applying_.reset();
                                  refresh();
                                  if (failed)
                                      return banner_.showMessage(Banner::Kind::bad, failureMessage(*failed));

@@ -15,8 +15,9 @@ public:
     /// Progress and errors appear in `banner`.
     ListenerInspector(ClusterContext& cluster, Banner& banner, QWidget* parent);
 
-    /// The cluster's settings with the unapplied change.
-    AccessSettings wanted() const { return pending_.value_or(applied()); }
+    /// The cluster's settings with the change that is proposed or being applied.
+    AccessSettings wanted() const { return applying_.value_or(pending_.value_or(applied())); }
+    bool isApplying() const { return applying_.has_value(); }
     /// Why the listeners cannot be changed now.
     QString disabledReason() const;
 
@@ -47,7 +48,7 @@ private:
     Banner& banner_;
     std::optional<AccessSettings> pending_;
     AccessSettings lastApplied_ = applied();
-    bool isApplying_ = false;
+    std::optional<AccessSettings> applying_; ///< Set from Apply until the last restart has ended.
     QLabel *warnings_, *rules_, *reachNote_;
     Choice *certificate_, *reach_;
     QCheckBox *denyByDefault_, *interBrokerTls_, *saslPlaintext_, *enforceMskRules_;

@@ -70,7 +70,10 @@ QWidget* ListenerSwitches::buildCard(api::ListenerKind kind) {
 QString ListenerSwitches::stateText(api::ListenerKind kind) const {
     const api::SecurityRow& security = cluster_.bridge().cluster().security;
     const bool isOn = inspector_.wanted().plan.is_open(kind);
-    if (isOn != security.plan.is_open(kind)) return isOn ? tr("On after Apply") : tr("Off after Apply");
+    if (isOn != security.plan.is_open(kind)) {
+        if (inspector_.isApplying()) return isOn ? tr("Switching on…") : tr("Switching off…");
+        return isOn ? tr("On after Apply") : tr("Off after Apply");
+    }
 
     // During a rolling restart, some brokers keep a listener that was switched off.
     const QString bootstrap = qt(listenerRowOf(security, kind).bootstrap);
