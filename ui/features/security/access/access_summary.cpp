@@ -54,9 +54,8 @@ AccessSummary summarizeEntryPoints(const std::vector<api::EntryPoint>& entries,
     if (plan.sasl_plaintext || plan.plaintext)
         return {login, warning, AccessSummary::tr("One listener does not encrypt its traffic.")};
 
-    return {
-        AccessSummary::tr("Secured"), ok,
-        AccessSummary::tr("Every Kafka client must log in over TLS, and can do only what it was granted.")};
+    return {AccessSummary::tr("Secured"), ok,
+            AccessSummary::tr("Every Kafka client must log in, and can do only what it was granted.")};
 }
 
 } // namespace

@@ -15,10 +15,11 @@ QString listenerSwitchTitle(api::ListenerKind kind, const api::ListenerPlan& pla
     if (kind == api::ListenerKind::scram) return u"SASL/SCRAM"_s;
     if (kind == api::ListenerKind::iam) return u"IAM"_s;
     if (kind == api::ListenerKind::sasl_plaintext) return u"SASL_PLAINTEXT"_s;
+    if (kind != api::ListenerKind::tls) return listenerTitle(kind);
 
-    const bool isMutual =
-        kind == api::ListenerKind::tls && plan.certificate == api::ClientCertificate::required;
-    return isMutual ? ListenerSwitches::tr("Mutual TLS") : listenerTitle(kind);
+    // SCRAM and IAM use TLS too, so "TLS: Off" would mislead.
+    const bool isMutual = plan.certificate == api::ClientCertificate::required;
+    return isMutual ? ListenerSwitches::tr("Mutual TLS") : ListenerSwitches::tr("TLS without SASL");
 }
 
 api::ListenerRow listenerRowOf(const api::SecurityRow& security, api::ListenerKind kind) {
