@@ -749,6 +749,26 @@ private slots:
         QCOMPARE(named<QLabel>(page, u"listenerState.0"_s)->text(), u"Switching off…"_s);
     }
 
+    void no_acl_is_advised_for_an_anonymous_client_that_must_now_log_in() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+        ui::DeniedPage denied(*rig.cluster);
+
+        api::AccessRefused denial = refusal(api::RefusalCause::acl_missing);
+        denial.principal = "User:ANONYMOUS";
+        denial.client_id = "shop";
+        rig.deny(denial);
+        denied.open({u"shop"_s});
+        QVERIFY(showsText(denied, u"Add an ACL"_s));
+
+        rig.setPlan({.plaintext = false, .scram = true});
+        rig.listAcls({});
+        QVERIFY(showsText(denied, u"must log in"_s));
+        QCOMPARE(named<QPushButton>(denied, u"quickFix"_s)->text(), u"Connect a client…"_s);
+        QVERIFY(!page.findChild<ui::AccessMatrix*>()->indexOf({denial.principal, orders}).isValid());
+    }
+
     void a_large_matrix_checks_only_the_cells_in_view_and_follows_the_default() {
         std::vector<api::Acl> acls;
         for (int topic = 0; topic < 1000; ++topic) {

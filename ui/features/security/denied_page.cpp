@@ -115,8 +115,8 @@ DeniedPage::DeniedPage(ClusterContext& cluster, QWidget* parent)
     connect(list_, &TableCard::selectionChanged, this, &DeniedPage::refreshDetail);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (const Refusal* it = refusals_.find(list_->key().name())) {
-            QGuiApplication::clipboard()->setText(u"%1 %2\n%3"_s.arg(
-                it->key, summaryLabel_->text(), translated(api::denial_remedy(it->event))));
+            QGuiApplication::clipboard()->setText(
+                u"%1 %2\n%3"_s.arg(it->key, summaryLabel_->text(), currentRemedy(it->event)));
         }
     });
     connect(&refusals_, &Refusals::changed, this, &DeniedPage::refresh);
@@ -198,17 +198,30 @@ void DeniedPage::proposeAcls(const api::AccessRefused& refused) {
     for (const api::Acl& acl : aclsToAllow(refused)) dialog->propose(acl);
 }
 
+QuickFix DeniedPage::currentFix(const api::AccessRefused& refused) const {
+    if (needsLoginNow(refused, cluster_.bridge().cluster().security.plan)) return QuickFix::configuration;
+    return quickFixFor(refused);
+}
+
+QString DeniedPage::currentRemedy(const api::AccessRefused& refused) const {
+    if (needsLoginNow(refused, cluster_.bridge().cluster().security.plan))
+        return tr("No listener accepts anonymous clients now. The client must log in.");
+    return translated(api::denial_remedy(refused));
+}
+
 void DeniedPage::applyQuickFix(const api::AccessRefused& refused) {
     const std::string& principal = refused.principal;
     const QString user = qt(principal.starts_with("User:") ? principal.substr(5) : principal);
 
-    switch (quickFixFor(refused)) {
+    switch (currentFix(refused)) {
     case QuickFix::none:
         return;
     case QuickFix::configuration: {
         // Do not propose the listener that the client tried if it is disabled.
         const bool isOpen = cluster_.bridge().cluster().security.plan.is_open(refused.listener);
-        const ConnectAs as{isOpen ? refused.listener : api::ListenerKind::plaintext, user, {}};
+        const ConnectAs as{isOpen ? refused.listener : api::ListenerKind::plaintext,
+                           principal == "User:ANONYMOUS" ? QString() : user,
+                           {}};
         return openDialog(cluster_, new ConnectDialog(cluster_, as, window()));
     }
     case QuickFix::add_user:
@@ -262,7 +275,7 @@ void DeniedPage::refreshDetail() {
     const api::AccessRefused& event = it->event;
     detail_->setHeading(translated(api::denied_client_text(event)));
     messageLabel_->setText(it->key + u'.');
-    fixLabel_->setText(translated(api::denial_remedy(event)));
+    fixLabel_->setText(currentRemedy(event));
 
     QStringList summaryParts;
     // A controller does not know the broker and the listener through which a forwarded request came.
@@ -275,7 +288,7 @@ void DeniedPage::refreshDetail() {
     if (event.cause == api::RefusalCause::address_blocked) summaryParts << qt(event.detail);
     summaryLabel_->setText(summaryParts.join(u" · "_s));
 
-    const QuickFix fix = quickFixFor(event);
+    const QuickFix fix = currentFix(event);
     quickFix_->setVisible(fix != QuickFix::none);
     quickFix_->setText(quickFixLabel(fix));
     enableUnless(quickFix_, disabledReason(fix));

@@ -37,6 +37,9 @@ private:
     void buildDetail();
     void refresh();
     void refreshDetail();
+    /// These two consider the listeners, which may have changed since the denial.
+    QuickFix currentFix(const api::AccessRefused& refused) const;
+    QString currentRemedy(const api::AccessRefused& refused) const;
     QString disabledReason(QuickFix fix) const;
 
     ClusterContext& cluster_;

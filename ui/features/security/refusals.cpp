@@ -10,6 +10,10 @@
 
 namespace ui {
 
+bool needsLoginNow(const api::AccessRefused& denial, const api::ListenerPlan& plan) {
+    return denial.operation && denial.principal == "User:ANONYMOUS" && !plan.allows_unauthenticated();
+}
+
 Refusals::Refusals(SessionBridge& bridge, QObject* parent)
     : QObject(parent), bridge_(bridge), history_(History::of(bridge)) {
     connect(&history_, &History::appended, this, &Refusals::onEventsAppended);

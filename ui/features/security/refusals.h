@@ -15,6 +15,9 @@ struct Refusal {
     QString key; ///< The message, which identifies the entry.
 };
 
+/// Whether the ACLs denied an anonymous client that no listener accepts any more, so that no ACL can help it.
+bool needsLoginNow(const api::AccessRefused& denial, const api::ListenerPlan& plan);
+
 class Refusals : public QObject {
     Q_OBJECT
 public:

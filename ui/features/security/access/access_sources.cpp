@@ -93,6 +93,7 @@ std::map<AccessCell, CellDenials> AccessSources::recentDenials() const {
         const bool isByAcls =
             event.cause == api::RefusalCause::acl_missing || event.cause == api::RefusalCause::acl_denies;
         if (!isByAcls || !event.resource || !event.operation || now - refusal.lastMs > recent_ms) continue;
+        if (needsLoginNow(event, cluster_.bridge().cluster().security.plan)) continue;
 
         // The client has chosen these names, and must not lead the user to grant a wildcard.
         if (event.resource->name == "*" || event.principal == "User:*") continue;
