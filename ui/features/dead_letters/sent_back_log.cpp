@@ -17,7 +17,8 @@ QString sentBackLogPath() {
     return QFileInfo(QSettings().fileName()).dir().filePath(u"sent-back.log"_s);
 }
 
-/// The epoch and the timestamp tell records apart after a truncation, and on brokers without topic IDs.
+/// The epoch and the timestamp distinguish records with the same offset: after a truncation, or in a
+/// re-created topic on brokers without topic IDs.
 QByteArray deadLetterDigest(const DeadLetterTopic& topic, const api::Record& record) {
     QStringList parts{topic.cluster, topic.name, QString::fromStdString(topic.id.text())};
     for (const qint64 number :

@@ -52,7 +52,7 @@ std::optional<ClientRole> roleOfDenial(const api::AccessRefused& denial) {
     return std::nullopt;
 }
 
-/// Adds what a denial tells about its client. REQUIRES: isNeededByRole().
+/// Adds the denied resource, and the role that it implies, to `access`. REQUIRES: isNeededByRole().
 void learnAccess(Access& access, const api::AccessRefused& denial) {
     const ResourceKind kind = denial.resource->kind;
     const std::string name = withoutAclWildcard(denial.resource->name);

@@ -15,7 +15,7 @@ struct AccessRefused;
 namespace ui {
 
 enum class ClientRole {
-    unknown, ///< The denials do not tell, so the user must choose. It has no ACLs.
+    unknown, ///< The denials imply no role, so the user must choose. It has no ACLs.
     produce,
     consume,
     streams,    ///< Reads and writes topics, and owns resources prefixed with its application ID.

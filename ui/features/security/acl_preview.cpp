@@ -148,7 +148,7 @@ void AclPreview::refresh() {
     warning_->setText(warning);
     warning_->setVisible(!open.isEmpty());
 
-    // Where the default is unknown, the box could give access that nobody had.
+    // An external cluster may deny by default. The box would then grant new access instead of keeping it.
     keepOthersAccess_->setVisible(!open.isEmpty() && !cluster_.isExternal());
 
     // On the cluster, it would make everyone an administrator, even after a later "Deny by default".

@@ -33,6 +33,7 @@ QuickFix quickFixFor(const api::AccessRefused& refused) {
     case Cause::certificate_not_yet_valid:
     case Cause::no_common_tls:
         return QuickFix::none;
+
     case Cause::certificate_missing:
     case Cause::certificate_unknown_ca:
     case Cause::certificate_expired:
@@ -42,6 +43,7 @@ QuickFix quickFixFor(const api::AccessRefused& refused) {
     case Cause::broker_expired:
     case Cause::broker_address_wrong:
         return QuickFix::show_certificates;
+
     case Cause::user_unknown:
         return QuickFix::add_user;
     case Cause::password_wrong:
@@ -50,6 +52,7 @@ QuickFix quickFixFor(const api::AccessRefused& refused) {
     case Cause::policy_missing:
     case Cause::policy_denies:
         return QuickFix::show_identities;
+
     case Cause::acl_missing:
         return refused.operation && refused.resource ? QuickFix::add_rule : QuickFix::none;
     case Cause::acl_denies:
@@ -119,8 +122,10 @@ DeniedPage::DeniedPage(ClusterContext& cluster, QWidget* parent)
                 u"%1 %2\n%3"_s.arg(it->key, summaryLabel_->text(), currentRemedy(it->event)));
         }
     });
+
     connect(&refusals_, &Refusals::changed, this, &DeniedPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DeniedPage::refreshDetail);
+
     refreshTimer_.setInterval(5000);
     connect(&refreshTimer_, &QTimer::timeout, this, [this] {
         if (isVisible()) refresh();
@@ -224,16 +229,19 @@ void DeniedPage::applyQuickFix(const api::AccessRefused& refused) {
                            {}};
         return openDialog(cluster_, new ConnectDialog(cluster_, as, window()));
     }
+
     case QuickFix::add_user:
         return promptNewUser(cluster_, *banner_, user);
     case QuickFix::set_password:
         return promptNewPassword(cluster_, *banner_, user);
+
     case QuickFix::show_identities:
         return cluster_.go(u"identities"_s);
     case QuickFix::show_certificates:
         return cluster_.go(u"certificates"_s);
     case QuickFix::issue_certificate:
         return openTarget(cluster_, window(), {u"certificates"_s, {}, u"issueCertificate"_s});
+
     case QuickFix::add_rule:
         return proposeAcls(refused);
     case QuickFix::allow_address:
@@ -282,6 +290,7 @@ void DeniedPage::refreshDetail() {
     if (!cluster_.bridge().controllers().contains({event.broker}))
         summaryParts << tr("broker %1").arg(event.broker) << listenerTitle(event.listener);
     summaryParts << tr("from %1").arg(qt(event.host));
+
     if (!event.client_id.empty()) summaryParts << tr("client.id %1").arg(qt(event.client_id));
     if (!event.principal.empty()) summaryParts << qt(event.principal);
     if (!event.api.empty()) summaryParts << qt(event.api);

@@ -111,7 +111,7 @@ std::map<std::string, QString> AccessSources::principals() const {
     for (const auto& [cell, denials] : recentDenials()) logins.try_emplace(cell.principal);
     for (const std::string& superUser : security.admins) logins.try_emplace(superUser);
 
-    // Of several certificates, the one that stays valid the longest comes last.
+    // A principal's row shows the certificate that stays valid the longest, so that one is sorted last.
     std::vector<api::Certificate> certificates = certificates_;
     std::ranges::sort(certificates, {},
                       [](const api::Certificate& it) { return std::pair(!it.revoked, it.until_ms); });

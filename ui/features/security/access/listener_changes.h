@@ -19,7 +19,7 @@ struct AccessSettings {
 QString ruleText(api::ListenerRule rule);
 /// Whether an application, and not Riparium itself, is connected to this listener.
 bool usesListener(const api::Client& client, api::ListenerKind kind);
-/// Says who loses or gains access, with the IDs of the connected clients that would be cut off.
+/// Warns of lost or widened access, and names the connected clients that would be cut off.
 QStringList accessChangeWarnings(const AccessSettings& before, const AccessSettings& after,
                                  const std::vector<api::Client>& clients);
 /// The commands to run in turn. Each causes a rolling restart. Without a change, one resumes an interrupted

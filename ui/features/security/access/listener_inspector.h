@@ -1,5 +1,5 @@
 #pragma once
-// Holds the unapplied change of the listeners and of the default access, says what it does, and applies it.
+// Holds the unapplied change of the listeners and of the default access, shows its effects, and applies it.
 // Closing the inspector discards the change. UI thread.
 
 #include "ui/core/panes/page_parts.h"
