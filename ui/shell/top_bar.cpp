@@ -16,7 +16,7 @@ TopBar::TopBar(QWidget& tabs, QWidget* parent) : QFrame(parent) {
     startButton_ = makePrimaryButton({}, "power", this, [this] { cluster_->run(u"cluster.start"_s); });
     startButton_->setToolTip(tr("Start every broker (Ctrl+R)"));
     connectButton_ = makeButton({}, "connect", this, [this] { cluster_->run(u"cluster.connect"_s); });
-    connectButton_->setToolTip(tr("Client configuration: bootstrap servers and example settings"));
+    connectButton_->setToolTip(tr("Show the bootstrap servers and example settings"));
 
     copyButton_ = new QToolButton(this);
     copyButton_->setObjectName(u"copyBootstrap"_s);

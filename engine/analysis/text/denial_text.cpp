@@ -110,7 +110,7 @@ Text connection_denial_remedy(const AccessRefused& denial) {
 
     case RefusalCause::nodes_only:
     case RefusalCause::foreign_protocol:
-        return Text("Use the bootstrap servers shown in Client configuration.");
+        return Text("Use the bootstrap servers shown in “Connect a client”.");
     case RefusalCause::plaintext_on_tls:
         return Text("Set security.protocol to SSL or SASL_SSL in the client, or use the plaintext port.");
     case RefusalCause::tls_on_plaintext:
@@ -138,7 +138,7 @@ Text connection_denial_remedy(const AccessRefused& denial) {
                     "cluster issue one.");
 
     case RefusalCause::broker_name_wrong:
-        return Text("Use the addresses shown in Client configuration, which match the certificate.");
+        return Text("Use the addresses shown in “Connect a client”, which match the certificate.");
     case RefusalCause::handshake_broken:
         return Text("The client probably does not trust the cluster's CA. Give it ca.pem.");
     default:
@@ -348,7 +348,7 @@ Text denial_remedy(const AccessRefused& denial) {
     case RefusalCause::login_expired:
         return Text("Use a client library that supports re-authentication (KIP-368).");
     case RefusalCause::login_broken:
-        return Text("Compare the client's security.protocol and sasl.mechanism with Client configuration.");
+        return Text("Compare the client's security.protocol and sasl.mechanism with “Connect a client”.");
     case RefusalCause::iam_refused:
         return Text("Compare the client's AWS_REGION with the cluster's, and its credentials and policies "
                     "with those under IAM.");

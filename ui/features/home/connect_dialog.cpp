@@ -123,7 +123,7 @@ QWidget* makeTab(const QString& note, CopyField* code, QWidget* parent) {
 ConnectDialog::ConnectDialog(ClusterContext& cluster, QWidget* parent) : ConnectDialog(cluster, {}, parent) {}
 
 ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidget* parent)
-    : DialogFrame(tr("Client configuration for %1").arg(cluster.name()), {}, parent), cluster_(cluster) {
+    : DialogFrame(tr("Connect a client to %1").arg(cluster.name()), {}, parent), cluster_(cluster) {
     setObjectName(u"connectDialog"_s);
     body().addWidget(buildListeners(as.listener));
     body().addWidget(buildCreateTopicRow());

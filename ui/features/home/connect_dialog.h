@@ -1,5 +1,5 @@
 #pragma once
-// The Client configuration dialog: a listener's bootstrap servers and ready-to-use client configurations. It
+// The "Connect a client" dialog: a listener's bootstrap servers and ready-to-use client configurations. It
 // offers to create the examples' topic if the cluster has none. UI thread.
 
 #include "ui/core/panes/dialog_frame.h"

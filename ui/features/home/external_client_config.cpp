@@ -92,8 +92,8 @@ void openExternalClientConfig(ClusterContext& cluster, QWidget* window) {
                                             "and add certificates if the cluster needs them.");
     }
 
-    auto* dialog = new DialogFrame(
-        ExternalClientConfig::tr("Client configuration for %1").arg(cluster.name()), description, window);
+    auto* dialog = new DialogFrame(ExternalClientConfig::tr("Connect a client to %1").arg(cluster.name()),
+                                   description, window);
     auto* servers =
         new CopyField(ExternalClientConfig::tr("bootstrap servers"), CopyField::Lines::one, dialog);
     servers->setText(qt(row.bootstrap));

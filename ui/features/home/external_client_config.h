@@ -1,5 +1,5 @@
 #pragma once
-// The Client configuration dialog of an external cluster. It shows the context's bootstrap servers and
+// The "Connect a client" dialog of an external cluster. It shows the context's bootstrap servers and
 // protocol, with placeholders for the credentials. UI thread.
 
 #include "ui/core/panes/cluster_context.h"

@@ -1,5 +1,5 @@
 #pragma once
-// Registers the home page and the Client configuration action. UI thread.
+// Registers the home page and the "Connect a client" action. UI thread.
 
 #include "ui/core/panes/pane_registry.h"
 

@@ -71,7 +71,7 @@ struct LabStepStarted {
     int index = 0;
     Text title{};
     Text text{};
-    std::string page{}; ///< A page of the window and a path in it, such as "security/acls".
+    std::string page{}; ///< A page of the window and a path in it, such as "dashboards/cluster".
 
     void fields(base::JsonFields& f);
 };

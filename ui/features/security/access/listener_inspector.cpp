@@ -216,8 +216,8 @@ void ListenerInspector::showReach(const api::SecurityRow& row, const api::Listen
                         : network ? tr("Any host on this network can try passwords and flood the brokers. "
                                        "Authenticated clients are limited only by ACLs.")
                         : plan.reach == api::ListenerReach::containers
-                            ? tr("All containers on this machine can reach all enabled listeners. See Client "
-                                 "configuration for the addresses.")
+                            ? tr("All containers on this machine can reach all enabled listeners. See "
+                                 "“Connect a client” for the addresses.")
                             : tr("Applications in containers cannot connect to 127.x."));
     style::setTone(reachNote_, lacksAddress || network ? style::Tone::warning : style::Tone::muted);
 }
