@@ -8,6 +8,8 @@
 #include "ui/core/editors/code_edit.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/features/dead_letters/repair_dialog.h"
+#include "ui/features/dead_letters/sent_back_log.h"
 #include "ui/features/produce/draft_templates.h"
 #include "ui/features/produce/produce_history.h"
 #include "ui/features/produce/produce_panel.h"
@@ -16,7 +18,9 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLabel>
 #include <QMenu>
+#include <QRandomGenerator>
 #include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
@@ -69,6 +73,28 @@ struct ProduceRig : rig::Context {
     }
 
     ui::ProducePanel panel{*cluster, u"orders"_s};
+};
+
+/// A dead letter in "dlt" that came from the compacted topic "orders".
+struct RepairRig : rig::Context {
+    RepairRig() {
+        session->next.topics = {rig::topic("orders"), rig::topic("dlt")};
+        session->next.topics[0].cleanup_policy = "compact";
+        drain();
+
+        // The marks outlive a test, so each record must differ from all earlier ones.
+        record.offset = QRandomGenerator::global()->generate();
+        record.headers = {{"__streams.errors.topic", rig::bytes("orders")}};
+    }
+
+    ui::RepairDialog open() {
+        const api::SendBackPlan plan("dlt", {record}, {{"orders", 6}}, api::TransactionOutcomes::known);
+        return {*cluster, u"dlt"_s, plan, {}, nullptr};
+    }
+
+    ui::DeadLetterTopic source() const { return ui::DeadLetterTopic::of(*cluster, u"dlt"_s); }
+
+    api::Record record = rig::record(0, 0, "k", "v");
 };
 
 } // namespace
@@ -189,6 +215,25 @@ private slots:
 
     void a_draft_of_random_samples_is_not_blank() {
         QVERIFY(!ui::Draft{.value = {.isSample = true}}.isBlank());
+    }
+
+    void a_repair_is_marked_according_to_the_acks_that_it_was_sent_with() {
+        for (const bool isAcknowledged : {false, true}) {
+            RepairRig f;
+            ui::RepairDialog dialog = f.open();
+            dialog.show();
+
+            auto* panel = dialog.findChild<ui::ProducePanel*>();
+            ui::Draft draft = panel->draft();
+            draft.acks = isAcknowledged ? 1 : 0;
+            panel->setDraft(draft);
+            panel->send();
+
+            draft.acks = isAcknowledged ? 0 : 1;
+            panel->setDraft(draft);
+            f.answer(f.sent<api::ProduceRecords>().at(0).first, api::ProduceResponse{.done = 1});
+            QCOMPARE(ui::SentBackLog::of(*f.cluster).contains(f.source(), f.record), isAcknowledged);
+        }
     }
 
     void the_keyboard_sends_what_is_shown() {

@@ -52,12 +52,13 @@ RepairDialog::RepairDialog(ClusterContext& cluster, const QString& topic, const 
     }
 
     connect(panel_, &ProducePanel::closeRequested, this, &QDialog::reject);
-    connect(panel_, &ProducePanel::sent, this, [this, &cluster, source, record] {
-        if (panel_->draft().acks == 0) return; // No broker has confirmed it.
+    connect(panel_, &ProducePanel::sent, this,
+            [this, &cluster, source, record](int, qint64, bool isAcknowledged) {
+                if (!isAcknowledged) return;
 
-        SentBackLog::of(cluster).add(source, {record});
-        accept();
-    });
+                SentBackLog::of(cluster).add(source, {record});
+                accept();
+            });
 
     setEnterButton(nullptr);
     resizeInCharacters(96, 28);

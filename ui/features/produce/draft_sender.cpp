@@ -127,7 +127,7 @@ void DraftSender::onProgress() {
         ticker_.stop();
         durationUs_ = sinceStart_.nsecsElapsed() / 1000;
         ProduceHistory::of(cluster_).add({topic_, draft_, QDateTime::currentMSecsSinceEpoch(), written});
-        if (written > 0) emit sent(last.partition, last.partition < 0 ? -1 : last.offset);
+        if (written > 0) emit sent(last.partition, last.partition < 0 ? -1 : last.offset, draft_.acks != 0);
     }
     emit changed();
 }

@@ -42,8 +42,8 @@ signals:
     void changed();
     /// `count` more sequence numbers were used.
     void sequenceAdvanced(qint64 count);
-    /// The send has ended and wrote records. Unknown values are -1.
-    void sent(int partition, qint64 offset);
+    /// The send has ended and wrote records. Unknown values are -1. With acks=0, no broker acknowledges.
+    void sent(int partition, qint64 offset, bool isAcknowledged);
 
 private:
     void start(const DraftRenderer& renderer, qint64 chunkRecords);

@@ -51,7 +51,7 @@ public:
 signals:
     void changed();
     /// A value is -1 if it is unknown, or if there were several records.
-    void sent(int partition, qint64 offset);
+    void sent(int partition, qint64 offset, bool isAcknowledged);
     void closeRequested();
 
 protected:
