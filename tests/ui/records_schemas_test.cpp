@@ -82,6 +82,19 @@ private slots:
         QCOMPARE(ui::draftOfRecord(record, settings.recordDecoder()).key.text, u"00000003706179"_s);
     }
 
+    void a_coordinator_record_is_copied_decoded() {
+        rig::Context context;
+        ui::RecordsTab tab(*context.cluster, u"__transaction_state"_s);
+        tab.show();
+        context.answer(context.sent<api::ScanRecords>().back().first,
+                       rig::page({rig::record(0, 0, std::string("\0\0\0\3pay", 7), {})}, true));
+
+        auto* table = tab.findChild<ui::RecordsTable*>();
+        table->selectRow(0);
+        table->copy();
+        QTRY_VERIFY(QGuiApplication::clipboard()->text().contains(u"transactionalId"));
+    }
+
     void initTestCase() {
         support::WindowFixture settings; // Isolates the settings.
     }

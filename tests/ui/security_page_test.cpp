@@ -20,6 +20,7 @@
 #include "ui/features/security/access/access_summary.h"
 #include "ui/features/security/access/access_test.h"
 #include "ui/features/security/access/listener_changes.h"
+#include "ui/features/security/acl_preview.h"
 #include "ui/features/security/acls_page.h"
 #include "ui/features/security/allow_dialog.h"
 #include "ui/features/security/certificates_page.h"
@@ -767,6 +768,50 @@ private slots:
         QVERIFY(showsText(denied, u"must log in"_s));
         QCOMPARE(named<QPushButton>(denied, u"quickFix"_s)->text(), u"Connect a client…"_s);
         QVERIFY(!page.findChild<ui::AccessMatrix*>()->indexOf({denial.principal, orders}).isValid());
+    }
+
+    void access_for_all_others_is_not_offered_on_the_cluster() {
+        SecurityPageFixture rig;
+        ui::AclPreview preview(*rig.cluster, std::vector<api::Acl>(), nullptr);
+        auto* keep = preview.findChild<QCheckBox*>();
+        preview.setAcls({api::Acl{orders, "User:alice"}});
+        QVERIFY(!keep->isHidden());
+        keep->click();
+
+        const api::Acl onCluster{{api::ResourceKind::cluster, "kafka-cluster"}, "User:alice"};
+        preview.setAcls({onCluster});
+        QVERIFY(keep->isHidden());
+        QCOMPARE(preview.acls(), std::vector{onCluster});
+    }
+
+    void pending_listener_edits_survive_opening_a_cell() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+        rig.listAcls({api::Acl{orders, "User:alice"}});
+
+        named<QCheckBox>(page, u"listener.2"_s)->click();
+        selectAccessCell(page, {"User:alice", orders});
+        QVERIFY(!named<QPushButton>(page, u"applyListeners"_s)->isVisible());
+        QVERIFY(named<QCheckBox>(page, u"listener.2"_s)->isChecked());
+    }
+
+    void a_cell_proposes_no_group_from_a_denial() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        page.show();
+
+        api::AccessRefused denial = refusal(api::RefusalCause::acl_missing);
+        denial.operation = api::Operation::read;
+        rig.deny(denial);
+        denial.resource = {api::ResourceKind::group, "billing", api::PatternKind::literal};
+        rig.deny(denial);
+        rig.listAcls({});
+
+        selectAccessCell(page, {"User:alice", orders});
+        named<QCheckBox>(page, u"grant.READ"_s)->click();
+        QVERIFY(showsText(page, u"also needs access to its group"_s));
+        VERIFY_EMPTY(named<QLineEdit>(page, u"grantGroup"_s)->text());
     }
 
     void a_large_matrix_checks_only_the_cells_in_view_and_follows_the_default() {

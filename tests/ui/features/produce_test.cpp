@@ -236,6 +236,21 @@ private slots:
         }
     }
 
+    void a_repair_warns_of_compaction_and_repeats_and_offers_no_other_record() {
+        RepairRig f;
+        ui::SentBackLog::of(*f.cluster).add(f.source(), {f.record});
+        ui::RepairDialog dialog = f.open();
+        dialog.show();
+
+        QString text;
+        for (const QLabel* label : dialog.findChildren<QLabel*>()) text += label->text();
+        VERIFY_CONTAINS(text, u"Compacted: orders"_s);
+        VERIFY_CONTAINS(text, u"already sent this record back"_s);
+
+        for (const QString& name : {u"newDraft"_s, u"templates"_s, u"history"_s})
+            QVERIFY2(!dialog.findChild<QPushButton*>(name)->isVisible(), qPrintable(name));
+    }
+
     void the_keyboard_sends_what_is_shown() {
         ProduceRig f;
         const QSignalSpy reported(&f.panel, &ui::ProducePanel::sent);
