@@ -4,6 +4,21 @@
 
 namespace workload {
 
+namespace {
+
+/// Empty for the default, which is plaintext.
+std::string security_protocol_in(const auto& properties) {
+    for (const auto& [name, value] : properties)
+        if (name == "security.protocol") return value;
+    return {};
+}
+
+bool uses_protocol_of(const TargetCluster& target, const KafkaHandle& client) {
+    return security_protocol_in(target.security) == security_protocol_in(client.connection().properties);
+}
+
+} // namespace
+
 std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kafka_type_t type,
                                          Settings settings, KafkaHandle::Callbacks callbacks) {
     const TargetCluster target = context.target->get();
@@ -30,9 +45,16 @@ std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kaf
 }
 
 void follow_target(const GeneratorContext& context, KafkaHandle& client) {
-    client.update_bootstrap_servers(context.target->get().bootstrap);
+    const TargetCluster target = context.target->get();
+    if (uses_protocol_of(target, client)) client.update_bootstrap_servers(target.bootstrap);
+
     if (const auto error = client.wrong_cluster_error())
         context.report.add_error(wrong_cluster_error_name, error->detail);
+}
+
+bool has_outdated_protocol(const GeneratorContext& context, const KafkaHandle& client) {
+    const TargetCluster target = context.target->get();
+    return !target.bootstrap.empty() && !uses_protocol_of(target, client);
 }
 
 bool report_fatal_error(rd_kafka_t* client, Report& report) {

@@ -29,6 +29,9 @@ std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kaf
                                          Settings settings, KafkaHandle::Callbacks callbacks);
 /// Tells the client of added brokers, and reports addresses that lead to another cluster. Call it regularly.
 void follow_target(const GeneratorContext& context, KafkaHandle& client);
+/// Whether the cluster now needs another security.protocol. librdkafka cannot change it, so the caller must
+/// replace the client.
+bool has_outdated_protocol(const GeneratorContext& context, const KafkaHandle& client);
 /// Returns false if the client has no fatal error.
 bool report_fatal_error(rd_kafka_t* client, Report& report);
 

@@ -49,13 +49,17 @@ void Consumer::run() {
             handle_message(*message);
 
         if (report_.is_due()) {
+            if (has_outdated_protocol(context_, *client_)) {
+                discard_client();
+                if (!open()) return report_.set_state(LoadGeneratorState::failed);
+            }
+
             follow_target(context_, *client_);
             publish_progress();
         }
         if (!report_fatal_error(client_->get(), report_)) continue;
 
-        queues_.clear();
-        client_.reset();
+        discard_client();
         return report_.set_state(LoadGeneratorState::failed);
     }
 
@@ -69,6 +73,12 @@ bool Consumer::open() {
     const auto subscribed = client_->subscribe(plan_.topics);
     if (!subscribed) report_.add_error(subscribed.error().detail);
     return subscribed.has_value();
+}
+
+void Consumer::discard_client() {
+    queues_.clear();
+    client_.reset();
+    positions_.clear();
 }
 
 // ---- rebalancing
@@ -168,10 +178,8 @@ void Consumer::finish() {
     }
 
     const bool killed = control_.killed();
-    queues_.clear();
-    client_.reset();
+    discard_client();
 
-    positions_.clear();
     report_.row.partitions.clear();
     report_.set_state(killed ? LoadGeneratorState::killed : LoadGeneratorState::stopped);
 }

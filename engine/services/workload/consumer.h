@@ -18,6 +18,7 @@ public:
 
 private:
     bool open();
+    void discard_client();
     void on_rebalance(bool assigned, const Offsets& partitions);
     void on_assigned(rd_kafka_topic_partition_list_t& partitions);
     void set_paused(bool paused);

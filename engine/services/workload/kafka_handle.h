@@ -54,6 +54,7 @@ public:
     base::Result<> open(rd_kafka_type_t type, std::map<std::string, std::string> properties);
     /// Null until open() has succeeded.
     rd_kafka_t* get() const { return state_->client.get(); }
+    const Connection& connection() const { return state_->connection; }
     /// REQUIRES: it is open, and a consumer.
     base::Result<> subscribe(const std::vector<std::string>& topics);
     /// Adds the bootstrap servers that are new. REQUIRES: it is open.

@@ -64,6 +64,8 @@ void Producer::run() {
             wait_while_paused();
         else if (prepare())
             produce_step();
+
+        if (client_ && has_outdated_protocol(context_, *client_)) restart_client(nullptr);
         do_periodic_work();
     }
 
@@ -267,7 +269,7 @@ void Producer::record_delivery(std::int32_t partition, std::int64_t sequence, st
     if (sequence != no_offset) context_.audit.acknowledged({plan_.topic, partition}, {run_id_, sequence});
 }
 
-/// Recreates the client, as a supervisor would, because it is unusable after a fatal error.
+/// Recreates the client, as a supervisor would, after a fatal error or a change of the protocol.
 void Producer::restart_client(const Error& error) {
     if (error) {
         report_.add_error(rd_kafka_err2str(rd_kafka_error_code(error.get())),
@@ -307,6 +309,8 @@ Producer::Error Producer::with_retries(DesiredState give_up_at, Call call) {
         Error error(call());
         if (!error || !rd_kafka_error_is_retriable(error.get()) || control_.desired_state() >= give_up_at)
             return error;
+        if (has_outdated_protocol(context_, *client_)) return error;
+
         do_periodic_work();
         control_.wait(20ms);
     }

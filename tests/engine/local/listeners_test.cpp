@@ -1,5 +1,6 @@
 #include "api/commands/fault_commands.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/load_generator_commands.h"
 #include "api/commands/security_commands.h"
 #include "engine/local/watcher.h"
 #include "io/net/tls/tls.h"
@@ -230,6 +231,32 @@ private slots:
         const auto plain = fetch_metadata(watch, api::ListenerKind::plaintext);
         QVERIFY2(plain && all_at_port(*plain, 9092, 3), plain ? "" : plain.error().detail.c_str());
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 1; }));
+    }
+
+    void load_generators_follow_the_cluster_from_plaintext_to_tls() {
+        local::EmbeddedCluster session(*api::preset("single"), options("generators"));
+        Watcher watch(session);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
+
+        const api::ProducerPlan producer{.topic = "orders", .rate = 50};
+        const api::ConsumerPlan consumer{.group = "billing", .topics = {"orders"}, .session_ms = 6000};
+        VERIFY_HOLDS(watch.ask(api::StartLoadGenerators{"shop", producer}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartLoadGenerators{"billing", consumer}), api::Done);
+        QVERIFY(watch.wait_for([&] { return watch.applications[1].acknowledged > 0; }));
+
+        VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.plaintext = false, .scram = true}}), api::Done);
+
+        // The margin covers the records since the producer's last report.
+        const std::int64_t before = watch.applications[1].acknowledged + 100;
+        QVERIFY(watch.wait_for([&] {
+            return watch.applications[1].acknowledged > before && watch.applications[2].read > before;
+        }));
+
+        for (const api::Event& event : watch.events) {
+            const auto* refused = std::get_if<api::AccessRefused>(&event.body);
+            QVERIFY(!refused || refused->cause != api::RefusalCause::plaintext_on_tls);
+        }
     }
 
     void network_rules_change_at_runtime() {
