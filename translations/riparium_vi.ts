@@ -6951,10 +6951,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Một thứ không phải client Kafka đang giữ kết nối, hoặc máy của nó quá tải.</translation>
     </message>
     <message>
-        <source>Use the bootstrap servers shown in Client configuration.</source>
-        <translation>Hãy dùng các bootstrap server trong Cấu hình client.</translation>
-    </message>
-    <message>
         <source>Set security.protocol to SSL or SASL_SSL in the client, or use the plaintext port.</source>
         <translation>Hãy đặt security.protocol là SSL hoặc SASL_SSL trong client, hoặc dùng cổng không mã hóa.</translation>
     </message>
@@ -6993,10 +6989,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>Import a certificate that includes the broker&apos;s address, or renew it to have the cluster issue one.</source>
         <translation>Hãy nhập chứng chỉ có địa chỉ của broker, hoặc gia hạn để cluster tự cấp.</translation>
-    </message>
-    <message>
-        <source>Use the addresses shown in Client configuration, which match the certificate.</source>
-        <translation>Hãy dùng các địa chỉ trong Cấu hình client, vốn khớp với chứng chỉ.</translation>
     </message>
     <message>
         <source>The client probably does not trust the cluster&apos;s CA. Give it ca.pem.</source>
@@ -7257,10 +7249,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>Use a client library that supports re-authentication (KIP-368).</source>
         <translation>Hãy dùng thư viện hỗ trợ xác thực lại (KIP-368).</translation>
-    </message>
-    <message>
-        <source>Compare the client&apos;s security.protocol and sasl.mechanism with Client configuration.</source>
-        <translation>Hãy so security.protocol và sasl.mechanism của client với Cấu hình client.</translation>
     </message>
     <message>
         <source>Compare the client&apos;s AWS_REGION with the cluster&apos;s, and its credentials and policies with those under IAM.</source>
@@ -8454,6 +8442,18 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>its metadata log has failed; see the events for the cause</source>
         <translation>log metadata của nó bị lỗi; xem nguyên nhân trong các sự kiện</translation>
     </message>
+    <message>
+        <source>Use the bootstrap servers shown in “Connect a client”.</source>
+        <translation>Hãy dùng các bootstrap server trong “Kết nối client”.</translation>
+    </message>
+    <message>
+        <source>Use the addresses shown in “Connect a client”, which match the certificate.</source>
+        <translation>Hãy dùng các địa chỉ trong “Kết nối client”, vốn khớp với chứng chỉ.</translation>
+    </message>
+    <message>
+        <source>Compare the client&apos;s security.protocol and sasl.mechanism with “Connect a client”.</source>
+        <translation>Hãy so security.protocol và sasl.mechanism của client với “Kết nối client”.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -8567,6 +8567,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>No ACL remains for %1, so allow.everyone.if.no.acl.found decides who can use it.</source>
         <translation>Không còn ACL nào cho %1, nên allow.everyone.if.no.acl.found quyết định ai được dùng.</translation>
+    </message>
+    <message>
+        <source>This grants access from every host, not only from %1. To name a host, use the ACLs tab.</source>
+        <translation>Thao tác này cấp quyền từ mọi host, không chỉ từ %1. Để chỉ định host, hãy dùng tab ACL.</translation>
     </message>
 </context>
 <context>
@@ -8744,10 +8748,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Đã bảo mật</translation>
     </message>
     <message>
-        <source>Every Kafka client must log in over TLS, and can do only what it was granted.</source>
-        <translation>Mọi client Kafka phải đăng nhập qua TLS và chỉ làm được những gì đã được cấp quyền.</translation>
-    </message>
-    <message>
         <source>Riparium connects with %1. Kafka does not show who else can connect, and may hide its super users.</source>
         <translation>Riparium kết nối bằng %1. Kafka không cho biết còn ai kết nối được, và có thể ẩn các super user.</translation>
     </message>
@@ -8774,6 +8774,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>No Kafka client can connect. Check the network rules.</source>
         <translation>Không client Kafka nào kết nối được. Hãy kiểm tra quy tắc mạng.</translation>
+    </message>
+    <message>
+        <source>Every Kafka client must log in, and can do only what it was granted.</source>
+        <translation>Mọi client Kafka phải đăng nhập và chỉ làm được những gì đã được cấp quyền.</translation>
     </message>
 </context>
 <context>
@@ -12718,10 +12722,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Dùng các cổng mà container công bố</translation>
     </message>
     <message>
-        <source>Client configuration for %1</source>
-        <translation>Cấu hình client cho %1</translation>
-    </message>
-    <message>
         <source>Password (used only in this configuration)</source>
         <translation>Mật khẩu (chỉ dùng trong cấu hình này)</translation>
     </message>
@@ -12760,6 +12760,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Connection succeeded.</source>
         <translation>Kết nối thành công.</translation>
+    </message>
+    <message>
+        <source>Connect a client to %1</source>
+        <translation>Kết nối client tới %1</translation>
     </message>
 </context>
 <context>
@@ -15890,6 +15894,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect a client…</source>
         <translation>Kết nối client…</translation>
     </message>
+    <message>
+        <source>No listener accepts anonymous clients now. The client must log in.</source>
+        <translation>Hiện không listener nào chấp nhận client ẩn danh. Client phải đăng nhập.</translation>
+    </message>
 </context>
 <context>
     <name>ui::DialogFrame</name>
@@ -16443,10 +16451,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ExternalClientConfig</name>
     <message>
-        <source>Client configuration for %1</source>
-        <translation>Cấu hình client cho %1</translation>
-    </message>
-    <message>
         <source>Clients connect with %1.</source>
         <translation>Client kết nối bằng %1.</translation>
     </message>
@@ -16461,6 +16465,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Bootstrap servers</source>
         <translation>Máy chủ bootstrap</translation>
+    </message>
+    <message>
+        <source>Connect a client to %1</source>
+        <translation>Kết nối client tới %1</translation>
     </message>
 </context>
 <context>
@@ -17305,6 +17313,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>No changes.</source>
         <translation>Không có thay đổi.</translation>
+    </message>
+    <message>
+        <source>%1 from host %2</source>
+        <translation>%1 từ host %2</translation>
     </message>
 </context>
 <context>
@@ -19225,10 +19237,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mọi máy trong mạng này có thể thử mật khẩu và làm quá tải broker. Client đã xác thực chỉ bị giới hạn bởi ACL.</translation>
     </message>
     <message>
-        <source>All containers on this machine can reach all enabled listeners. See Client configuration for the addresses.</source>
-        <translation>Mọi container trên máy này truy cập được mọi listener đang bật. Xem địa chỉ ở Cấu hình client.</translation>
-    </message>
-    <message>
         <source>Applications in containers cannot connect to 127.x.</source>
         <translation>Ứng dụng trong container không kết nối được tới 127.x.</translation>
     </message>
@@ -19247,6 +19255,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Revert…</source>
         <translation>Hoàn nguyên…</translation>
+    </message>
+    <message>
+        <source>All containers on this machine can reach all enabled listeners. See “Connect a client” for the addresses.</source>
+        <translation>Mọi container trên máy này truy cập được mọi listener đang bật. Xem địa chỉ ở “Kết nối client”.</translation>
     </message>
 </context>
 <context>
@@ -19316,6 +19328,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Clients need %1</source>
         <translation>Client cần: %1</translation>
+    </message>
+    <message>
+        <source>TLS without SASL</source>
+        <translation>TLS không SASL</translation>
+    </message>
+    <message>
+        <source>Switching on…</source>
+        <translation>Đang bật…</translation>
+    </message>
+    <message>
+        <source>Switching off…</source>
+        <translation>Đang tắt…</translation>
     </message>
 </context>
 <context>
@@ -31376,10 +31400,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Khởi động cluster</translation>
     </message>
     <message>
-        <source>Client configuration: bootstrap servers and example settings</source>
-        <translation>Cấu hình client: bootstrap server và thiết lập mẫu</translation>
-    </message>
-    <message>
         <source>Copy the bootstrap servers</source>
         <translation>Sao chép bootstrap server</translation>
     </message>
@@ -31394,6 +31414,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Connect a client…</source>
         <translation>Kết nối client…</translation>
+    </message>
+    <message>
+        <source>Show the bootstrap servers and example settings</source>
+        <translation>Hiện bootstrap server và thiết lập mẫu</translation>
     </message>
 </context>
 <context>
