@@ -175,7 +175,7 @@ private slots:
         counts_ = reference_->commandClients("pause");
         reference_->cluster().go(u"topics"_s);
         for (const QString& topic : {orders_, payments_, topicOf(u"legacy-ledger-exporter"_s)})
-            QTRY_COMPARE(cell(topic, u"Records"_s), acknowledged(topic));
+            QTRY_COMPARE(cell(topic, u"Offsets"_s), acknowledged(topic));
         QCOMPARE(cell(orders_, u"Partitions"_s), 6);
     }
 

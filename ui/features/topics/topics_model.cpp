@@ -77,10 +77,6 @@ std::pair<int, int> changedColumnRange(const api::TopicRow& a, const api::TopicR
 
 } // namespace
 
-bool isRecordCountUpperBound(const api::TopicRow& topic) {
-    return topic.records > 1 && topic.cleanup_policy != "delete";
-}
-
 TopicsModel::TopicsModel(SessionBridge& bridge, QObject* parent)
     : QAbstractTableModel(parent), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::topicsChanged, this, &TopicsModel::merge);
@@ -232,8 +228,7 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
         return tr("%n group(s)", nullptr, static_cast<int>(groups_.at(row.name).size()));
     case records:
         if (row.records_unknown) return QString(format::none);
-        return (isRecordCountUpperBound(row) ? QStringLiteral("≤ ") : QString()) +
-               format::number(row.records);
+        return format::number(row.records);
     case size:
         if (row.size_unknown) return QString(format::none);
         return format::bytes(row.size) +
@@ -249,6 +244,11 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
     return {};
 }
 
+QString offsetCountHelp() {
+    return TopicsModel::tr("High watermark minus log start offset. It is the number of records, unless the "
+                           "topic has transaction markers or is compacted.");
+}
+
 QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
     switch (column) {
     case name:
@@ -257,8 +257,7 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
         if (groups_.contains(row.name)) return translated(api::first_names_text(groups_.at(row.name)));
         return dataUnavailableReason(bridge_.cluster(), api::DataKind::groups);
     case records:
-        return tr(
-            "High watermark minus log start offset. It includes transaction markers and compacted records.");
+        return offsetCountHelp();
     case size:
         return row.remote_storage ? tr("The local size counts every replica. The remote store has one copy.")
                                   : QString();
@@ -363,6 +362,7 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
     }
 
     if (role == Qt::ToolTipRole && section == replication) return tr("Replication factor");
+    if (role == Qt::ToolTipRole && section == records) return offsetCountHelp();
     if (role == Qt::ToolTipRole && section == consumers)
         return tr("The groups that have committed offsets in the topic");
 
@@ -379,7 +379,7 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
     case consumers:
         return tr("Consumers");
     case records:
-        return tr("Records");
+        return tr("Offsets");
     case size:
         return bridge_.cluster().layout->tiered_storage ? tr("Local + remote") : tr("On disk");
     case rate:

@@ -14,9 +14,8 @@ namespace ui {
 
 class FavouriteTopics;
 
-/// Whether compaction may have left fewer records than TopicRow::records, which counts offsets. Control
-/// records count as records, because no metadata tells which topics have them.
-bool isRecordCountUpperBound(const api::TopicRow& topic);
+/// Explains TopicRow::records, which counts offsets. No metadata has the number of records.
+QString offsetCountHelp();
 
 class TopicsModel : public QAbstractTableModel {
     Q_OBJECT

@@ -112,10 +112,9 @@ void TopicViews::refresh() {
 
 void TopicViews::showSummary(const api::TopicRow& row) {
     QStringList parts;
-    parts << tr("%1 record(s)", nullptr, format::plural(row.records))
+    parts << tr("%1 offset(s)", nullptr, format::plural(row.records))
                  .arg(row.records < 100'000 ? format::number(row.records)
                                             : format::shortNumber(static_cast<double>(row.records)));
-    if (isRecordCountUpperBound(row)) parts.last() = tr("at most %1").arg(parts.last());
     if (row.records_unknown || !isKnown(cluster_.bridge().cluster(), api::DataKind::offsets))
         parts.removeLast();
 
@@ -127,13 +126,7 @@ void TopicViews::showSummary(const api::TopicRow& row) {
     summary_->setText(text);
     style::setTone(summary_, problems.isEmpty() ? style::Tone::muted : style::Tone::warning);
 
-    const QString details =
-        tr("%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and "
-           "transaction markers make the true number smaller.\n%2 bytes on disk, all replicas",
-           nullptr, format::plural(row.records))
-            .arg(format::number(row.records), format::number(row.size));
-    const bool isExact = !row.records_unknown && !row.size_unknown;
-    summary_->setToolTip(isExact ? summary_->text() + u'\n' + details : QString());
+    summary_->setToolTip(problems.isEmpty() ? QString(text + u'\n' + offsetCountHelp()) : QString());
 }
 
 QStringList TopicViews::warnings() const {
