@@ -574,7 +574,8 @@ void RecordsTab::arrangePanels() {
     if (producePanel_) producePanel_->setVisible(showsProduce);
     panels_->setVisible(showsDetail || showsProduce);
 
-    styleProduceButton(*produce_, showsProduce, splitter_->orientation() == Qt::Vertical);
+    const bool isNarrow = width() < fontMetrics().averageCharWidth() * 70;
+    styleProduceButton(*produce_, showsProduce, isNarrow);
 }
 
 void RecordsTab::setProducePanel(QWidget* panel) {

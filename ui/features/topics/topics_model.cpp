@@ -320,7 +320,7 @@ QVariant TopicsModel::healthData(const api::TopicRow& row, int role) const {
         return pillValue(isOnlyAtRisk ? style::colors().warning : stateColors(outage.state));
     case pillNoteRole:
         if (outage.count == 0) return {};
-        return QStringLiteral("%1/%2").arg(format::number(outage.count), format::number(row.partitions));
+        return tr("%n partition(s)", nullptr, format::plural(outage.count));
     case sortRole: // The worst comes first.
         return isOnlyAtRisk ? -1 : -2 * static_cast<int>(outage.state);
     }

@@ -181,6 +181,8 @@ void TopicsPane::refresh() {
 
     summary_->setText(summary());
 
+    // An empty list has its own primary button.
+    style::setKind(create_, filter_.rowCount() > 0 ? "primary"_L1 : ""_L1);
     if (filter_.rowCount() > 0) return;
     if (!filterEdit_->text().isEmpty()) {
         return empty_->offer(u"search"_s, tr("Nothing matches “%1”").arg(filterEdit_->text()), {},

@@ -64,6 +64,7 @@ void TabGroup::buildStrip() {
     headers_->addStretch();
 
     auto* strip = new QHBoxLayout;
+    strip->setSpacing(2);
     strip->addStrut(fontMetrics().height() +
                     16); // The header's height, so the tabs stay in place without it.
     for (QWidget* part : QWidgetList{all_, bar_, add_}) strip->addWidget(part);
