@@ -14,6 +14,7 @@ public:
 
     explicit FactList(QWidget* parent);
 
+    /// Leaves out each fact whose value is empty.
     void set(const Facts& facts);
     const Facts& facts() const { return facts_; }
 

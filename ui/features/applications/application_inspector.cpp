@@ -5,58 +5,17 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/fact_list.h"
 #include "ui/features/applications/trend_delegate.h"
 #include "ui/features/dataflow/flow_stages.h"
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/topics/create_topic_dialog.h"
 
 #include <QDateTime>
-#include <QGridLayout>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
-
-/// Rows of a label and a value. A row without a value is left out.
-class ApplicationFacts : public QWidget {
-public:
-    using Rows = QList<std::pair<QString, QString>>;
-
-    explicit ApplicationFacts(QWidget* parent) : QWidget(parent), grid_(new QGridLayout(this)) {
-        grid_->setContentsMargins(0, 4, 0, 4);
-        grid_->setColumnStretch(0, 2);
-        grid_->setColumnStretch(1, 3);
-    }
-
-    void set(Rows rows) {
-        rows.removeIf([](const auto& row) { return row.second.isEmpty(); });
-        while (labels_.size() < rows.size()) addRow();
-
-        for (qsizetype row = 0; row < labels_.size(); ++row) {
-            setOptionalText(labels_[row].first, rows.value(row).first);
-            setOptionalText(labels_[row].second, rows.value(row).second);
-        }
-        setVisible(!rows.isEmpty());
-    }
-
-private:
-    void addRow() {
-        QLabel* name = makeSummary(this);
-        QLabel* value = makeNote({}, this, style::Text::body, style::Tone::normal);
-        QSizePolicy policy = value->sizePolicy();
-        policy.setHorizontalPolicy(QSizePolicy::Ignored);
-        value->setSizePolicy(policy);
-        value->setTextInteractionFlags(Qt::TextSelectableByMouse);
-
-        const auto row = static_cast<int>(labels_.size());
-        grid_->addWidget(name, row, 0, Qt::AlignTop);
-        grid_->addWidget(value, row, 1);
-        labels_.emplaceBack(name, value);
-    }
-
-    QGridLayout* grid_;
-    QList<std::pair<QLabel*, QLabel*>> labels_;
-};
 
 namespace {
 
@@ -69,29 +28,35 @@ QString findingAdviceText(const api::ClientFinding& it) {
         return ApplicationInspector::tr(
                    "Produces with acks=%1, so records are lost if the leader fails. Set acks=all.")
             .arg(amount);
+
     case one_bootstrap_address:
         return ApplicationInspector::tr(
                    "Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, "
                    "it cannot start while that broker is down. List one in each AZ.",
                    nullptr, format::plural(it.amount))
             .arg(amount, subject);
+
     case old_protocol:
         return ApplicationInspector::tr(
                    "Uses %1 version %2, which predates Kafka 2.1. Update the client library.")
             .arg(subject, amount);
+
     case tiny_batches:
         return ApplicationInspector::
             tr("Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.")
                 .arg(format::bytes(it.amount));
+
     case rebalance_storm:
         return ApplicationInspector::tr(
                    "Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the "
                    "cause, and check max.poll.interval.ms and group.instance.id.",
                    nullptr, format::plural(it.amount))
             .arg(subject, amount);
+
     case auto_commit_with_lag:
         break;
     }
+
     return ApplicationInspector::tr(
                "Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, "
                "a crash can duplicate or skip records. Commit offsets after processing.",
@@ -116,7 +81,7 @@ QString slowestPartitionText(SessionBridge& bridge, const api::Group& group) {
     return text;
 }
 
-ApplicationFacts::Rows factsOfGroup(SessionBridge& bridge, const Application& application) {
+FactList::Facts factsOfGroup(SessionBridge& bridge, const Application& application) {
     const api::Group& group = *application.group;
     return {{ApplicationInspector::tr("Lag"), totalLagText(application.lag)},
             {ApplicationInspector::tr("Trend"), trendText(GroupLags::of(bridge).find(group.id))},
@@ -127,7 +92,7 @@ ApplicationFacts::Rows factsOfGroup(SessionBridge& bridge, const Application& ap
             {ApplicationInspector::tr("Protocol"), qt(group.protocol)}};
 }
 
-ApplicationFacts::Rows factsOfClient(const api::Client& client, const api::Reach& reach) {
+FactList::Facts factsOfClient(const api::Client& client, const api::Reach& reach) {
     // A connection to a broker that is cut off stays open, but its requests time out.
     std::vector<std::int32_t> reachable, unreachable;
     for (const std::int32_t id : client.brokers)
@@ -142,10 +107,12 @@ ApplicationFacts::Rows factsOfClient(const api::Client& client, const api::Reach
          textIf(clientStatus(client).isProblem(), format::relativeTime(client.health.since_ms, now))},
         {ApplicationInspector::tr("Last seen"),
          textIf(!isConnected, format::relativeTime(client.seen_ms, now))},
+
         {ApplicationInspector::tr("Library"), qt(client.name.software + ' ' + client.name.version).trimmed()},
         {ApplicationInspector::tr("Principal"), qt(client.name.principal)},
         {ApplicationInspector::tr("Listener"), qt(client.name.listener)},
         {ApplicationInspector::tr("AZ"), qt(client.rack)},
+
         {ApplicationInspector::tr("Brokers"), textIf(!reachable.empty(), brokerList(reachable))},
         {ApplicationInspector::tr("Unreachable"), textIf(!unreachable.empty(), brokerList(unreachable))},
         {ApplicationInspector::tr("Connections"), textIf(isConnected, format::number(client.connections))},
@@ -155,25 +122,25 @@ ApplicationFacts::Rows factsOfClient(const api::Client& client, const api::Reach
          textIf(client.throttle_ms > 0, format::durationMs(client.throttle_ms))}};
 }
 
-QString flowEdgeFacts(const FlowEdge& edge) {
-    QStringList facts;
-    if (edge.recordsRate) facts << format::recordRate(*edge.recordsRate);
-    if (edge.bytesRate) facts << format::byteRate(*edge.bytesRate);
-    facts << lagFact(edge.lag, edge.isLagPartial);
-    if (edge.errors > 0) facts << u"%1 × %2"_s.arg(format::number(edge.errors), edge.lastError);
-    return joinFacts(facts);
+FactList::Facts factsOfEdge(const QString& direction, const FlowNode& neighbor, const FlowEdge& edge) {
+    QStringList rates;
+    if (edge.recordsRate) rates << format::recordRate(*edge.recordsRate);
+    if (edge.bytesRate) rates << format::byteRate(*edge.bytesRate);
+
+    FactList::Facts facts{{direction, neighbor.name}};
+    facts.emplaceBack(QString(), joinFacts(rates));
+    facts.emplaceBack(QString(), lagFact(edge.lag, edge.isLagPartial));
+    if (edge.errors > 0)
+        facts.emplaceBack(QString(), u"%1 × %2"_s.arg(format::number(edge.errors), edge.lastError));
+    return facts;
 }
 
-ApplicationFacts::Rows factsOfEdges(const FlowGraph& graph, const FlowNode& node) {
-    ApplicationFacts::Rows upstream, downstream;
-    const auto describe = [&](const QString& neighbor, const FlowEdge& edge) {
-        return (graph.find(neighbor)->name + u'\n' + flowEdgeFacts(edge)).trimmed();
-    };
-
+FactList::Facts factsOfEdges(const FlowGraph& graph, const FlowNode& node) {
+    FactList::Facts upstream, downstream;
     for (const auto& [key, edge] : graph.edges) {
-        if (key.second == node.id) upstream.emplaceBack(DataFlow::tr("Upstream"), describe(key.first, edge));
-        if (key.first == node.id)
-            downstream.emplaceBack(DataFlow::tr("Downstream"), describe(key.second, edge));
+        const auto& [from, to] = key;
+        if (to == node.id) upstream += factsOfEdge(DataFlow::tr("Upstream"), *graph.find(from), edge);
+        if (from == node.id) downstream += factsOfEdge(DataFlow::tr("Downstream"), *graph.find(to), edge);
     }
     return upstream + downstream;
 }
@@ -193,12 +160,12 @@ ApplicationInspector::ApplicationInspector(ClusterContext& cluster, QWidget* par
     body()->addWidget(cause_ = makeNote("applicationCause", style::Tone::normal, this));
     body()->addWidget(remedy_ = makeNote({}, this));
     body()->addWidget(statement_ = makeNote({}, this, style::Text::mono));
-    body()->addWidget(groupFacts_ = new ApplicationFacts(this));
-    body()->addWidget(edgeFacts_ = new ApplicationFacts(this));
+    body()->addWidget(groupFacts_ = new FactList(this));
+    body()->addWidget(edgeFacts_ = new FactList(this));
 
     body()->addWidget(clients_ = new Choice(tr("Client"), {}, this));
     body()->addWidget(advice_ = makeNote("clientAdvice", style::Tone::normal, this));
-    body()->addWidget(clientFacts_ = new ApplicationFacts(this));
+    body()->addWidget(clientFacts_ = new FactList(this));
     body()->addStretch();
 
     for (QLabel* label : {cause_, remedy_, statement_, advice_})
@@ -237,8 +204,8 @@ void ApplicationInspector::set(const Application* application, const QStringList
 
     const bool isGroup = application && application->group;
     setOptionalText(statement_, node ? node->statement : QString());
-    groupFacts_->set(isGroup ? factsOfGroup(cluster_.bridge(), *application) : ApplicationFacts::Rows());
-    edgeFacts_->set(node ? factsOfEdges(graph, *node) : ApplicationFacts::Rows());
+    groupFacts_->set(isGroup ? factsOfGroup(cluster_.bridge(), *application) : FactList::Facts());
+    edgeFacts_->set(node ? factsOfEdges(graph, *node) : FactList::Facts());
     showClient(application, path);
 
     destination_ = {};
@@ -247,6 +214,7 @@ void ApplicationInspector::set(const Application* application, const QStringList
 
     open_->setText(isGroup ? tr("Open group") : tr("Open"));
     open_->setVisible(!destination_.page.isEmpty());
+
     focus_->setVisible(node != nullptr);
     trace_->setVisible(node != nullptr);
     enableUnless(trace_, consumeDisabledReason(cluster_),
@@ -284,9 +252,9 @@ void ApplicationInspector::showClient(const Application* application, const QStr
     clients_->setItems(items);
     if (client_) clients_->choose(applicationPath(client_->name));
     clients_->setVisible(client_ && application->group);
+
     setOptionalText(advice_, advice.join(u"\n\n"_s));
-    clientFacts_->set(client_ ? factsOfClient(*client_, cluster_.bridge().reach())
-                              : ApplicationFacts::Rows());
+    clientFacts_->set(client_ ? factsOfClient(*client_, cluster_.bridge().reach()) : FactList::Facts());
 
     createTopic_->setVisible(client_ && client_->health.misses_topic());
     showDenied_->setVisible(client_ && client_->health.denial);

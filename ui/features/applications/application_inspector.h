@@ -8,7 +8,7 @@
 
 namespace ui {
 
-class ApplicationFacts;
+class FactList;
 
 class ApplicationInspector : public Inspector {
     Q_OBJECT
@@ -35,11 +35,11 @@ private:
     void captureRequests();
 
     ClusterContext& cluster_;
-    std::optional<api::Client> client_; ///< The one whose facts are shown.
-    Location destination_;              ///< Of Open. Its page is empty if there is none.
+    std::optional<api::Client> client_; ///< The client whose facts are shown.
+    Location destination_;              ///< Where Open goes. An empty page hides the button.
 
     QLabel *cause_, *remedy_, *statement_, *advice_;
-    ApplicationFacts *groupFacts_, *edgeFacts_, *clientFacts_;
+    FactList *groupFacts_, *edgeFacts_, *clientFacts_;
     Choice* clients_;
     QPushButton *open_, *createTopic_, *showDenied_, *capture_, *focus_, *trace_;
 };

@@ -52,11 +52,9 @@ QString trendText(const GroupLags::Line* line) {
     const int way = direction(*line, *change);
     const QString records = format::number(std::abs(*change));
     if (way == 0) return TrendDelegate::tr("Steady for %1").arg(span);
-    return way > 0 ? TrendDelegate::tr("Lag grew by about %1 record(s) in %2", nullptr,
-                                       format::plural(std::abs(*change)))
+    return way > 0 ? TrendDelegate::tr("+%1 record(s) in %2", nullptr, format::plural(std::abs(*change)))
                          .arg(records, span)
-                   : TrendDelegate::tr("Lag fell by about %1 record(s) in %2", nullptr,
-                                       format::plural(std::abs(*change)))
+                   : TrendDelegate::tr("−%1 record(s) in %2", nullptr, format::plural(std::abs(*change)))
                          .arg(records, span);
 }
 

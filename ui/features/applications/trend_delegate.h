@@ -8,7 +8,7 @@ namespace ui {
 
 /// "↗", "↘" or "→". Empty if there is too little data.
 QString trendArrow(const GroupLags::Line* line);
-/// For example "Lag grew by about 400 records in 2 min".
+/// For example "+400 records in 2 min".
 QString trendText(const GroupLags::Line* line);
 
 /// Draws the trend of the group named by the row's key.
