@@ -4,6 +4,7 @@
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/monotonic_time.h"
 #include "ui/features/applications/trend_delegate.h"
+#include "ui/features/dataflow/rising_lag.h"
 #include "ui/features/groups/lag_csv.h"
 
 class GroupLagsTest : public QObject {
@@ -80,6 +81,19 @@ private slots:
         cluster.bridge->drainNow();
         lags(cluster).update(start + 40'000);
         QCOMPARE(ui::trendArrow(lags(cluster).find("billing")), QString());
+    }
+    void the_sawtooth_of_commits_is_steady_and_keeps_up() {
+        ui::GroupLags::Line sawtooth;
+        for (const qint64 lag : {0, 100, 200, 50, 150, 0, 100, 200, 50, 150, 250, 100, 200, 50, 150, 250})
+            sawtooth.push_back({2'000 * std::ssize(sawtooth), lag});
+
+        QCOMPARE(ui::trendArrow(&sawtooth), QStringLiteral("→"));
+        QCOMPARE(ui::lagProgress(&sawtooth), ui::LagProgress::keepingUp);
+    }
+    void a_new_or_constant_lag_does_not_count_as_keeping_up() {
+        const ui::GroupLags::Line young(5, {0, 100}), constant(20, {0, 100});
+        QCOMPARE(ui::lagProgress(&young), ui::LagProgress::unknown);
+        QCOMPARE(ui::lagProgress(&constant), ui::LagProgress::notFalling);
     }
     void a_partition_that_goes_offline_does_not_look_like_falling_lag() {
         rig::Cluster cluster;

@@ -48,6 +48,28 @@ bool hasRunningConsumer(const Application& application) {
     return !application.group->members.empty() || std::ranges::any_of(application.clients, isConnected);
 }
 
+bool lagsWithoutConsumer(const Application& application) {
+    return application.lag.records() > 0 && !hasRunningConsumer(application);
+}
+
+/// Explains the lag of a group that has no problem.
+QString lagExplanation(SessionBridge& bridge, const Application& application) {
+    if (lagsWithoutConsumer(application))
+        return ApplicationList::tr("The group has no members to read its records.");
+
+    switch (lagProgress(GroupLags::of(bridge).find(application.group->id))) {
+    case LagProgress::keepingUp:
+        return ApplicationList::tr("It keeps up: its commits bring the lag back down.");
+    case LagProgress::rising:
+        return ApplicationList::tr("Records arrive faster than the group commits them.");
+    case LagProgress::notFalling:
+        return ApplicationList::tr("Its lag has not fallen in the last 30 seconds.");
+    case LagProgress::unknown:
+        break;
+    }
+    return ApplicationList::tr("Measuring whether it keeps up, which takes 30 seconds.");
+}
+
 /// A failing client comes first, because it is the reason for a stall.
 ApplicationStatus statusOfGroup(SessionBridge& bridge, const Application& application) {
     const api::Group& group = *application.group;
@@ -80,7 +102,10 @@ ApplicationStatus statusOfGroup(SessionBridge& bridge, const Application& applic
     }
     if (application.lag.is_partial())
         return {ApplicationLevel::unknown, state.text, totalLagCell(application.lag, {}).toolTip};
-    return {ApplicationLevel::normal, state.text, state.toolTip};
+
+    const bool isSettled = group.state == "Stable" || group.state == "Empty";
+    return {ApplicationLevel::normal, state.text,
+            lag && isSettled ? lagExplanation(bridge, application) : state.toolTip};
 }
 
 Application applicationOfGroup(const api::RowStore& rows, api::Group group) {
@@ -137,9 +162,13 @@ ApplicationsHeadline quietApplicationsHeadline(SessionBridge& bridge, const Appl
                                  .arg(titleInSentence(slowest), totalLagText(slowest.lag));
 
     // A stall takes a minute to show. Until then, such a group is not a problem, but does not keep up either.
-    const bool isRising = isLagRising(GroupLags::of(bridge).find(slowest.group->id));
-    if (slowest.lag.records() > 0 && (isRising || !hasRunningConsumer(slowest)))
+    const LagProgress progress = lagProgress(GroupLags::of(bridge).find(slowest.group->id));
+    if (lagsWithoutConsumer(slowest) || progress == LagProgress::rising ||
+        progress == LagProgress::notFalling)
         return {ApplicationList::tr("Behind"), style::Tone::normal, sentence};
+
+    if (progress == LagProgress::unknown)
+        return {ApplicationList::tr("No errors"), style::Tone::normal, sentence};
     return {ApplicationList::tr("Keeping up"), style::Tone::ok, sentence};
 }
 
@@ -230,8 +259,13 @@ const Application* findApplication(const Applications& all, const QStringList& p
 }
 
 ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applications& all,
-                                          const QString& doubt) {
-    if (all.empty()) return {};
+                                          const QString& listWarning) {
+    if (all.empty()) {
+        const bool isComplete = listWarning.isEmpty() && bridge.cluster().state == api::ClusterState::running;
+        return {isComplete ? ApplicationList::tr("No applications") : ApplicationList::tr("Unknown"),
+                style::Tone::muted,
+                {}};
+    }
 
     const auto rank = [](const auto& entry) {
         return std::pair(entry.second.status.level, -entry.second.lag.records().value_or(-1));
@@ -242,10 +276,10 @@ ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applicati
     QStringList sentences{isNamed ? cause : u"%1: %2"_s.arg(titleInSentence(worst), cause)};
 
     if (!worst.status.isProblem()) {
-        if (doubt.isEmpty() && worst.status.level != ApplicationLevel::unknown)
+        if (listWarning.isEmpty() && worst.status.level != ApplicationLevel::unknown)
             return quietApplicationsHeadline(bridge, worst);
         return {ApplicationList::tr("Unknown"), style::Tone::muted,
-                doubt.isEmpty() ? sentences.front() : doubt};
+                listWarning.isEmpty() ? sentences.front() : listWarning};
     }
 
     const auto others =
@@ -254,7 +288,7 @@ ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applicati
         sentences << ApplicationList::tr("%n other application(s) have a problem.", nullptr,
                                          static_cast<int>(others));
     }
-    if (!doubt.isEmpty()) sentences << doubt;
+    if (!listWarning.isEmpty()) sentences << listWarning;
 
     const bool fails = worst.status.level == ApplicationLevel::failing;
     return {worst.status.label, fails ? style::Tone::bad : style::Tone::warning, sentences.join(u' ')};

@@ -1,5 +1,5 @@
-// Joins consumer groups and clients into applications, and words what the rules for client health, stalled
-// groups and rising lag say about each. UI thread.
+// Joins consumer groups and clients into applications, and derives the status of each from the rules for
+// client health, stalled groups and rising lag. UI thread.
 #pragma once
 
 #include "analysis/progress.h"
@@ -24,7 +24,7 @@ struct ApplicationStatus {
 
     Level level = Level::normal;
     QString label;         ///< A word or two.
-    QString cause, remedy; ///< Sentences, which may be empty.
+    QString cause, remedy; ///< Either may be empty.
 
     bool isProblem() const { return level <= Level::degraded; }
     const style::StateColors& colors() const;
@@ -74,9 +74,9 @@ struct ApplicationsHeadline {
     QString sentence;
 };
 
-/// Names the worst application and its cause. `doubt` says why the list may be incomplete or out of date, or
-/// is empty.
+/// Names the worst application and its cause. `listWarning` says why the list may be incomplete or out of
+/// date, or is empty.
 ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applications& all,
-                                          const QString& doubt);
+                                          const QString& listWarning);
 
 } // namespace ui

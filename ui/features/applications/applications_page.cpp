@@ -236,7 +236,7 @@ void ApplicationsPage::watchCluster() {
     connect(&Health::of(cluster_.bridge()), &Health::clientsChanged, this, &ApplicationsPage::refresh);
     connect(&InternalItems::instance(), &InternalItems::changed, this, &ApplicationsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, [this] {
-        if (applications_.empty() || !doubt().isEmpty()) refresh();
+        if (applications_.empty() || !listWarning().isEmpty()) refresh();
     });
 }
 
@@ -288,12 +288,12 @@ void ApplicationsPage::refresh() {
     keepClientKinds(listed, applications_);
     applications_ = std::move(listed);
 
-    const ApplicationsHeadline answer = applicationsHeadline(bridge, applications_, doubt());
+    const ApplicationsHeadline answer = applicationsHeadline(bridge, applications_, listWarning());
     headline_->set(answer.word, answer.tone, answer.sentence);
     showList();
 }
 
-QString ApplicationsPage::doubt() const {
+QString ApplicationsPage::listWarning() const {
     if (!poller_->failure().isEmpty())
         return tr("Could not list consumer groups: %1").arg(poller_->failure());
     if (!poller_->hasResponse()) return tr("Loading…");
@@ -345,7 +345,8 @@ void ApplicationsPage::showEmptyState() {
                                                  : consumeDisabledReason(cluster_);
     if (showUnavailable(empty, cluster_, u"groups"_s, tr("No applications to show"), reason)) return;
     if (showPending(empty, *poller_, tr("Could not list consumer groups"))) return;
-    if (!doubt().isEmpty()) return empty.offer(u"groups"_s, tr("Could not list consumer groups"), doubt());
+    if (!listWarning().isEmpty())
+        return empty.offer(u"groups"_s, tr("Could not list consumer groups"), listWarning());
 
     empty.offer(u"groups"_s, tr("No applications yet"),
                 cluster_.isExternal()

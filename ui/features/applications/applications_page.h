@@ -39,7 +39,7 @@ private:
 
     void refresh();
     /// Why the list may be incomplete or out of date, or an empty string.
-    QString doubt() const;
+    QString listWarning() const;
     void showList();
     void showEmptyState();
     void applyFilter();

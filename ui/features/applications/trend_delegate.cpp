@@ -4,6 +4,7 @@
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/features/applications/application_list.h"
+#include "ui/features/dataflow/rising_lag.h"
 
 #include <QPainter>
 #include <QPainterPath>
@@ -13,7 +14,7 @@ namespace ui {
 namespace {
 
 constexpr int arrow_width = 18;
-constexpr qreal noise_fraction = 0.1;        // Changes below this fraction of the peak lag are noise.
+constexpr qreal noise_fraction = 0.25;       // Changes below this fraction of the peak lag are noise.
 constexpr qint64 min_trend_span_ms = 30'000; // Keeps a few points from filling the whole width.
 
 qint64 peakLag(const GroupLags::Line& line) {
@@ -22,6 +23,8 @@ qint64 peakLag(const GroupLags::Line& line) {
 
 /// Returns -1 if the lag is falling, 0 if it is steady and 1 if it is rising.
 int direction(const GroupLags::Line& line, qint64 change) {
+    if (change > 0 && isLagRising(&line)) return 1;
+
     // A steady trend changes by about half of its range. The sawtooth caused by commits changes by much less.
     const qint64 range = peakLag(line) - std::ranges::min_element(line, {}, &LagPoint::lag)->lag;
     const bool straight = range >= std::ssize(line) && std::abs(change) * 5 >= range * 2;
@@ -66,8 +69,7 @@ void TrendDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem& 
     if (!change) return;
 
     const style::Colors& c = style::colors();
-    const int way = direction(*line, *change);
-    const style::StateColors& colors = way > 0 ? c.warning : c.neutral;
+    const style::StateColors& colors = isLagRising(line) ? c.warning : c.neutral;
     QRectF box = option.rect.adjusted(padding, 7, -padding, -7);
 
     painter.setRenderHint(QPainter::Antialiasing);

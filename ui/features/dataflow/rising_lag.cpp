@@ -19,6 +19,17 @@ bool isLagRising(const GroupLags::Line* line) {
     return low(0) > low(1) && low(1) > low(2) && low(0) > oldestHigh;
 }
 
+LagProgress lagProgress(const GroupLags::Line* line) {
+    constexpr std::ptrdiff_t points = 30'000 / GroupLags::interval_ms;
+    if (!line || line->empty()) return LagProgress::unknown;
+    if (isLagRising(line)) return LagProgress::rising;
+    if (line->back().lag == 0) return LagProgress::keepingUp;
+    if (std::ssize(*line) < points) return LagProgress::unknown;
+
+    const bool neverFell = std::ranges::is_sorted(line->end() - points, line->end(), {}, &LagPoint::lag);
+    return neverFell ? LagProgress::notFalling : LagProgress::keepingUp;
+}
+
 bool isFallingBehind(SessionBridge& bridge, const api::GroupRow& group) {
     if (group.members == 0 || bridge.cluster().external)
         return isLagRising(GroupLags::of(bridge).find(group.id));

@@ -9,6 +9,11 @@ namespace ui {
 /// Whether the lag has risen for 30 seconds. `line` may be null.
 bool isLagRising(const GroupLags::Line* line);
 
+enum class LagProgress { unknown, rising, notFalling, keepingUp };
+
+/// What the lag did in the last 30 seconds. It is unknown for a shorter history, unless there is no lag.
+LagProgress lagProgress(const GroupLags::Line* line);
+
 /// The health of the group's members decides where it is known, so that all pages agree. Otherwise
 /// isLagRising() does.
 bool isFallingBehind(SessionBridge& bridge, const api::GroupRow& group);
