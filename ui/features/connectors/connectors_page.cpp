@@ -37,9 +37,11 @@ Line connectorRow(const api::ConnectorStatus& it) {
     line[ConnectorColumn::health] = pillCell(displayName(it.health), stateColors(it.health),
                                              it.failure ? qt(it.failure->cause) : QString());
     if (it.health == api::ConnectorHealth::running) line[ConnectorColumn::health].pill = nullptr;
+
     line[ConnectorColumn::type] = {displayName(it.type), {}, qt(it.connector_class)};
     line[ConnectorColumn::topics] = {topics, {}, topics};
     line[ConnectorColumn::tasks] = {u"%1/%2"_s.arg(running).arg(it.tasks.size()), running};
+
     line[ConnectorColumn::rate] = {it.records_rate ? format::recordRate(*it.records_rate)
                                                    : QString(format::none),
                                    it.records_rate.value_or(-1)};
@@ -147,7 +149,8 @@ ConnectorsPage::ConnectorsPage(ClusterContext& cluster, QWidget* parent)
         if (!hasConnect(cluster_)) return std::nullopt;
         return api::ListConnectors{};
     });
-    poller_->pollWhileStopped(); // This omits the warning about brokers that do not respond.
+    poller_->pollWhileStopped(); // Connect responds without the brokers, so do not warn about them.
+
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* listed = response.get_if<api::ConnectorsResponse>()) connectors_ = listed->connectors;
         showConnectors();
@@ -169,9 +172,11 @@ QWidget* ConnectorsPage::buildList() {
                             {ConnectorColumn::rate, tr("Rate"), true},
                             {ConnectorColumn::lag, tr("Lag"), true}},
                            this);
+
     table_->table().setOptionalColumns({ConnectorColumn::topics, ConnectorColumn::type,
                                         ConnectorColumn::tasks, ConnectorColumn::rate, ConnectorColumn::lag});
     table_->setFilter(filter_);
+
     empty_ = &table_->empty();
     empty_->button()->setObjectName(u"connectNextStep"_s);
 
@@ -289,6 +294,7 @@ void ConnectorsPage::showSelected() {
 void ConnectorsPage::showState() {
     const bool hasRows = !connectors_.empty();
     const bool isInUse = hasRows || row_.state == api::ConnectRow::State::running;
+
     filter_->setVisible(hasRows);
     more_->setVisible(cluster_.isExternal() ? !row_.url.empty() : hasRows || !isOff());
     create_->setVisible(isInUse);
@@ -308,28 +314,43 @@ void ConnectorsPage::showEmptyState() {
     const bool local = !cluster_.isExternal();
 
     if (isOff()) {
-        empty_->offer(icon, tr("Kafka Connect is off"),
-                      tr("Connectors move records between topics and databases, S3 and other systems."),
-                      tr("Enable Kafka Connect"), start);
-    } else if (!cluster_.isRunning()) {
+        return empty_->offer(
+            icon, tr("Kafka Connect is off"),
+            tr("Connectors move records between topics and databases, S3 and other systems."),
+            tr("Enable Kafka Connect"), start);
+    }
+
+    if (!cluster_.isRunning()) {
         showUnavailable(*empty_, cluster_, icon, tr("No connectors to show"), notRunningReason(cluster_));
-    } else if (!local && (row_.state == State::off || row_.state == State::failed)) {
-        empty_->offer(icon, tr("No connectors to show"),
-                      row_.state == State::off ? tr("Add Kafka Connect to this cluster's connection first.")
-                                               : qt(row_.problem),
-                      tr("Edit connection…"), [this] { cluster_.run(u"context.edit"_s); });
-    } else if (row_.state == State::not_installed) {
-        empty_->offer(
+        return;
+    }
+
+    if (!local && (row_.state == State::off || row_.state == State::failed)) {
+        return empty_->offer(icon, tr("No connectors to show"),
+                             row_.state == State::off
+                                 ? tr("Add Kafka Connect to this cluster's connection first.")
+                                 : qt(row_.problem),
+                             tr("Edit connection…"), [this] { cluster_.run(u"context.edit"_s); });
+    }
+
+    if (row_.state == State::not_installed) {
+        return empty_->offer(
             icon, tr("Kafka Connect is not installed"),
             tr("Riparium downloads it once for all your clusters. You see its size and licence first."),
             tr("Install…"), start);
-    } else if (row_.state == State::failed) {
-        empty_->offer(icon, tr("Kafka Connect cannot start"), qt(row_.problem), tr("Start Kafka Connect"),
-                      start);
-    } else if (local && row_.state != State::running) {
-        empty_->offer(icon, tr("Kafka Connect is starting…"),
-                      row_.problem.empty() ? tr("More → Workers shows the log.") : qt(row_.problem));
-    } else if (!showPending(*empty_, *poller_, tr("Could not load the connectors"))) {
+    }
+
+    if (row_.state == State::failed) {
+        return empty_->offer(icon, tr("Kafka Connect cannot start"), qt(row_.problem),
+                             tr("Start Kafka Connect"), start);
+    }
+
+    if (local && row_.state != State::running) {
+        return empty_->offer(icon, tr("Kafka Connect is starting…"),
+                             row_.problem.empty() ? tr("More → Workers shows the log.") : qt(row_.problem));
+    }
+
+    if (!showPending(*empty_, *poller_, tr("Could not load the connectors"))) {
         empty_->offer(
             icon, tr("No connectors"),
             tr("A source connector writes to topics, and a sink connector reads from them. Each kind of "
@@ -369,6 +390,7 @@ ServiceSettings kafkaConnectSettings() {
         .title = u"Kafka Connect"_s,
         .objectName = "contextConnect",
         .providers = {rest, msk},
+
         .layoutSwitch = {ConnectorsPage::tr("Links databases, S3 and more. Needs Java."), "kafkaConnect",
                          ConnectorsPage::tr("Runs a worker on port 8083. It needs Java 17 or later, and a "
                                             "download from the Connectors page."),
