@@ -17,12 +17,19 @@ class HexViewTest : public QObject {
 private slots:
     void a_line_shows_offset_hex_and_text() {
         ui::HexView view;
+        view.resize(700, 300);
         view.setBytes(counting(0x44));
         QCOMPARE(view.lineCount(), 5);
         QCOMPARE(view.line(4), QStringLiteral("00000040  40 41 42 43  |@ABC|"));
         QCOMPARE(view.line(2),
                  QStringLiteral(
                      "00000020  20 21 22 23 24 25 26 27  28 29 2a 2b 2c 2d 2e 2f  | !\"#$%&'()*+,-./|"));
+    }
+    void a_narrow_view_has_shorter_lines() {
+        ui::HexView view;
+        view.resize(view.sizeHint().width() * 3 / 4, 300);
+        view.setBytes(counting(0x48));
+        QCOMPARE(view.line(8), QStringLiteral("00000040  40 41 42 43 44 45 46 47  |@ABCDEFG|"));
     }
     void keys_select_and_copy_bytes() {
         ui::HexView view;

@@ -16,6 +16,7 @@ namespace ui {
 namespace {
 
 constexpr int hex_margin = 12;
+constexpr int hex_group_size = 8;
 constexpr qint64 clipboardLimit = 16 << 20;
 
 QChar printable(base::Byte byte) {
@@ -26,9 +27,9 @@ QString hexOf(base::Byte byte) {
     return QStringLiteral("%1").arg(uint{byte}, 2, 16, QLatin1Char('0'));
 }
 
-/// The text column of a byte's hex digits, allowing for the wider gap in the middle of a line.
+/// The text column of a byte's hex digits, allowing for the wider gap between groups.
 int hexColumn(int i) {
-    return i * 3 + (i >= HexView::perLine / 2 ? 1 : 0);
+    return i * 3 + i / hex_group_size;
 }
 
 } // namespace
@@ -46,41 +47,41 @@ void HexView::setBytes(base::Buffer bytes) {
     anchor_ = cursor_ = 0;
     selecting_ = false;
     verticalScrollBar()->setValue(0);
-    updateScrollBars();
+    fitLines();
     viewport()->update();
     setAccessibleDescription(line(0));
 }
 
 qint64 HexView::lineCount() const {
-    return (size() + perLine - 1) / perLine;
+    return (size() + perLine_ - 1) / perLine_;
 }
 
 int HexView::offsetDigits() const {
     return size() > 0xffff'ffffLL ? 12 : 8;
 }
 
-HexView::Geometry HexView::geometry() const {
+HexView::Geometry HexView::geometryFor(int bytesPerLine) const {
     const QFontMetrics metrics(font());
     Geometry g{};
     g.charWidth = metrics.horizontalAdvance(QLatin1Char('0'));
     g.lineHeight = metrics.height() + 4;
     g.hexAt = hex_margin + (offsetDigits() + 2) * g.charWidth;
-    g.textAt = g.hexAt + (hexColumn(perLine - 1) + 4) * g.charWidth;
-    g.width = g.textAt + perLine * g.charWidth + hex_margin;
+    g.textAt = g.hexAt + (hexColumn(bytesPerLine - 1) + 4) * g.charWidth;
+    g.width = g.textAt + bytesPerLine * g.charWidth + hex_margin;
     return g;
 }
 
 QSize HexView::sizeHint() const {
-    return {geometry().width, 10 * geometry().lineHeight};
+    return {geometryFor(maxPerLine).width, 10 * geometry().lineHeight};
 }
 
 QString HexView::line(qint64 index) const {
-    const qint64 from = index * perLine;
+    const qint64 from = index * perLine_;
     if (from >= size()) return {};
 
     QString hex, text;
-    for (qint64 i = from; i < std::min<qint64>(from + perLine, size()); ++i) {
-        if (i == from + perLine / 2) hex += QLatin1Char(' ');
+    for (qint64 i = from; i < std::min<qint64>(from + perLine_, size()); ++i) {
+        if (i == from + hex_group_size) hex += QLatin1Char(' ');
         hex += hexOf(bytes_.data()[i]) + QLatin1Char(' ');
         text += printable(bytes_.data()[i]);
     }
@@ -139,7 +140,12 @@ void HexView::copy() {
     QApplication::clipboard()->setText(selectedHex());
 }
 
-void HexView::updateScrollBars() {
+void HexView::fitLines() {
+    // The scroll bar always counts, so that its appearance cannot change the number of lines.
+    const int room = width() - verticalScrollBar()->sizeHint().width();
+    perLine_ = maxPerLine;
+    while (perLine_ > minPerLine && geometry().width > room) perLine_ /= 2;
+
     const Geometry g = geometry();
     const int visible = std::max(1, viewport()->height() / g.lineHeight);
     const qint64 lines = std::min<qint64>(lineCount(), std::numeric_limits<int>::max());
@@ -150,26 +156,26 @@ void HexView::updateScrollBars() {
 }
 
 void HexView::resizeEvent(QResizeEvent*) {
-    updateScrollBars();
+    fitLines();
 }
 
 void HexView::changeEvent(QEvent* event) {
     QAbstractScrollArea::changeEvent(event);
-    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) updateScrollBars();
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) fitLines();
 }
 
 void HexView::paintLine(QPainter& painter, const Geometry& g, qint64 index, int y) const {
     const style::Colors& c = style::colors();
     const QFontMetrics metrics(font());
     const int baseline = y + (g.lineHeight + metrics.ascent() - metrics.descent()) / 2;
-    const qint64 from = index * perLine;
+    const qint64 from = index * perLine_;
     const auto [selectedFrom, selectedTo] = selection();
 
     painter.setPen(c.textFaint);
     painter.drawText(hex_margin, baseline,
                      QStringLiteral("%1").arg(from, offsetDigits(), 16, QLatin1Char('0')));
 
-    for (int i = 0; i < perLine && from + i < size(); ++i) {
+    for (int i = 0; i < perLine_ && from + i < size(); ++i) {
         const base::Byte byte = bytes_.data()[from + i];
         const int hexX = g.hexAt + hexColumn(i) * g.charWidth;
         const int textX = g.textAt + i * g.charWidth;
@@ -223,11 +229,11 @@ qint64 HexView::byteAt(const QPoint& point) const {
     if (x >= g.textAt - g.charWidth) {
         column = (x - g.textAt) / g.charWidth;
     } else {
-        while (column + 1 < perLine && x >= g.hexAt + hexColumn(column + 1) * g.charWidth - g.charWidth / 2)
+        while (column + 1 < perLine_ && x >= g.hexAt + hexColumn(column + 1) * g.charWidth - g.charWidth / 2)
             ++column;
     }
 
-    return std::min<qint64>(lineIndex * perLine + std::clamp(column, 0, perLine - 1), size() - 1);
+    return std::min<qint64>(lineIndex * perLine_ + std::clamp(column, 0, perLine_ - 1), size() - 1);
 }
 
 void HexView::mousePressEvent(QMouseEvent* event) {
@@ -252,7 +258,7 @@ void HexView::moveCursor(qint64 to, bool extend) {
 }
 
 void HexView::ensureVisible(qint64 at) {
-    const int lineIndex = static_cast<int>(std::min<qint64>(at / perLine, std::numeric_limits<int>::max()));
+    const int lineIndex = static_cast<int>(std::min<qint64>(at / perLine_, std::numeric_limits<int>::max()));
     QScrollBar* bar = verticalScrollBar();
     if (lineIndex < bar->value()) bar->setValue(lineIndex);
     if (lineIndex >= bar->value() + bar->pageStep()) bar->setValue(lineIndex - bar->pageStep() + 1);
@@ -260,7 +266,7 @@ void HexView::ensureVisible(qint64 at) {
 
 void HexView::keyPressEvent(QKeyEvent* event) {
     const bool extend = event->modifiers() & Qt::ShiftModifier;
-    const qint64 page = qint64{perLine} * verticalScrollBar()->pageStep();
+    const qint64 page = qint64{perLine_} * verticalScrollBar()->pageStep();
 
     if (event->matches(QKeySequence::SelectAll)) return select(0, size());
     if (event->key() == Qt::Key_C && (event->modifiers() & Qt::ControlModifier))
@@ -272,18 +278,19 @@ void HexView::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Right:
         return moveCursor(cursor_ + 1, extend);
     case Qt::Key_Up:
-        return moveCursor(cursor_ - perLine >= 0 ? cursor_ - perLine : cursor_, extend);
+        return moveCursor(cursor_ - perLine_ >= 0 ? cursor_ - perLine_ : cursor_, extend);
     case Qt::Key_Down:
-        return moveCursor(cursor_ + perLine, extend);
+        return moveCursor(cursor_ + perLine_, extend);
     case Qt::Key_PageUp:
         return moveCursor(cursor_ - page, extend);
     case Qt::Key_PageDown:
         return moveCursor(cursor_ + page, extend);
     case Qt::Key_Home:
-        return moveCursor(event->modifiers() & Qt::ControlModifier ? 0 : cursor_ / perLine * perLine, extend);
+        return moveCursor(event->modifiers() & Qt::ControlModifier ? 0 : cursor_ / perLine_ * perLine_,
+                          extend);
     case Qt::Key_End:
         return moveCursor(
-            event->modifiers() & Qt::ControlModifier ? size() : cursor_ / perLine * perLine + perLine - 1,
+            event->modifiers() & Qt::ControlModifier ? size() : cursor_ / perLine_ * perLine_ + perLine_ - 1,
             extend);
     default:
         QAbstractScrollArea::keyPressEvent(event);

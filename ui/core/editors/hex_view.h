@@ -12,8 +12,6 @@ namespace ui {
 class HexView : public QAbstractScrollArea {
     Q_OBJECT
 public:
-    static constexpr int perLine = 16;
-
     explicit HexView(QWidget* parent = nullptr);
 
     /// Shares the buffer; no bytes are copied.
@@ -52,9 +50,10 @@ private:
     struct Geometry {
         int charWidth, lineHeight, hexAt, textAt, width;
     };
-    Geometry geometry() const;
+    Geometry geometry() const { return geometryFor(perLine_); }
+    Geometry geometryFor(int bytesPerLine) const;
     int offsetDigits() const;
-    void updateScrollBars();
+    void fitLines();
     void ensureVisible(qint64 at);
     void moveCursor(qint64 to, bool extend);
     /// The index of the byte nearest to the point, or -1 if there is no data.
@@ -62,7 +61,10 @@ private:
     qint64 size() const { return static_cast<qint64>(bytes_.size()); }
     void paintLine(QPainter& painter, const Geometry& g, qint64 index, int y) const;
 
+    static constexpr int maxPerLine = 16, minPerLine = 4;
+
     base::Buffer bytes_;
+    int perLine_ = maxPerLine; ///< Bytes in a line. A narrow view has fewer.
     qint64 anchor_ = 0;
     qint64 cursor_ = 0; ///< While `selecting_`, the selection spans anchor_ to cursor_, inclusive.
     bool selecting_ = false;
