@@ -95,4 +95,11 @@ void replayFault(ClusterContext& cluster, const ChartFault& fault) {
     replay.seek(moment);
 }
 
+QString faultsSummary(const std::vector<ChartFault>& faults) {
+    if (faults.empty()) return {};
+    if (faults.size() == 1) return faults.front().text;
+    return ChartFaults::tr("%1, and %n other fault(s)", nullptr, static_cast<int>(faults.size() - 1))
+        .arg(faults.front().text);
+}
+
 } // namespace ui

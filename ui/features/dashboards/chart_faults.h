@@ -15,4 +15,7 @@ bool canReplayFault(SessionBridge& bridge, const ChartFault& fault);
 /// Shows the start of the fault on the canvas.
 void replayFault(ClusterContext& cluster, const ChartFault& fault);
 
+/// Names the first fault and counts the others. Empty if there is none.
+QString faultsSummary(const std::vector<ChartFault>& faults);
+
 } // namespace ui

@@ -109,11 +109,7 @@ void ChartLegend::isolate(const QString& name) {
 
 void ChartLegend::showFaults() {
     const std::vector<ChartFault>& faults = charts_.faults();
-    QString text = faults.empty() ? QString() : faults.front().text;
-    if (faults.size() > 1)
-        text = tr("%1, and %n other fault(s)", nullptr, format::plural(faults.size() - 1)).arg(text);
-
-    setOptionalText(fault_, text);
+    setOptionalText(fault_, faultsSummary(faults));
     shade_->setVisible(!faults.empty());
     replay_->setVisible(!faults.empty() && canReplayFault(cluster_.bridge(), faults.front()));
 }

@@ -212,6 +212,10 @@ TimeChart::Content ChartSet::contentOf(const api::ReadSeries& request,
     TimeChart::Content content = chartContent(request, *result, cluster_.bridge().rows());
 
     content.faults = faults_;
+    if (!sharesLegend_ && !faults_.empty()) {
+        if (!content.caption.isEmpty()) content.caption += u" · "_s;
+        content.caption += tr("Shaded: %1").arg(faultsSummary(faults_));
+    }
 
     const bool hasFixedColours =
         std::ranges::count(content.timeseries, -1, &TimeChart::TimeSeries::colour) == 0;
