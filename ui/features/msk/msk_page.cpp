@@ -117,7 +117,7 @@ QWidget* MskPage::buildSummary() {
             QWidget* label = form->labelForField(facts_[path]);
             label->setToolTip(u"DescribeClusterV2: clusterInfo."_s + path);
             label->setMinimumWidth(
-                std::max(label->sizeHint().width(), fontMetrics().averageCharWidth() * 24));
+                std::max(label->sizeHint().width(), fontMetrics().averageCharWidth() * 18));
         }
 
         const int index = grid->count();
@@ -191,6 +191,11 @@ void MskPage::showCluster() {
     const QString reason = qt(*clusterInfo_.state_info->message);
     headline_->set(state.text, *clusterInfo_.state == "FAILED" ? style::Tone::bad : style::Tone::normal,
                    reason.isEmpty() ? summary.join(u" · "_s) : reason);
+
+    // The account reports a cluster as stopped until it has connected to it.
+    if (cluster().isRunning() && *clusterInfo_.state_info->code == "Riparium.Stopped")
+        headline_->set(tr("Unknown"), style::Tone::muted,
+                       tr("The cluster is running, but the AWS account has not connected to it."));
 
     const base::JsonObject info = base::to_json(clusterInfo_);
     std::map<QWidget*, bool> hasFacts; // By card.
