@@ -756,7 +756,7 @@
     </message>
 </context>
 <context>
-    <name>ui::ChartLegend</name>
+    <name>ui::ChartFaults</name>
     <message numerus="yes">
         <source>%1, and %n other fault(s)</source>
         <translation>
@@ -2027,23 +2027,6 @@
 <context>
     <name>ui::TopicViews</name>
     <message numerus="yes">
-        <source>%1 record(s)</source>
-        <translation>
-            <numerusform>%1 record</numerusform>
-            <numerusform>%1 records</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
-%2 bytes on disk, all replicas</source>
-        <translation>
-            <numerusform>%1 record at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
-%2 bytes on disk, all replicas</numerusform>
-            <numerusform>%1 records at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
-%2 bytes on disk, all replicas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 partition(s)</source>
         <translation>
             <numerusform>%1 partition</numerusform>
@@ -2064,6 +2047,13 @@
             <numerusform>%n unsaved settings</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 offset(s)</source>
+        <translation>
+            <numerusform>%1 offset</numerusform>
+            <numerusform>%1 offsets</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicsModel</name>
@@ -2072,6 +2062,13 @@
         <translation>
             <numerusform>%n group</numerusform>
             <numerusform>%n groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+            <numerusform>%n partitions</numerusform>
         </translation>
     </message>
 </context>
@@ -2174,17 +2171,17 @@
 <context>
     <name>ui::TrendDelegate</name>
     <message numerus="yes">
-        <source>Lag grew by about %1 record(s) in %2</source>
+        <source>+%1 record(s) in %2</source>
         <translation>
-            <numerusform>Lag grew by about %1 record in %2</numerusform>
-            <numerusform>Lag grew by about %1 records in %2</numerusform>
+            <numerusform>+%1 record in %2</numerusform>
+            <numerusform>+%1 records in %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Lag fell by about %1 record(s) in %2</source>
+        <source>−%1 record(s) in %2</source>
         <translation>
-            <numerusform>Lag fell by about %1 record in %2</numerusform>
-            <numerusform>Lag fell by about %1 records in %2</numerusform>
+            <numerusform>−%1 record in %2</numerusform>
+            <numerusform>−%1 records in %2</numerusform>
         </translation>
     </message>
 </context>

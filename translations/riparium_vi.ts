@@ -8623,7 +8623,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Who can do what</source>
@@ -9829,6 +9829,30 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>
             <numerusform>%n ứng dụng khác có vấn đề.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The group has no members to read its records.</source>
+        <translation>Group không có thành viên nào để đọc các bản ghi.</translation>
+    </message>
+    <message>
+        <source>It keeps up: its commits bring the lag back down.</source>
+        <translation>Group theo kịp: các lần commit đưa lag giảm trở lại.</translation>
+    </message>
+    <message>
+        <source>Records arrive faster than the group commits them.</source>
+        <translation>Bản ghi đến nhanh hơn tốc độ commit của group.</translation>
+    </message>
+    <message>
+        <source>Its lag has not fallen in the last 30 seconds.</source>
+        <translation>Lag của group không giảm trong 30 giây qua.</translation>
+    </message>
+    <message>
+        <source>Measuring whether it keeps up, which takes 30 seconds.</source>
+        <translation>Đang đo xem group có theo kịp không, mất 30 giây.</translation>
+    </message>
+    <message>
+        <source>No applications</source>
+        <translation>Không có ứng dụng</translation>
     </message>
 </context>
 <context>
@@ -11302,6 +11326,12 @@ Bảng cho biết những việc còn lại.</translation>
         <source>A fault lasted %1</source>
         <translation>Sự cố đã kéo dài %1</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, and %n other fault(s)</source>
+        <translation>
+            <numerusform>%1, và %n sự cố khác</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ChartGrid</name>
@@ -11380,12 +11410,6 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Show only this line</source>
         <translation>Chỉ hiện đường này</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, and %n other fault(s)</source>
-        <translation>
-            <numerusform>%1, và %n sự cố khác</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ui::ChartOverlays</name>
@@ -11407,6 +11431,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>No data in this time range.</source>
         <translation>Không có dữ liệu trong khoảng thời gian này.</translation>
+    </message>
+    <message>
+        <source>Shaded: %1</source>
+        <translation>Vùng tô màu: %1</translation>
     </message>
 </context>
 <context>
@@ -13457,7 +13485,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Name</source>
@@ -15153,7 +15181,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Cluster details</source>
@@ -17419,7 +17447,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
 </context>
 <context>
@@ -18324,7 +18352,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Encrypt…</source>
@@ -19896,7 +19924,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Show in Events</source>
@@ -20733,6 +20761,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Manage</source>
         <translation>Quản lý</translation>
     </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
+    </message>
+    <message>
+        <source>The cluster is running, but the AWS account has not connected to it.</source>
+        <translation>Cluster đang chạy, nhưng tài khoản AWS chưa kết nối tới nó.</translation>
+    </message>
 </context>
 <context>
     <name>ui::MskPanes</name>
@@ -20750,7 +20786,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>AWS account</source>
-        <translation>Tài khoản AWS</translation>
+        <translation>Tài khoản</translation>
     </message>
     <message>
         <source>Add an IAM user or role…</source>
@@ -25007,7 +25043,7 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Send back…</source>
@@ -27962,7 +27998,7 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>The faults affect all clients of %1, and the records stay in it.</source>
@@ -28347,7 +28383,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Copy %1</source>
@@ -29754,7 +29790,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
     <message>
         <source>Show servers</source>
@@ -31678,24 +31714,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Log segments</source>
         <translation>Segment log</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 record(s)</source>
-        <translation>
-            <numerusform>%1 bản ghi</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>at most %1</source>
-        <translation>nhiều nhất %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 record(s) at most: high watermark minus log start offset over all partitions; compaction and transaction markers make the true number smaller.
-%2 bytes on disk, all replicas</source>
-        <translation>
-            <numerusform>Nhiều nhất %1 bản ghi: high watermark trừ log start offset qua mọi partition; việc nén và dấu mốc giao dịch làm con số thật nhỏ hơn.
-%2 byte trên đĩa, mọi replica</numerusform>
-        </translation>
-    </message>
     <message>
         <source>ACLs</source>
         <translation>ACL</translation>
@@ -31722,6 +31740,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
             <numerusform>%n thiết lập chưa lưu</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 offset(s)</source>
+        <translation>
+            <numerusform>%1 offset</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicsModel</name>
@@ -31736,10 +31760,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Partitions</source>
         <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
     </message>
     <message>
         <source>In</source>
@@ -31812,8 +31832,18 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Trên đĩa</translation>
     </message>
     <message>
-        <source>High watermark minus log start offset. It includes transaction markers and compacted records.</source>
-        <translation>High watermark trừ log start offset. Số này gồm cả dấu giao dịch và bản ghi đã bị compaction loại bỏ.</translation>
+        <source>High watermark minus log start offset. It is the number of records, unless the topic has transaction markers or is compacted.</source>
+        <translation>High watermark trừ log start offset. Đây là số bản ghi, trừ khi topic có marker giao dịch hoặc được compact.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>Số offset</translation>
     </message>
 </context>
 <context>
@@ -32447,15 +32477,15 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Chưa đủ dữ liệu.</translation>
     </message>
     <message numerus="yes">
-        <source>Lag grew by about %1 record(s) in %2</source>
+        <source>+%1 record(s) in %2</source>
         <translation>
-            <numerusform>Độ trễ tăng khoảng %1 bản ghi trong %2</numerusform>
+            <numerusform>+%1 bản ghi trong %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Lag fell by about %1 record(s) in %2</source>
+        <source>−%1 record(s) in %2</source>
         <translation>
-            <numerusform>Độ trễ giảm khoảng %1 bản ghi trong %2</numerusform>
+            <numerusform>−%1 bản ghi trong %2</numerusform>
         </translation>
     </message>
 </context>
@@ -33173,7 +33203,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>More</source>
-        <translation>Thêm</translation>
+        <translation>Khác</translation>
     </message>
 </context>
 <context>
