@@ -4,6 +4,7 @@
 #include "kafka/client/socket_verifier.h"
 #include "platform/peers.h"
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <map>
