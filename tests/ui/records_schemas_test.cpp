@@ -84,6 +84,9 @@ private slots:
 
     void a_coordinator_record_is_copied_decoded() {
         rig::Context context;
+        context.session->next.topics = {rig::topic("__transaction_state", 1, 1)};
+        context.drain();
+
         ui::RecordsTab tab(*context.cluster, u"__transaction_state"_s);
         tab.show();
         context.answer(context.sent<api::ScanRecords>().back().first,

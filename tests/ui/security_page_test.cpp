@@ -761,7 +761,7 @@ private slots:
         denial.client_id = "shop";
         rig.deny(denial);
         denied.open({u"shop"_s});
-        QVERIFY(showsText(denied, u"Add an ACL"_s));
+        QTRY_VERIFY(showsText(denied, u"Add an ACL"_s));
 
         rig.setPlan({.plaintext = false, .scram = true});
         rig.listAcls({});
