@@ -193,9 +193,10 @@ void MskPage::showCluster() {
                    reason.isEmpty() ? summary.join(u" · "_s) : reason);
 
     // The account reports a cluster as stopped until it has connected to it.
-    if (cluster().isRunning() && *clusterInfo_.state_info->code == "Riparium.Stopped")
+    if (cluster().isRunning() && *clusterInfo_.state_info->code == "Riparium.Stopped") {
         headline_->set(tr("Unknown"), style::Tone::muted,
                        tr("The cluster is running, but the AWS account has not connected to it."));
+    }
 
     const base::JsonObject info = base::to_json(clusterInfo_);
     std::map<QWidget*, bool> hasFacts; // By card.
