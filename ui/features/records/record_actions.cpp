@@ -135,9 +135,16 @@ void RecordActions::copy(std::vector<api::Record> records) {
     auto formatLines = [writer, decoder, copied = std::move(records)] {
         std::string lines;
         for (const api::Record& record : copied) {
-            serde::RecordFields fields = serde::fields_of(record, decoder.schemas.get());
-            fields.topic_decoder = decoder.topicDecoder;
-            writer.append(lines, fields);
+            const serde::RecordFields fields = serde::fields_of(record, decoder.schemas.get());
+            if (!decoder.topicDecoder) {
+                writer.append(lines, fields);
+                continue;
+            }
+
+            // By itself, the writer decodes only payloads that have a schema.
+            writer.append(lines, fields,
+                          {decoder.decode(record, serde::RecordPart::key),
+                           decoder.decode(record, serde::RecordPart::value)});
         }
         return qt(lines);
     };
