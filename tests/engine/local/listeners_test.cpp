@@ -255,7 +255,7 @@ private slots:
 
         for (const api::Event& event : watch.events) {
             const auto* refused = std::get_if<api::AccessRefused>(&event.body);
-            QVERIFY(!refused || refused->cause != api::RefusalCause::plaintext_on_tls);
+            if (refused) QCOMPARE_NE(refused->cause, api::RefusalCause::plaintext_on_tls);
         }
     }
 

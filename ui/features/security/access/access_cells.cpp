@@ -101,9 +101,10 @@ QStringList overlappingAcls(const api::Acl& acl, bool allow, const std::vector<a
 /// The hosts to which some Allow ACLs of the principal are restricted, on any resource.
 QStringList allowedHostsOf(const std::string& principal, const std::vector<api::Acl>& acls) {
     QStringList hosts;
-    for (const api::Acl& acl : acls)
+    for (const api::Acl& acl : acls) {
         if (acl.allow && acl.principal == principal && acl.host != "*")
             hosts << QString::fromStdString(acl.host);
+    }
 
     hosts.removeDuplicates();
     return hosts;
