@@ -271,8 +271,32 @@ void ClientRegistry::judge_denied_clients(std::int64_t now_ms) {
     }
 }
 
+/// An anonymous client that has come back with a login has not exited, and its earlier errors are solved.
+void ClientRegistry::forget_replaced_anonymous_clients() {
+    constexpr std::string_view anonymous = "User:ANONYMOUS";
+    const auto without_login = [](api::ClientName name) {
+        name.listener.clear();
+        name.principal.clear();
+        return name;
+    };
+
+    std::set<api::ClientName> logged_in;
+    for (const auto& [name, client] : clients_) {
+        if (client.seen == current_tick_ && name.principal != anonymous)
+            logged_in.insert(without_login(name));
+    }
+
+    // One missing sample does not show that a client has gone.
+    constexpr std::int64_t gone_after_s = 3;
+    std::erase_if(clients_, [&](const auto& one) {
+        const bool is_gone = current_tick_ - one.second.seen >= gone_after_s;
+        return is_gone && one.first.principal == anonymous && logged_in.contains(without_login(one.first));
+    });
+}
+
 void ClientRegistry::tick(const std::vector<api::Point>& points, const ClusterSnapshot& cluster,
                           std::int64_t now_ms) {
+    forget_replaced_anonymous_clients();
     update_conditions(points, cluster);
     for (auto& [key, client] : denied_) client.is_tracked = false;
 

@@ -52,6 +52,7 @@ private:
     DeniedClient* find_denials(const api::ClientName& name);
     void update_conditions(const std::vector<api::Point>& points, const ClusterSnapshot& cluster);
     api::ClientHealth judge(const api::ClientName& name, const TrackedClient& client, std::int64_t now_ms);
+    void forget_replaced_anonymous_clients();
     void judge_denied_clients(std::int64_t now_ms);
     void add_finding(TrackedClient& client, const api::ClientFinding& finding) const {
         client.findings[finding.kind] = {finding, current_tick_};

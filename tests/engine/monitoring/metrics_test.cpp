@@ -348,6 +348,22 @@ private slots:
         }
     }
 
+    void an_anonymous_client_that_returns_with_a_login_is_listed_once() {
+        metrics::ClientRegistry registry;
+        for (const char* principal : {"User:ANONYMOUS", "User:alice"}) {
+            metrics::Sample sample{.broker = 1};
+            sample.clients[{.id = "shop", .principal = principal}].connections = 1;
+
+            for (int second = 0; second < 3; ++second) {
+                registry.take(sample);
+                registry.tick({}, {}, 1000);
+            }
+        }
+
+        QCOMPARE(registry.clients().size(), 1);
+        QCOMPARE(registry.clients().at(0).name.principal, "User:alice");
+    }
+
     void a_flood_of_unnamed_clients_does_not_hide_a_named_one() {
         metrics::ClientRegistry registry;
         registry.take(api::AccessRefused{.cause = api::RefusalCause::user_unknown, .client_id = "shop"});
