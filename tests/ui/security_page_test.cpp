@@ -703,11 +703,10 @@ private slots:
         denial.client_id = "shop";
         rig.deny(denial);
         denied.open({u"shop"_s});
-        QTRY_VERIFY(showsText(denied, u"Add an ACL"_s));
+        QTRY_COMPARE(named<QPushButton>(denied, u"quickFix"_s)->text(), u"Add ACL…"_s);
 
         rig.setPlan({.plaintext = false, .scram = true});
         rig.listAcls({});
-        QVERIFY(showsText(denied, u"must log in"_s));
         QCOMPARE(named<QPushButton>(denied, u"quickFix"_s)->text(), u"Connect a client…"_s);
         QVERIFY(!page.findChild<ui::AccessMatrix*>()->indexOf({denial.principal, orders}).isValid());
     }

@@ -360,6 +360,10 @@ Text denial_remedy(const AccessRefused& denial) {
     case RefusalCause::policy_denies:
         return Text("An explicit Deny statement overrides every Allow.");
     case RefusalCause::acl_missing:
+        if (denial.principal == "User:ANONYMOUS" && denial.detail.empty()) {
+            return Text("Let the client log in. An ACL for User:ANONYMOUS helps only while a listener "
+                        "accepts anonymous clients.");
+        }
         return denial.detail.empty() ? Text("Add an ACL that allows it.")
                                      : Text("Add an ACL that allows it. If it needs the denied operation, "
                                             "also remove that ACL.");

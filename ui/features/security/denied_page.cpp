@@ -118,8 +118,8 @@ DeniedPage::DeniedPage(ClusterContext& cluster, QWidget* parent)
     connect(list_, &TableCard::selectionChanged, this, &DeniedPage::refreshDetail);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (const Refusal* it = refusals_.find(list_->key().name())) {
-            QGuiApplication::clipboard()->setText(
-                u"%1 %2\n%3"_s.arg(it->key, summaryLabel_->text(), currentRemedy(it->event)));
+            QGuiApplication::clipboard()->setText(u"%1 %2\n%3"_s.arg(
+                it->key, summaryLabel_->text(), translated(api::denial_remedy(it->event))));
         }
     });
 
@@ -208,12 +208,6 @@ QuickFix DeniedPage::currentFix(const api::AccessRefused& refused) const {
     return quickFixFor(refused);
 }
 
-QString DeniedPage::currentRemedy(const api::AccessRefused& refused) const {
-    if (needsLoginNow(refused, cluster_.bridge().cluster().security.plan))
-        return tr("No listener accepts anonymous clients now. The client must log in.");
-    return translated(api::denial_remedy(refused));
-}
-
 void DeniedPage::applyQuickFix(const api::AccessRefused& refused) {
     const std::string& principal = refused.principal;
     const QString user = qt(principal.starts_with("User:") ? principal.substr(5) : principal);
@@ -283,7 +277,7 @@ void DeniedPage::refreshDetail() {
     const api::AccessRefused& event = it->event;
     detail_->setHeading(translated(api::denied_client_text(event)));
     messageLabel_->setText(it->key + u'.');
-    fixLabel_->setText(currentRemedy(event));
+    fixLabel_->setText(translated(api::denial_remedy(event)));
 
     QStringList summaryParts;
     // A controller does not know the broker and the listener through which a forwarded request came.

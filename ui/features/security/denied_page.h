@@ -37,9 +37,8 @@ private:
     void buildDetail();
     void refresh();
     void refreshDetail();
-    /// These two consider the listeners, which may have changed since the denial.
+    /// Like quickFixFor(), but it considers that the listeners may have changed since the denial.
     QuickFix currentFix(const api::AccessRefused& refused) const;
-    QString currentRemedy(const api::AccessRefused& refused) const;
     QString disabledReason(QuickFix fix) const;
 
     ClusterContext& cluster_;
