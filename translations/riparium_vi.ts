@@ -8454,6 +8454,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>Compare the client&apos;s security.protocol and sasl.mechanism with “Connect a client”.</source>
         <translation>Hãy so security.protocol và sasl.mechanism của client với “Kết nối client”.</translation>
     </message>
+    <message>
+        <source>Let the client log in. An ACL for User:ANONYMOUS helps only while a listener accepts anonymous clients.</source>
+        <translation>Hãy cho client đăng nhập. ACL cho User:ANONYMOUS chỉ có tác dụng khi còn listener chấp nhận client ẩn danh.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -15922,10 +15926,6 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Connect a client…</source>
         <translation>Kết nối client…</translation>
     </message>
-    <message>
-        <source>No listener accepts anonymous clients now. The client must log in.</source>
-        <translation>Hiện không listener nào chấp nhận client ẩn danh. Client phải đăng nhập.</translation>
-    </message>
 </context>
 <context>
     <name>ui::DialogFrame</name>
@@ -21046,10 +21046,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Bắt buộc TLS và xác thực</translation>
     </message>
     <message>
-        <source>Clients need a password or a certificate.</source>
-        <translation>Client cần mật khẩu hoặc chứng chỉ.</translation>
-    </message>
-    <message>
         <source>Moves old segments to a folder or to S3.</source>
         <translation>Chuyển segment cũ sang thư mục hoặc S3.</translation>
     </message>
@@ -21084,6 +21080,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Uses MSK&apos;s options, rules and defaults. The brokers run on this machine.</source>
         <translation>Dùng tùy chọn, quy tắc và mặc định của MSK. Broker chạy trên máy này.</translation>
+    </message>
+    <message>
+        <source>Clients need a login and an ACL.</source>
+        <translation>Client cần đăng nhập và có ACL.</translation>
     </message>
 </context>
 <context>

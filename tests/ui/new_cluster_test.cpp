@@ -272,6 +272,16 @@ private slots:
         QCOMPARE(sent.before, cluster.layout().azs);
         QCOMPARE(sent.after.back(), (api::AzLayout{"d", {{.id = 4}}}));
     }
+    void requiring_authentication_also_denies_by_default() {
+        const api::ClusterLayout layout = api::preset("ha").value();
+        ui::LayoutDraft draft(layout, {layout.azs, {}, 3});
+
+        draft.setSecure(true);
+        QCOMPARE(draft.layout().broker_config.at("allow.everyone.if.no.acl.found"), "false");
+
+        draft.setSecure(false);
+        QCOMPARE(draft.layout().broker_config, layout.broker_config);
+    }
     void a_stored_broker_comes_back_with_its_own_storage() {
         api::ClusterLayout layout = api::preset("ha").value();
         layout.azs[0].brokers[0].storage_bytes *= 2;

@@ -150,6 +150,14 @@ void LayoutDraft::setSecure(bool secure) {
 
     State next = state_;
     next.layout.listeners = plan;
+
+    // Without this, any user could use every topic and change the ACLs.
+    const std::string defaultAccess = "allow.everyone.if.no.acl.found";
+    if (secure)
+        next.layout.broker_config[defaultAccess] = "false";
+    else
+        next.layout.broker_config.erase(defaultAccess);
+
     commit(std::move(next), tr("option changed"));
 }
 

@@ -42,7 +42,7 @@ public:
     void setStorageGib(int gib);
     /// That of the largest broker.
     int storageGib() const;
-    /// Selects TLS with SCRAM or client certificates instead of plaintext.
+    /// Selects TLS with SCRAM or client certificates instead of plaintext, and denies access by default.
     void setSecure(bool secure);
     void setService(const api::FeatureSetting& setting, bool enabled);
     void setTieredStorage(std::optional<api::RemoteStoreConfig> store);

@@ -138,10 +138,9 @@ QWidget* NewClusterDialog::buildOptions() {
         });
     }
 
-    requireTlsCheckBox_ =
-        addOption(*brokers, tr("Require TLS and authentication"), "secure",
-                  tr("Clients need a password or a certificate."),
-                  tr("You can change listeners, users and ACLs later on the Security page."));
+    requireTlsCheckBox_ = addOption(
+        *brokers, tr("Require TLS and authentication"), "secure", tr("Clients need a login and an ACL."),
+        tr("You can change listeners, users and ACLs later on the Security page."));
     connect(requireTlsCheckBox_, &QCheckBox::toggled, &draft_, &LayoutDraft::setSecure);
     tieredCheckBox_ = addOption(
         *brokers, tr("Tiered storage"), "tieredStorage", tr("Moves old segments to a folder or to S3."),
