@@ -9698,14 +9698,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>AZ</translation>
     </message>
     <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
-        <source>Unreachable</source>
-        <translation>Không tới được</translation>
-    </message>
-    <message>
         <source>Connections</source>
         <translation>Kết nối</translation>
     </message>
@@ -9764,6 +9756,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Client %1</source>
         <translation>Client %1</translation>
+    </message>
+    <message>
+        <source>Broker IDs</source>
+        <translation>ID broker</translation>
+    </message>
+    <message>
+        <source>Unreachable IDs</source>
+        <translation>ID không tới được</translation>
     </message>
 </context>
 <context>

@@ -129,7 +129,7 @@ private slots:
 
         f.cluster.go(u"groups"_s, {u"client"_s, u"orders-producer"_s});
         TRY_VERIFY_CONTAINS(f.visibleText(f.window().findChild<ui::ApplicationInspector*>()),
-                            u"Unreachable\n2"_s);
+                            u"Unreachable IDs\n2"_s);
     }
 
     void an_empty_cluster_offers_a_sample_and_shows_it_on_its_canvas() {

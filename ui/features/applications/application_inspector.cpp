@@ -113,8 +113,8 @@ FactList::Facts factsOfClient(const api::Client& client, const api::Reach& reach
         {ApplicationInspector::tr("Listener"), qt(client.name.listener)},
         {ApplicationInspector::tr("AZ"), qt(client.rack)},
 
-        {ApplicationInspector::tr("Brokers"), textIf(!reachable.empty(), brokerList(reachable))},
-        {ApplicationInspector::tr("Unreachable"), textIf(!unreachable.empty(), brokerList(unreachable))},
+        {ApplicationInspector::tr("Broker IDs"), textIf(!reachable.empty(), brokerList(reachable))},
+        {ApplicationInspector::tr("Unreachable IDs"), textIf(!unreachable.empty(), brokerList(unreachable))},
         {ApplicationInspector::tr("Connections"), textIf(isConnected, format::number(client.connections))},
         {ApplicationInspector::tr("Requests/s"),
          textIf(isConnected, format::number(qRound64(client.request_rate)))},
