@@ -352,7 +352,9 @@ private slots:
         metrics::ClientRegistry registry;
         for (const char* principal : {"User:ANONYMOUS", "User:alice"}) {
             metrics::Sample sample{.broker = 1};
-            sample.clients[{.id = "shop", .principal = principal}].connections = 1;
+            auto& [name, use] = sample.clients.emplace_back();
+            name = {.id = "shop", .principal = principal};
+            use.connections = 1;
 
             for (int second = 0; second < 3; ++second) {
                 registry.take(sample);
