@@ -17303,10 +17303,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>%1 bị từ chối %2 trước vì không ACL nào cho phép.</translation>
     </message>
     <message>
-        <source>%1 on %2</source>
-        <translation>%1 trên %2</translation>
-    </message>
-    <message>
         <source>ACLs that apply now:</source>
         <translation>ACL đang áp dụng:</translation>
     </message>
@@ -17345,6 +17341,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>%1 from host %2</source>
         <translation>%1 từ host %2</translation>
+    </message>
+    <message>
+        <source>On %1</source>
+        <translation>Trên %1</translation>
     </message>
 </context>
 <context>

@@ -156,19 +156,17 @@ void GrantInspector::refresh() {
 }
 
 void GrantInspector::showCurrentAccess() {
-    QStringList denied;
+    // The title is elided, and the user must see the whole name of what they grant.
+    QStringList summary{tr("On %1").arg(translated(api::resource_phrase(cell_->resource)))};
     for (const auto& [operation, denial] : matrix_.denials(*cell_)) {
         const QString message = denial.event.cause == api::RefusalCause::acl_denies
                                     ? tr("%1 was denied %2 ago by a Deny ACL.")
                                     : tr("%1 was denied %2 ago, because no ACL allowed it.");
-        denied << message.arg(operationTitle(operation),
-                              format::age(denial.lastMs, QDateTime::currentMSecsSinceEpoch()));
+        summary << message.arg(operationTitle(operation),
+                               format::age(denial.lastMs, QDateTime::currentMSecsSinceEpoch()));
     }
 
-    setHeading(tr("%1 on %2")
-                   .arg(translated(api::principal_label(cell_->principal)),
-                        translated(api::resource_phrase(cell_->resource))),
-               denied.join(u'\n'));
+    setHeading(translated(api::principal_label(cell_->principal)), summary.join(u'\n'));
 
     QStringList lines{matrix_.explanation(*cell_)};
     const std::vector<api::Acl> applying = aclsOfCell(*cell_, sources_.acls());
