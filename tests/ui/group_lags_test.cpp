@@ -90,6 +90,14 @@ private slots:
         QCOMPARE(ui::trendArrow(&sawtooth), QStringLiteral("→"));
         QCOMPARE(ui::lagProgress(&sawtooth), ui::LagProgress::keepingUp);
     }
+    void a_slow_rise_under_the_sawtooth_is_not_keeping_up() {
+        // Each second 100 records arrive and 90 are read. The group commits every five seconds.
+        ui::GroupLags::Line line;
+        for (qint64 second = 0; second <= 120; second += 2)
+            line.push_back({1'000 * second, 100 * second - 450 * (second / 5)});
+
+        QCOMPARE(ui::lagProgress(&line), ui::LagProgress::rising);
+    }
     void a_new_or_constant_lag_does_not_count_as_keeping_up() {
         const ui::GroupLags::Line young(5, {0, 100}), constant(20, {0, 100});
         QCOMPARE(ui::lagProgress(&young), ui::LagProgress::unknown);

@@ -4,19 +4,29 @@
 
 namespace ui {
 
-/// Lag swings between commits, so the lows are compared: those of the last three periods of ten seconds.
-bool isLagRising(const GroupLags::Line* line) {
-    constexpr std::ptrdiff_t period = 10'000 / GroupLags::interval_ms;
-    if (!line || std::ssize(*line) < 3 * period) return false;
+namespace {
 
-    const auto low = [&](std::ptrdiff_t ago) {
-        return std::ranges::min_element(line->end() - (ago + 1) * period, line->end() - ago * period, {},
-                                        &LagPoint::lag)
-            ->lag;
+/// Lag swings between commits, so this compares the lows of the last three periods of `period` points.
+bool hasRisingLows(const GroupLags::Line& line, std::ptrdiff_t period) {
+    const auto rangeOf = [&](std::ptrdiff_t ago) {
+        const auto end = line.end() - ago * period;
+        return std::ranges::minmax(std::ranges::subrange(end - period, end), {}, &LagPoint::lag);
     };
-    const qint64 oldestHigh =
-        std::ranges::max_element(line->end() - 3 * period, line->end() - 2 * period, {}, &LagPoint::lag)->lag;
-    return low(0) > low(1) && low(1) > low(2) && low(0) > oldestHigh;
+    const auto oldest = rangeOf(2), middle = rangeOf(1), newest = rangeOf(0);
+
+    return oldest.min.lag < middle.min.lag && middle.min.lag < newest.min.lag &&
+           oldest.max.lag < newest.min.lag;
+}
+
+} // namespace
+
+bool isLagRising(const GroupLags::Line* line) {
+    // A slow rise takes longer to stand out from the swings.
+    for (const qint64 periodMs : {10'000, 40'000}) {
+        const std::ptrdiff_t period = periodMs / GroupLags::interval_ms;
+        if (line && std::ssize(*line) >= 3 * period && hasRisingLows(*line, period)) return true;
+    }
+    return false;
 }
 
 LagProgress lagProgress(const GroupLags::Line* line) {

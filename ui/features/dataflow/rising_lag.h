@@ -6,7 +6,7 @@
 
 namespace ui {
 
-/// Whether the lag has risen for 30 seconds. `line` may be null.
+/// Whether the lag has risen for 30 seconds, or slowly for two minutes. `line` may be null.
 bool isLagRising(const GroupLags::Line* line);
 
 enum class LagProgress { unknown, rising, notFalling, keepingUp };
