@@ -582,7 +582,7 @@ private slots:
         QVERIFY(!cell.data(ui::AccessMatrix::deniedRole).toBool());
 
         named<QCheckBox>(page, u"grant.WRITE"_s)->click();
-        named<QCheckBox>(page, u"grant.DESCRIBE"_s)->click();
+        QVERIFY(!named<QCheckBox>(page, u"grant.DESCRIBE"_s)->isChecked());
         QVERIFY(showsText(page, u"opens it to all clients"_s));
         grant->click();
         QCOMPARE(rig.sent<api::RemoveAcls>().at(0).second.acls, command.acls);

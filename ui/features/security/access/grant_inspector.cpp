@@ -70,6 +70,13 @@ QCheckBox* GrantInspector::addBox(const CellGrant& grant) {
     box->setObjectName(name);
     connect(box, &QCheckBox::clicked, this, [this, grant](bool on) {
         choices_[grant] = on;
+
+        // Describe came with Read or Write. Either one implies it, so it can go even if the other stays.
+        const bool revokesRole =
+            !on && (grant.operation == api::Operation::read || grant.operation == api::Operation::write) &&
+            ownGrants(*cell_, sources_.acls()).contains(grant);
+        if (revokesRole) choices_[{api::Operation::describe, grant.host}] = false;
+
         refresh();
     });
     return box;
