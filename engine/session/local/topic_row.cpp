@@ -12,8 +12,12 @@ void update_topic_row(const node::TopicReport& report, api::TopicRow& row) {
     row.id = report.id;
     row.internal = report.name.starts_with("__") || base::is_service_topic(report.name);
     row.partitions = static_cast<std::int32_t>(report.partitions.size());
-    row.replication_factor =
-        report.partitions.empty() ? 0 : static_cast<std::int32_t>(report.partitions[0].replicas.size());
+
+    row.replication_factor = 0;
+    if (!report.partitions.empty()) {
+        const auto& first = report.partitions.front();
+        row.replication_factor = static_cast<std::int32_t>(first.replicas.size() - first.adding.size());
+    }
 
     row.cleanup_policy = report.cleanup_policy;
     row.retention_ms = report.retention_ms;
