@@ -8599,13 +8599,17 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>No access</source>
         <translation>Không có quyền</translation>
     </message>
-</context>
-<context>
-    <name>ui::AccessMatrixView</name>
+    <message>
+        <source>%1 denied</source>
+        <translation>%1 bị từ chối</translation>
+    </message>
     <message>
         <source>Denied</source>
         <translation>Bị từ chối</translation>
     </message>
+</context>
+<context>
+    <name>ui::AccessMatrixView</name>
     <message>
         <source>Who can do what</source>
         <translation>Ai được làm gì</translation>
@@ -8684,6 +8688,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Connect a client…</source>
         <translation>Kết nối client…</translation>
+    </message>
+    <message>
+        <source>The ACLs were updated.</source>
+        <translation>Đã cập nhật ACL.</translation>
     </message>
 </context>
 <context>

@@ -565,7 +565,7 @@ private slots:
 
         const QModelIndex cell = selectAccessCell(page, {"User:alice", orders});
         auto* grant = named<QPushButton>(page, u"applyGrant"_s);
-        QVERIFY(cell.data(ui::AccessMatrix::deniedRole).toBool());
+        VERIFY_CONTAINS(cell.data(ui::AccessMatrix::deniedRole).toString(), u" denied"_s);
         QVERIFY(!grant->isEnabled());
 
         named<QCheckBox>(page, u"grant.WRITE"_s)->click();

@@ -195,8 +195,11 @@ QVariant AccessMatrix::data(const QModelIndex& at, int role) const {
         return textOf(cellAt(at)).rights;
     case noteRole:
         return textOf(cellAt(at)).note;
-    case deniedRole:
-        return !denials(cellAt(at)).empty();
+    case deniedRole: {
+        const CellDenials denied = denials(cellAt(at));
+        if (denied.empty()) return {};
+        return denied.size() == 1 ? tr("%1 denied").arg(operationTitle(denied.begin()->first)) : tr("Denied");
+    }
     case Qt::ToolTipRole:
         return toolTipOf(cellAt(at));
     case Qt::AccessibleTextRole: {

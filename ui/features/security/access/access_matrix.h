@@ -15,7 +15,7 @@ class AccessMatrix : public QAbstractTableModel {
 public:
     enum Role {
         noteRole = Qt::UserRole, ///< The second line of a cell or of a row's header.
-        deniedRole,              ///< Whether the cell has denials().
+        deniedRole,              ///< The badge of a cell with denials(), such as "Write denied".
     };
 
     AccessMatrix(AccessSources& sources, QObject* parent);

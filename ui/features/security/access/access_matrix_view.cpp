@@ -49,13 +49,14 @@ protected:
     void paintContent(QPainter& painter, const QStyleOptionViewItem& option,
                       const QModelIndex& index) const override {
         const QString rights = index.data().toString();
-        const bool isDenied = index.data(AccessMatrix::deniedRole).toBool();
+        const QString denial = index.data(AccessMatrix::deniedRole).toString();
+        const bool isDenied = !denial.isEmpty();
         const QString note = isDenied ? u" "_s : index.data(AccessMatrix::noteRole).toString();
         drawMatrixLines(painter, option.rect, Qt::AlignHCenter, style::Text::body, rights, note);
         if (!isDenied) return;
 
         // The badge takes the place of the note.
-        const QString word = AccessMatrixView::tr("Denied");
+        const QString word = badgeWidth(denial) <= option.rect.width() ? denial : AccessMatrix::tr("Denied");
         const QRectF rect = option.rect;
         painter.setRenderHint(QPainter::Antialiasing);
         drawBadge(painter, rect.center().x() + badgeWidth(word) / 2, rect.top() + rect.height() * 0.72, word,

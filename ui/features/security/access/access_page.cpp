@@ -76,6 +76,10 @@ QWidget* AccessPage::buildMatrix() {
     connect(view_, &AccessMatrixView::selectedCellChanged, inspector,
             [this, inspector] { inspector->setCell(view_->selectedCell()); });
     connect(inspector, &Inspector::closed, view_, &QTableView::clearSelection);
+    // An earlier message could offer a Revert that seems to undo this change.
+    connect(inspector, &GrantInspector::applied, this, [this] {
+        if (banner_->isVisible()) banner_->showMessage(Banner::Kind::info, tr("The ACLs were updated."));
+    });
     connect(inspector, &GrantInspector::failed, this,
             [this](const QString& message) { banner_->showMessage(Banner::Kind::bad, message); });
     connect(view_->verticalHeader(), &QHeaderView::sectionClicked, this, [this](int row) {

@@ -235,7 +235,10 @@ void GrantInspector::submit(AclChange change) {
                                            if (!failure && !change.removed.empty()) return submit(change);
 
                                            isSubmitting_ = false;
-                                           if (failure) emit failed(failureMessage(*failure));
+                                           if (failure)
+                                               emit failed(failureMessage(*failure));
+                                           else
+                                               emit applied();
                                            sources_.poll();
                                        });
 }

@@ -21,6 +21,7 @@ public:
     void setCell(const std::optional<AccessCell>& cell);
 
 signals:
+    void applied();
     void failed(const QString& message);
 
 private:
