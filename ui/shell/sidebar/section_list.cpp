@@ -56,6 +56,11 @@ void SectionList::setCompact(bool isCompact) {
         item(index)->setToolTip(isCompact ? item(index)->text() : QString());
 }
 
+/// A click beside the rows must not clear the mark of the current section.
+void SectionList::mousePressEvent(QMouseEvent* event) {
+    if (indexAt(event->pos()).isValid()) QListWidget::mousePressEvent(event);
+}
+
 void SectionList::keyPressEvent(QKeyEvent* event) {
     const int before = currentRow();
     const int key = event->key();

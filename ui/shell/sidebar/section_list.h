@@ -33,6 +33,7 @@ signals:
     void sectionSelected(ui::PaneSection section, bool browsing);
 
 protected:
+    void mousePressEvent(QMouseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
