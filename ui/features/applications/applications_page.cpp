@@ -32,7 +32,8 @@ namespace {
 enum class ApplicationColumn { name, kind, state, members, lag, trend, writes, reads, findings };
 
 /// Sorts as text: the worst level first, then the largest lag, which is -1 if there is none.
-QString slowestFirstOrder(const Application& application, qint64 lag) {
+QString slowestFirstOrder(const Application& application) {
+    const qint64 lag = application.lag.records().value_or(-1);
     const quint64 inverted = quint64{INT64_MAX} - static_cast<quint64>(lag);
     const int level = static_cast<int>(application.status.level);
     return QString::number(level) + QString::number(inverted).rightJustified(20, u'0') + application.name;
@@ -52,12 +53,11 @@ void addClientCells(Line& line, const std::vector<api::Client>& clients) {
     line[ApplicationColumn::findings] = {findings > 0 ? format::number(findings) : QString(), findings};
 }
 
-Line applicationLine(const Application& application, qint64 sortedLag, const GroupLags& lags) {
+Line applicationLine(const Application& application, const QString& order, const GroupLags& lags) {
     const QString id = qt(application.key.group.value_or(application.key.client.id));
 
     Line line(RowKey::of(application.key));
-    line[ApplicationColumn::name] = {application.name, slowestFirstOrder(application, sortedLag),
-                                     id.left(500)};
+    line[ApplicationColumn::name] = {application.name, order, id.left(500)};
     line[ApplicationColumn::kind] = {application.kind};
     line[ApplicationColumn::state] = application.status.cell();
     addClientCells(line, application.clients);
@@ -307,7 +307,7 @@ QString ApplicationsPage::listWarning() const {
 
 void ApplicationsPage::showList() {
     const DataTable& table = list_->table();
-    if (!table.underMouse()) sortedLags_.clear();
+    if (!table.underMouse()) heldOrder_.clear();
 
     const GroupLags& lags = GroupLags::of(cluster_.bridge());
     const QString text = filter_->text().trimmed();
@@ -315,8 +315,8 @@ void ApplicationsPage::showList() {
     for (const auto& [key, application] : applications_) {
         if (!application.matches(text) || (problemsOnly_->isChecked() && !application.status.isProblem()))
             continue;
-        sortedLags_.try_emplace(key, application.lag.records().value_or(-1));
-        lines.push_back(applicationLine(application, sortedLags_.at(key), lags));
+        heldOrder_.try_emplace(key, slowestFirstOrder(application));
+        lines.push_back(applicationLine(application, heldOrder_.at(key), lags));
     }
 
     const QScopedValueRollback updating(isUpdatingViews_, true);

@@ -61,8 +61,8 @@ private:
     bool pollsRarely_ = false;
 
     Applications applications_;
-    /// The lags by which the list is sorted. They stand still while the pointer is over it.
-    std::map<ApplicationKey, qint64> sortedLags_;
+    /// The keys by which the list is sorted. They stand still while the pointer is over it.
+    std::map<ApplicationKey, QString> heldOrder_;
     /// An application's path, or {"node", ID}. It may name something that has not been polled yet.
     QStringList selection_;
     bool isUpdatingViews_ = false; ///< Their selection signals do not come from the user.
