@@ -11,6 +11,7 @@
 #include "ui/context.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/style/format.h"
 #include "ui/features/groups/reset_group_dialog.h"
 #include "ui/features/produce/send_many_dialog.h"
 #include "ui/shell/main_window.h"

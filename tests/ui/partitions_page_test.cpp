@@ -4,6 +4,7 @@
 #include "ui/features/partitions/partitions_model.h"
 #include "ui/features/timeline/timeline_model.h"
 
+#include "api/commands/topic_commands.h"
 #include "support/test_program.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/data_table.h"
