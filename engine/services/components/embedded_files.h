@@ -12,7 +12,7 @@ struct EmbeddedFile {
 };
 /// The lock files and the Java sources of all services.
 extern const std::span<const EmbeddedFile> java_files;
-/// The lock file and the sources in aws_emulator/ and its subfolders.
+/// The lock file and the sources in engine/python.
 extern const std::span<const EmbeddedFile> aws_emulator_files;
 
 } // namespace components

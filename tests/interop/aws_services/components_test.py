@@ -11,7 +11,7 @@ import unittest
 
 from harness.server import CTL, ROOT
 
-LOCK = ROOT / 'engine/services/components/aws_emulator/requirements.txt'
+LOCK = ROOT / 'engine/python/requirements.txt'
 FIRST_PACKAGE, FIRST_VERSION = LOCK.read_text().splitlines()[1].split()[0].split('==')
 
 

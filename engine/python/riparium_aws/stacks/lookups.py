@@ -7,7 +7,7 @@ import jmespath
 from botocore.exceptions import ClientError
 from ministack.services import s3, secretsmanager, ssm
 
-from patching import replaces
+from riparium_aws.adapter.patching import replaces
 
 from . import operation, store
 from .template_engine import helpers, language, overrides

@@ -1,4 +1,4 @@
-"""Placeholders that are created by direct calls, such as Terraform's. launcher.py calls install() and reporting().
+"""Placeholders that are created by direct calls, such as Terraform's. __main__.py calls install() and reporting().
 
 MiniStack stores these resources. The gateway decides which calls arrive here, and keeps the account's list from the header
 x-riparium-placeholders of the responses. See engine/aws/gateway/upstream/placeholders.h and decision 0184.

@@ -4,7 +4,15 @@ import json
 
 from botocore.exceptions import ClientError
 
-from ..resource import TOKEN_TAG, Resource, ResourceError, changed_paths, configures, ignoring_not_found, updates
+from ..resource import (
+    TOKEN_TAG,
+    Resource,
+    ResourceError,
+    changed_paths,
+    configures,
+    ignoring_not_found,
+    updates,
+)
 
 VOLUME = 'BrokerNodeGroupInfo.StorageInfo.EBSStorageInfo'
 CONNECTIVITY = 'BrokerNodeGroupInfo.ConnectivityInfo'

@@ -8,7 +8,7 @@ import functools
 import re
 import types
 
-from patching import replaces
+from riparium_aws.adapter.patching import replaces
 
 from . import isolation, operation
 from .template_engine import language, overrides

@@ -3,7 +3,12 @@ import contextlib
 import contextvars
 import dataclasses
 
-from botocore.exceptions import ClientError, ConnectionClosedError, EndpointConnectionError, ResponseStreamingError
+from botocore.exceptions import (
+    ClientError,
+    ConnectionClosedError,
+    EndpointConnectionError,
+    ResponseStreamingError,
+)
 from ministack.core.responses import get_account_id
 
 from . import ledger, operation, secret_values, shapes, store

@@ -4,7 +4,7 @@ Whatever would run such an image is a placeholder, and is reported as one.
 """
 import re
 
-from patching import replaces
+from riparium_aws.adapter.patching import replaces
 
 REPOSITORY = re.compile(r'cdk-[\w-]+-container-assets-\d{12}-[a-z0-9-]+')
 

@@ -9,7 +9,7 @@ import functools
 import json
 import time
 
-from patching import replaces
+from riparium_aws.adapter.patching import replaces
 
 WRITE_ACTIONS = {'sqs': 'sqs:SendMessage', 'sns': 'sns:Publish', 'lambda': 'lambda:InvokeFunction'}
 READ_ACTIONS = {'sqs': ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes'],

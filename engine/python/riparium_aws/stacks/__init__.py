@@ -4,7 +4,7 @@ api.py receives requests, lifecycle.py runs the operations that they start, and 
 """
 import importlib
 
-from patching import replaces
+from riparium_aws.adapter.patching import replaces
 
 from . import callbacks
 
@@ -14,7 +14,7 @@ def install(app):
 
     @replaces(app, '_get_module')
     def get_module(original, name):
-        return importlib.import_module('stacks.api') if name == 'cloudformation' else original(name)
+        return importlib.import_module('riparium_aws.stacks.api') if name == 'cloudformation' else original(name)
 
     @replaces(app, '_handle_post_body_shortcuts')
     async def handle_callback(original, method, path, headers, body, *more):

@@ -9,7 +9,7 @@ import re
 import secrets
 from xml.sax.saxutils import escape
 
-from security_groups import Ec2Error, items_of, members_under
+from riparium_aws.security_groups import Ec2Error, items_of, members_under
 
 from . import images
 

@@ -7,7 +7,7 @@ import shutil
 import sys
 import threading
 
-from patching import replaces
+from riparium_aws.adapter.patching import replaces
 
 SOURCES = pathlib.Path(__file__).resolve().with_name('runtime')
 

@@ -3,7 +3,7 @@
 MiniStack also routes by paths and parameters. It would serve the Data Catalog at a bucket whose name starts with "iceberg", its own
 status at the bucket "health", and DocumentDB, with endpoints on localhost, for some calls to RDS.
 """
-from patching import replaces
+from riparium_aws.adapter.patching import replaces
 
 OWN_PATHS = '/_'  # The gateway forwards none but the responses to stacks.
 S3_CONTROL_PATHS = '/v20180820/'

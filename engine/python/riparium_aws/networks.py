@@ -4,8 +4,8 @@ import functools
 import ipaddress
 import re
 
-from patching import replaces
-from placeholders.instances import to_xml
+from riparium_aws.adapter.patching import replaces
+from riparium_aws.placeholders.instances import to_xml
 
 
 def associate_network_acls(ec2):

@@ -1,4 +1,4 @@
-"""Replaces MiniStack's handling of security group rules. launcher.py calls install().
+"""Replaces MiniStack's handling of security group rules. __main__.py calls install().
 
 On AWS, each source of a permission is a rule with its own ID. MiniStack stores whole permissions, and reports success for
 a revocation that matches none. Here every stored permission has one source, and a request is applied completely or refused.

@@ -1,0 +1,1 @@
+"""Riparium's add-on to the AWS emulator MiniStack. See ../README.md."""

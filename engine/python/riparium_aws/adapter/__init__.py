@@ -1,0 +1,1 @@
+"""All contact with the internals of the pinned MiniStack version."""

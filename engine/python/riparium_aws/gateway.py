@@ -1,0 +1,52 @@
+"""The client of Riparium's AWS endpoint."""
+import configparser
+import http.client
+import json
+import urllib.parse
+
+
+class GatewayError(Exception):
+    def __init__(self, code, message):
+        super().__init__(message)
+        self.code = code
+
+
+class Gateway:
+    """Calls Riparium's AWS endpoint. The calls block, so the event loop must make none that is forwarded to the emulator."""
+
+    def __init__(self, url, credentials_file):
+        self.url = url
+        parser = configparser.ConfigParser(interpolation=None)
+        parser.read(credentials_file)
+        self.root = {name.upper(): value for name, value in parser['default'].items()}
+
+    def call(self, keys, service, region, target, **parameters):
+        from botocore import auth, awsrequest, credentials
+
+        body = json.dumps(parameters).encode()
+        request = awsrequest.AWSRequest('POST', self.url, {'X-Amz-Target': target, 'Content-Type': 'application/x-amz-json-1.1'}, body)
+        signer = credentials.Credentials(keys['AWS_ACCESS_KEY_ID'], keys['AWS_SECRET_ACCESS_KEY'], keys.get('AWS_SESSION_TOKEN'))
+        auth.SigV4Auth(signer, service, region).add_auth(request)
+
+        connection = http.client.HTTPConnection(urllib.parse.urlsplit(self.url).netloc, timeout=20)
+        try:
+            connection.request('POST', '/', body, dict(request.headers))
+            response = connection.getresponse()
+            result = json.loads(response.read() or '{}')
+        finally:
+            connection.close()
+
+        if response.status != 200:
+            raise GatewayError(result.get('__type', ''), result.get('message') or result.get('Message'))
+        return result
+
+    def session(self, config):
+        """Returns the `arn`, `expiresInSeconds` and `environment` of a new session of a function's execution role."""
+        return self.call(self.root, 'riparium', region_of(config), 'Riparium.GetFunctionCredentials',
+                         functionName=config['FunctionName'], roleArn=config.get('Role') or '')
+
+
+def region_of(config):
+    return config['FunctionArn'].split(':')[3]
+
+
