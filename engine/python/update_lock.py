@@ -3,6 +3,7 @@
 
 Usage: update_lock.py MINISTACK_VERSION. Afterwards, update the version and the sizes in services/components/catalogue.cpp.
 """
+
 import hashlib
 import pathlib
 import subprocess
@@ -18,8 +19,21 @@ EXTRAS = ('boto3', 'aws-sam-translator', 'exceptiongroup', 'taskgroup', 'tomli',
 
 def download(folder, python, machine, *arguments):
     platforms = [f'--platform={tag}_{machine}' for tag in ('manylinux2014', 'manylinux_2_28')]
-    subprocess.run([sys.executable, '-m', 'pip', 'download', '--quiet', '--only-binary=:all:', f'--dest={folder}',
-                    f'--python-version={python}', *platforms, *arguments], check=True)
+    subprocess.run(
+        [
+            sys.executable,
+            '-m',
+            'pip',
+            'download',
+            '--quiet',
+            '--only-binary=:all:',
+            f'--dest={folder}',
+            f'--python-version={python}',
+            *platforms,
+            *arguments,
+        ],
+        check=True,
+    )
 
 
 def wheels_by_requirement(folder):
@@ -35,8 +49,11 @@ def main(version):
         download(folder, PYTHONS[0], MACHINES[0], f'ministack=={version}', *EXTRAS)
         download(folder, PYTHONS[-1], MACHINES[0], '--no-deps', *wheels_by_requirement(folder))
 
-        native = [name for name, wheels in wheels_by_requirement(folder).items()
-                  if any(not wheel.name.endswith('-any.whl') for wheel in wheels)]
+        native = [
+            name
+            for name, wheels in wheels_by_requirement(folder).items()
+            if any(not wheel.name.endswith('-any.whl') for wheel in wheels)
+        ]
         for python in PYTHONS:
             for machine in MACHINES:
                 download(folder, python, machine, '--no-deps', *native)

@@ -4,6 +4,7 @@ Usage: python3 -m riparium_aws USE_LOCK SOCKET_NAME, in the folder of the socket
 which tests/interop/aws_services/emulator_test.py and components_slow_test.py exercise. With AWS_ENDPOINT_URL and RIPARIUM_CREDENTIALS_FILE, which holds the
 root's key, functions get their credentials from the gateway and send their logs to it.
 """
+
 import asyncio
 import collections
 import contextlib
@@ -35,8 +36,10 @@ from riparium_aws.adapter.patching import replaces
 from riparium_aws.gateway import Gateway
 
 READ_ACTION = re.compile('Get|List|Describe|Query|Scan|BatchGet|TransactGet')
-DATA_ACTION = re.compile('SendMessage|ReceiveMessage|DeleteMessage|ChangeMessage|Publish|PutRecord|PutEvents|PutLogEvents|'
-                         '(Put|Update|Delete)Item|Batch|Transact|Execute')
+DATA_ACTION = re.compile(
+    'SendMessage|ReceiveMessage|DeleteMessage|ChangeMessage|Publish|PutRecord|PutEvents|PutLogEvents|'
+    '(Put|Update|Delete)Item|Batch|Transact|Execute'
+)
 DATA_SAVE_SECONDS = 2
 write_errors = contextvars.ContextVar('write_errors', default=None)
 
@@ -81,7 +84,10 @@ def restrict_ports():
     def is_function(server, _request, client):
         ends = [f'0100007F:{port:04X}' for port in (client[1], server.server_address[1])]
         with open('/proc/net/tcp') as table:
-            return any(row[1:3] == ends and is_open_in_descendant(f'socket:[{row[9]}]') for row in map(str.split, table))
+            return any(
+                row[1:3] == ends and is_open_in_descendant(f'socket:[{row[9]}]')
+                for row in map(str.split, table)
+            )
 
     socket.socket.bind = guarded_bind
     socketserver.TCPServer.verify_request = is_function
@@ -93,7 +99,9 @@ def change_made_by(service, method, path, headers, body, query):
         if method in ('GET', 'HEAD'):
             return None
         return 'data' if '/' in path.strip('/') or 'delete' in query else 'configuration'
-    if service == 'lambda' and re.search('/(invocations|invoke-async|response-streaming-invocations)/?$', path):
+    if service == 'lambda' and re.search(
+        '/(invocations|invoke-async|response-streaming-invocations)/?$', path
+    ):
         return None
 
     action = headers.get('x-amz-target', '').rpartition('.')[2] or ''.join(query.get('Action', ''))
@@ -111,15 +119,22 @@ def storage_failure(service, headers, cause):
         body = json.dumps({'__type': 'InternalFailure', 'message': message})
         return 500, {'Content-Type': 'application/json', 'x-amzn-ErrorType': 'InternalFailure'}, body.encode()
     from xml.sax.saxutils import escape
+
     error = f'<Error><Code>InternalError</Code><Message>{escape(message)}</Message></Error>'
-    wrapper = {'s3': '{}', 'ec2': '<Response><Errors>{}</Errors></Response>'}.get(service, '<ErrorResponse>{}</ErrorResponse>')
+    wrapper = {'s3': '{}', 'ec2': '<Response><Errors>{}</Errors></Response>'}.get(
+        service, '<ErrorResponse>{}</ErrorResponse>'
+    )
     return 500, {'Content-Type': 'application/xml'}, wrapper.format(error).encode()
 
 
 def note_write_error(record):
     """A log filter. MiniStack only logs a failed write, and would report success to the client."""
     errors = write_errors.get()
-    if errors is not None and record.levelno >= logging.WARNING and re.search('(?i)failed to (persist|save)', str(record.msg)):
+    if (
+        errors is not None
+        and record.levelno >= logging.WARNING
+        and re.search('(?i)failed to (persist|save)', str(record.msg))
+    ):
         errors.append(record.args[-1])
     return record.levelno >= logging.WARNING or record.name != 'persistence'
 
@@ -128,7 +143,9 @@ def keep_parent_shards(service):
     """Closes a shard that is split or merged, as Kinesis does. MiniStack deletes it with its records."""
 
     def open_shards(stream):
-        return {name: shard for name, shard in stream['shards'].items() if 'ending_sequence_number' not in shard}
+        return {
+            name: shard for name, shard in stream['shards'].items() if 'ending_sequence_number' not in shard
+        }
 
     def with_changes(response, change):
         if response[0] != 200:
@@ -164,8 +181,12 @@ def keep_parent_shards(service):
 
     @replaces(service, '_describe_stream_summary')
     def describe_summary(original, data):
-        return with_changes(original(data), lambda result: result['StreamDescriptionSummary'].update(
-            OpenShardCount=len(open_shards(service._resolve_stream(data)[1]))))
+        return with_changes(
+            original(data),
+            lambda result: result['StreamDescriptionSummary'].update(
+                OpenShardCount=len(open_shards(service._resolve_stream(data)[1]))
+            ),
+        )
 
     @replaces(service, '_get_records')
     def get_records(original, data):
@@ -176,15 +197,24 @@ def keep_parent_shards(service):
                 return
             del result['NextShardIterator']
             for name, shard in stream['shards'].items():
-                parents = [shard[key] for key in ('parent_shard_id', 'adjacent_parent_shard_id') if shard.get(key)]
+                parents = [
+                    shard[key] for key in ('parent_shard_id', 'adjacent_parent_shard_id') if shard.get(key)
+                ]
                 if parent in parents:
                     result.setdefault('ChildShards', []).append(
-                        {'ShardId': name, 'ParentShards': parents, 'HashKeyRange': service._shard_out(name, shard)['HashKeyRange']})
+                        {
+                            'ShardId': name,
+                            'ParentShards': parents,
+                            'HashKeyRange': service._shard_out(name, shard)['HashKeyRange'],
+                        }
+                    )
+
         return with_changes(original(data), end_closed_shard)
 
 
 def default_to_managed_key(s3):
     """An upload with SSE-KMS and no key uses the AWS managed key. CDK uploads its assets so, and MiniStack refuses them."""
+
     @replaces(s3, '_resolve_sse_write_headers')
     def resolve(original, headers, bucket):
         return original({'x-amz-server-side-encryption-aws-kms-key-id': 'alias/aws/s3', **headers}, bucket)
@@ -229,7 +259,9 @@ class StateSaver:
 
     def saving(self, service, handler):
         async def handle_request(method, path, headers, body, query_params, *more, **options):
-            if service == 'sqs' and 'x-riparium-forwarded' in headers:  # Queue URLs are made from the host that the client called.
+            if (
+                service == 'sqs' and 'x-riparium-forwarded' in headers
+            ):  # Queue URLs are made from the host that the client called.
                 headers = {**headers, 'host': headers['x-riparium-forwarded']}
 
             errors = []
@@ -255,20 +287,33 @@ class StateSaver:
         # A function is saved while it is Pending, and the timer that activates it did not survive.
         lambda_service = 'ministack.services.lambda_svc' in sys.modules and self.get_module('lambda_svc')
         for function in lambda_service._functions._data.values() if lambda_service else ():
-            for config in [function['config'], *(version['config'] for version in function.get('versions', {}).values())]:
+            for config in [
+                function['config'],
+                *(version['config'] for version in function.get('versions', {}).values()),
+            ]:
                 if config.get('State') == 'Pending':
-                    config.update(State='Active', LastUpdateStatus='Successful', StateReason='', StateReasonCode='',
-                                  LastUpdateStatusReason='', LastUpdateStatusReasonCode='')
+                    config.update(
+                        State='Active',
+                        LastUpdateStatus='Successful',
+                        StateReason='',
+                        StateReasonCode='',
+                        LastUpdateStatusReason='',
+                        LastUpdateStatusReasonCode='',
+                    )
 
     def save(self, services=None):
         if self.restored:
             loaded = self.app._build_persistence_save_dict()
-            self.app.save_all({name: state for name, state in loaded.items() if services is None or name in services})
+            self.app.save_all(
+                {name: state for name, state in loaded.items() if services is None or name in services}
+            )
 
     async def save_periodically(self):
         seconds = 0
         while True:
-            await asyncio.sleep(max(DATA_SAVE_SECONDS, 20 * seconds))  # Saving a large state blocks all requests.
+            await asyncio.sleep(
+                max(DATA_SAVE_SECONDS, 20 * seconds)
+            )  # Saving a large state blocks all requests.
 
             started = time.monotonic()
             services, self.unsaved = self.unsaved, set()
@@ -296,7 +341,10 @@ async def serve(socket_name):
     routing.install(app)
     stacks.install(app)
     placeholders.scaling.install(app)
-    url, credentials_file = os.environ.get('AWS_ENDPOINT_URL'), os.environ.pop('RIPARIUM_CREDENTIALS_FILE', None)
+    url, credentials_file = (
+        os.environ.get('AWS_ENDPOINT_URL'),
+        os.environ.pop('RIPARIUM_CREDENTIALS_FILE', None),
+    )
     saver = StateSaver(app, Gateway(url, credentials_file) if url and credentials_file else None)
 
     def save_and_exit():
@@ -311,7 +359,10 @@ async def serve(socket_name):
     config.keep_alive_timeout = 3600
     config.keep_alive_max_requests = sys.maxsize
     config.errorlog = logging.getLogger('hypercorn')
-    await asyncio.gather(hypercorn.asyncio.serve(app.app, config, shutdown_trigger=asyncio.Event().wait), saver.save_periodically())
+    await asyncio.gather(
+        hypercorn.asyncio.serve(app.app, config, shutdown_trigger=asyncio.Event().wait),
+        saver.save_periodically(),
+    )
 
 
 def main(use_lock, socket_name):

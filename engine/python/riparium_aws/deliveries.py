@@ -4,6 +4,7 @@ MiniStack makes these deliveries without a request. Each is checked when it happ
 any order. The checks block, also on the event loop: the gateway answers them without calling the emulator. If it cannot be
 reached, they raise an exception, and nothing is delivered.
 """
+
 import contextvars
 import functools
 import json
@@ -12,9 +13,11 @@ import time
 from riparium_aws.adapter.patching import replaces
 
 WRITE_ACTIONS = {'sqs': 'sqs:SendMessage', 'sns': 'sns:Publish', 'lambda': 'lambda:InvokeFunction'}
-READ_ACTIONS = {'sqs': ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes'],
-                'kinesis': ['kinesis:GetRecords', 'kinesis:GetShardIterator'],
-                'dynamodb': ['dynamodb:GetRecords', 'dynamodb:GetShardIterator']}
+READ_ACTIONS = {
+    'sqs': ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes'],
+    'kinesis': ['kinesis:GetRecords', 'kinesis:GetShardIterator'],
+    'dynamodb': ['dynamodb:GetRecords', 'dynamodb:GetShardIterator'],
+}
 PROBLEM = 'PROBLEM: '
 
 
@@ -34,8 +37,12 @@ def with_policy(arn):
     if service_of(arn) == 'lambda' and (function := lambda_svc._get_base_func_record_for_ref(arn)[0]):
         # MiniStack accepts other spellings of a function's ARN, which a Deny would not match.
         qualifier = lambda_svc._lambda_function_name_and_qualifier_from_arn(arn)[1]
-        return {'resource': function['config']['FunctionArn'] + (f':{qualifier}' if qualifier else ''),
-                'policy': json.dumps(function['policy'], separators=(',', ':')) if function['policy']['Statement'] else ''}
+        return {
+            'resource': function['config']['FunctionArn'] + (f':{qualifier}' if qualifier else ''),
+            'policy': json.dumps(function['policy'], separators=(',', ':'))
+            if function['policy']['Statement']
+            else '',
+        }
 
     found = sqs._queue_by_arn(arn) or sns._topic_by_arn_any_scope(arn)
     return {'resource': arn, 'policy': found['attributes'].get('Policy', '') if found else ''}
@@ -56,8 +63,16 @@ class Authorizer:
         """Returns the reason, or an empty string. With `roleArn`, the source is a function. Otherwise its service acts."""
         self.require_gateway()
         region = source.split(':')[3] or members['resource'].split(':')[3]  # A bucket's ARN has none.
-        return self.gateway.call(self.gateway.root, 'riparium', region, 'Riparium.CheckDelivery', sourceArn=source,
-                                 principal=f'{service_of(source)}.amazonaws.com', actions=actions, **members)['denial']
+        return self.gateway.call(
+            self.gateway.root,
+            'riparium',
+            region,
+            'Riparium.CheckDelivery',
+            sourceArn=source,
+            principal=f'{service_of(source)}.amazonaws.com',
+            actions=actions,
+            **members,
+        )['denial']
 
     def may_write(self, source, target, **members):
         action = WRITE_ACTIONS.get(service_of(target))
@@ -87,7 +102,9 @@ def guard_subscriptions(sns, authorizer):
 
     def dead_letter_queue(topic, endpoint):
         """Returns the queue that takes a subscription's denied messages, or None."""
-        subscription = next(it for it in sns._topic_by_arn_any_scope(topic)['subscriptions'] if it['endpoint'] == endpoint)
+        subscription = next(
+            it for it in sns._topic_by_arn_any_scope(topic)['subscriptions'] if it['endpoint'] == endpoint
+        )
         queue = json_attribute(subscription, 'RedrivePolicy').get('deadLetterTargetArn')
         return queue if queue and authorizer.may_write(topic, str(queue)) else None
 
@@ -98,7 +115,9 @@ def guard_subscriptions(sns, authorizer):
 
     @replaces(sns, '_deliver_to_sqs')
     def send(original, endpoint, *message, topic_arn, **options):
-        queue = endpoint if authorizer.may_write(topic_arn, endpoint) else dead_letter_queue(topic_arn, endpoint)
+        queue = (
+            endpoint if authorizer.may_write(topic_arn, endpoint) else dead_letter_queue(topic_arn, endpoint)
+        )
         if queue:
             original(queue, *message, topic_arn=topic_arn, **options)
 
@@ -122,13 +141,26 @@ def json_attribute(resource, name):
 def redrive_as_policy(allowed):
     """Expresses a RedriveAllowPolicy as a resource policy."""
     permission = allowed.get('redrivePermission')
-    sources = '*' if permission == 'allowAll' else allowed.get('sourceQueueArns') if permission == 'byQueue' else None
-    statement = {'Effect': 'Allow', 'Principal': '*', 'Action': '*', 'Resource': '*', 'Condition': {'StringLike': {'aws:SourceArn': sources}}}
+    sources = (
+        '*'
+        if permission == 'allowAll'
+        else allowed.get('sourceQueueArns')
+        if permission == 'byQueue'
+        else None
+    )
+    statement = {
+        'Effect': 'Allow',
+        'Principal': '*',
+        'Action': '*',
+        'Resource': '*',
+        'Condition': {'StringLike': {'aws:SourceArn': sources}},
+    }
     return json.dumps({'Statement': statement}) if sources else ''
 
 
 def guard_redrive(sqs, authorizer):
     """As on AWS, only its RedriveAllowPolicy protects a dead-letter queue. A denied message stays in its queue."""
+
     @replaces(sqs, '_dlq_sweep')
     def move_dead_letters(original, queue):
         arn = str(json_attribute(queue, 'RedrivePolicy').get('deadLetterTargetArn'))
@@ -137,11 +169,18 @@ def guard_redrive(sqs, authorizer):
             return original(queue)
 
         # This runs many times in each long poll.
-        if not any(message['receive_count'] and message['visible_at'] <= time.time() for message in queue['messages']):
+        if not any(
+            message['receive_count'] and message['visible_at'] <= time.time() for message in queue['messages']
+        ):
             return
 
-        if not authorizer.denial(queue['attributes']['QueueArn'], ['sqs:SendMessage'], resource=arn, policyName='Its RedriveAllowPolicy',
-                                 policy=redrive_as_policy(json_attribute(target, 'RedriveAllowPolicy'))):
+        if not authorizer.denial(
+            queue['attributes']['QueueArn'],
+            ['sqs:SendMessage'],
+            resource=arn,
+            policyName='Its RedriveAllowPolicy',
+            policy=redrive_as_policy(json_attribute(target, 'RedriveAllowPolicy')),
+        ):
             original(queue)
 
 
@@ -162,16 +201,21 @@ def guard_destinations(service, authorizer):
     def send_failed_batch(original, mapping, function, *more):
         target = ((mapping.get('DestinationConfig') or {}).get('OnFailure') or {}).get('Destination')
         if target and authorizer.function_may_write(function, target):
-            original({**mapping, 'DestinationConfig': {'OnFailure': {'Destination': target}}}, function, *more)
+            original(
+                {**mapping, 'DestinationConfig': {'OnFailure': {'Destination': target}}}, function, *more
+            )
 
 
 def guard_mappings(service, authorizer):
     """A mapping waits, and keeps its position, while its function's role may not read the source."""
+
     @functools.lru_cache(maxsize=1024)
     def read_denial(function, role, source, _second):
         """The poller lists the mappings three times for each batch, so an answer is used for up to a second."""
         try:
-            return authorizer.denial(function, READ_ACTIONS[service_of(source)], **with_policy(source), roleArn=role)
+            return authorizer.denial(
+                function, READ_ACTIONS[service_of(source)], **with_policy(source), roleArn=role
+            )
         except Exception as error:  # The other mappings go on.
             return f'The permissions of the execution role could not be checked: {error}'
 
@@ -185,7 +229,9 @@ def guard_mappings(service, authorizer):
         from ministack.services import kinesis
 
         positions = service._kinesis_positions.get_scoped(account, region, mapping['UUID'])
-        stream = positions and kinesis._streams.get_scoped(account, region, mapping['EventSourceArn'].rpartition('/')[2])
+        stream = positions and kinesis._streams.get_scoped(
+            account, region, mapping['EventSourceArn'].rpartition('/')[2]
+        )
         for shard in list(stream['shards']) if stream else ():
             positions.setdefault(shard, 0)
 
@@ -212,11 +258,18 @@ def guard_mappings(service, authorizer):
         original(mapping_id, source, position)
         stream = next((it for it in kinesis._streams.values() if it['StreamARN'] == source), None)
         if stream and position == 'LATEST':
-            service._kinesis_positions[mapping_id] = {name: len(shard['records']) for name, shard in stream['shards'].items()}
+            service._kinesis_positions[mapping_id] = {
+                name: len(shard['records']) for name, shard in stream['shards'].items()
+            }
 
 
 def install(name, module, gateway):
     """Adapts one of MiniStack's service modules, before its state is restored."""
-    guards = {'s3': [guard_notifications], 'sns': [guard_subscriptions], 'sqs': [guard_redrive], 'lambda_svc': [guard_destinations, guard_mappings]}
+    guards = {
+        's3': [guard_notifications],
+        'sns': [guard_subscriptions],
+        'sqs': [guard_redrive],
+        'lambda_svc': [guard_destinations, guard_mappings],
+    }
     for guard in guards.get(name, ()):
         guard(module, Authorizer(gateway))

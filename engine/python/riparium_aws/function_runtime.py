@@ -1,4 +1,5 @@
 """Gives functions the modules that AWS provides and custom resources rely on. Their sources are in runtime/."""
+
 import functools
 import json
 import os
@@ -12,8 +13,10 @@ from riparium_aws.adapter.patching import replaces
 SOURCES = pathlib.Path(__file__).resolve().with_name('runtime')
 
 # The services of the gateway, and Step Functions, which CDK's provider framework always loads.
-SDK_SERVICES = ('acm-pca application-autoscaling cloudformation cloudwatch dynamodb ec2 firehose glue iam kafka kafkaconnect kinesis kms lambda logs s3 '
-                'secretsmanager sns sqs ssm stepfunctions sts').split()
+SDK_SERVICES = (
+    'acm-pca application-autoscaling cloudformation cloudwatch dynamodb ec2 firehose glue iam kafka kafkaconnect kinesis kms lambda logs s3 '
+    'secretsmanager sns sqs ssm stepfunctions sts'
+).split()
 # Handlers often import these for a part of the project that is a placeholder. Only the call may fail, not the import.
 SDK_SERVICES += 'apigatewaymanagementapi ecs events rds-data scheduler ses'.split()
 
@@ -28,19 +31,36 @@ def sdk_client_source(session, model, lambda_runtime):
 
     def names_in(kind, member):
         try:
-            return list(session.get_component('data_loader').load_service_model(model.service_name, kind)[member])
+            return list(
+                session.get_component('data_loader').load_service_model(model.service_name, kind)[member]
+            )
         except exceptions.DataNotFoundError:
             return []
 
-    settings = {'service': model.service_name, 'python': sys.executable, 'packages': os.environ['PYTHONPATH'],
-                'depthVariable': lambda_runtime.INVOKE_DEPTH_ENV, 'depthHeader': lambda_runtime.INVOKE_DEPTH_HEADER}
+    settings = {
+        'service': model.service_name,
+        'python': sys.executable,
+        'packages': os.environ['PYTHONPATH'],
+        'depthVariable': lambda_runtime.INVOKE_DEPTH_ENV,
+        'depthHeader': lambda_runtime.INVOKE_DEPTH_HEADER,
+    }
     name = model.service_id.replace(' ', '')
-    lines = [f'const sdk = require({json.dumps(str(SOURCES / "aws_sdk.js"))})({json.dumps(settings)});',
-             f'exports.{name}Client = sdk.Client;', f'exports.{name} = sdk.AggregatedClient;']
-    lines += [f'exports.{operation}Command = sdk.command("{operation}");' for operation in model.operation_names]
+    lines = [
+        f'const sdk = require({json.dumps(str(SOURCES / "aws_sdk.js"))})({json.dumps(settings)});',
+        f'exports.{name}Client = sdk.Client;',
+        f'exports.{name} = sdk.AggregatedClient;',
+    ]
+    lines += [
+        f'exports.{operation}Command = sdk.command("{operation}");' for operation in model.operation_names
+    ]
     lines += [f'exports.{error.name} = sdk.error("{error.name}");' for error in model.error_shapes]
-    lines += [f'exports.waitUntil{waiter} = sdk.waiter("{waiter}");' for waiter in names_in('waiters-2', 'waiters')]
-    lines += [f'exports.paginate{operation} = sdk.paginator("{operation}");' for operation in names_in('paginators-1', 'pagination')]
+    lines += [
+        f'exports.waitUntil{waiter} = sdk.waiter("{waiter}");' for waiter in names_in('waiters-2', 'waiters')
+    ]
+    lines += [
+        f'exports.paginate{operation} = sdk.paginator("{operation}");'
+        for operation in names_in('paginators-1', 'pagination')
+    ]
     return '\n'.join(lines)
 
 

@@ -1,4 +1,5 @@
 """The client of Riparium's AWS endpoint."""
+
 import configparser
 import http.client
 import json
@@ -24,8 +25,12 @@ class Gateway:
         from botocore import auth, awsrequest, credentials
 
         body = json.dumps(parameters).encode()
-        request = awsrequest.AWSRequest('POST', self.url, {'X-Amz-Target': target, 'Content-Type': 'application/x-amz-json-1.1'}, body)
-        signer = credentials.Credentials(keys['AWS_ACCESS_KEY_ID'], keys['AWS_SECRET_ACCESS_KEY'], keys.get('AWS_SESSION_TOKEN'))
+        request = awsrequest.AWSRequest(
+            'POST', self.url, {'X-Amz-Target': target, 'Content-Type': 'application/x-amz-json-1.1'}, body
+        )
+        signer = credentials.Credentials(
+            keys['AWS_ACCESS_KEY_ID'], keys['AWS_SECRET_ACCESS_KEY'], keys.get('AWS_SESSION_TOKEN')
+        )
         auth.SigV4Auth(signer, service, region).add_auth(request)
 
         connection = http.client.HTTPConnection(urllib.parse.urlsplit(self.url).netloc, timeout=20)
@@ -42,11 +47,15 @@ class Gateway:
 
     def session(self, config):
         """Returns the `arn`, `expiresInSeconds` and `environment` of a new session of a function's execution role."""
-        return self.call(self.root, 'riparium', region_of(config), 'Riparium.GetFunctionCredentials',
-                         functionName=config['FunctionName'], roleArn=config.get('Role') or '')
+        return self.call(
+            self.root,
+            'riparium',
+            region_of(config),
+            'Riparium.GetFunctionCredentials',
+            functionName=config['FunctionName'],
+            roleArn=config.get('Role') or '',
+        )
 
 
 def region_of(config):
     return config['FunctionArn'].split(':')[3]
-
-

@@ -1,4 +1,5 @@
 """Completes MiniStack's VPCs, subnets, NAT gateways and network ACLs. Source: the Amazon EC2 API Reference."""
+
 import fnmatch
 import functools
 import ipaddress
@@ -10,27 +11,49 @@ from riparium_aws.placeholders.instances import to_xml
 
 def associate_network_acls(ec2):
     """Keeps each subnet in exactly one network ACL, as EC2 does. MiniStack does not record the subnet of an association."""
-    describe, replace = ec2._ACTION_MAP['DescribeNetworkAcls'], ec2._ACTION_MAP['ReplaceNetworkAclAssociation']
+    describe, replace = (
+        ec2._ACTION_MAP['DescribeNetworkAcls'],
+        ec2._ACTION_MAP['ReplaceNetworkAclAssociation'],
+    )
 
     def associations():
-        return [(acl, association) for acl in ec2._network_acls.values() for association in acl['Associations']]
+        return [
+            (acl, association) for acl in ec2._network_acls.values() for association in acl['Associations']
+        ]
 
     def describe_with_subnets(query):
         associated = {association['SubnetId'] for _, association in associations()}
         for acl in ec2._network_acls.values():
-            acl['Associations'] = [association for association in acl['Associations'] if association['SubnetId'] in ec2._subnets]
-            acl['Associations'] += [{'NetworkAclAssociationId': name.replace('subnet', 'aclassoc'), 'SubnetId': name}
-                                    for name, subnet in ec2._subnets.items()
-                                    if acl['IsDefault'] and subnet['VpcId'] == acl['VpcId'] and name not in associated]
+            acl['Associations'] = [
+                association for association in acl['Associations'] if association['SubnetId'] in ec2._subnets
+            ]
+            acl['Associations'] += [
+                {'NetworkAclAssociationId': name.replace('subnet', 'aclassoc'), 'SubnetId': name}
+                for name, subnet in ec2._subnets.items()
+                if acl['IsDefault'] and subnet['VpcId'] == acl['VpcId'] and name not in associated
+            ]
 
         filters = ec2._parse_filters(query)
-        if wanted := {*filters.get('association.subnet-id', ()), *filters.get('association.association-id', ())}:
-            matches = [acl['NetworkAclId'] for acl, association in associations() if wanted & set(association.values())]
-            query = {**query, **{f'NetworkAclId.{number}': [name] for number, name in enumerate(matches or ['none'], 1)}}
+        if wanted := {
+            *filters.get('association.subnet-id', ()),
+            *filters.get('association.association-id', ()),
+        }:
+            matches = [
+                acl['NetworkAclId']
+                for acl, association in associations()
+                if wanted & set(association.values())
+            ]
+            query = {
+                **query,
+                **{f'NetworkAclId.{number}': [name] for number, name in enumerate(matches or ['none'], 1)},
+            }
         return describe(query)
 
     def replace_with_subnet(query):
-        subnets = {association['NetworkAclAssociationId']: association['SubnetId'] for _, association in associations()}
+        subnets = {
+            association['NetworkAclAssociationId']: association['SubnetId']
+            for _, association in associations()
+        }
         subnet = subnets.get(ec2._p(query, 'AssociationId'))
         if not subnet:
             return ec2._error('InvalidAssociationID.NotFound', 'The association does not exist', 400)
@@ -40,24 +63,32 @@ def associate_network_acls(ec2):
             ec2._network_acls[ec2._p(query, 'NetworkAclId')]['Associations'][-1]['SubnetId'] = subnet
         return response
 
-    ec2._ACTION_MAP.update(DescribeNetworkAcls=describe_with_subnets, ReplaceNetworkAclAssociation=replace_with_subnet)
+    ec2._ACTION_MAP.update(
+        DescribeNetworkAcls=describe_with_subnets, ReplaceNetworkAclAssociation=replace_with_subnet
+    )
 
 
 def add_nat_addresses(ec2):
     """A NAT gateway always has an address. Terraform's provider 3 crashes without one."""
+
     def address_of(name):
         gateway = ec2._nat_gateways[name]
         address = {'NetworkInterfaceId': name.replace('nat', 'eni'), 'IsPrimary': True, 'Status': 'succeeded'}
         if subnet := ec2._subnets.get(gateway['SubnetId']):
-            address['PrivateIp'] = ipaddress.ip_network(subnet['CidrBlock'], strict=False).broadcast_address - 2
+            address['PrivateIp'] = (
+                ipaddress.ip_network(subnet['CidrBlock'], strict=False).broadcast_address - 2
+            )
         if elastic := ec2._addresses.get(gateway['AllocationId']):
             address.update(AllocationId=elastic['AllocationId'], PublicIp=elastic['PublicIp'])
         return address
 
     def with_addresses(original, query):
         status, headers, body = original(query)
-        text = re.sub(r'(?s)(<natGatewayId>([^<]+).*?)<natGatewayAddressSet/>',
-                      lambda match: match[1] + to_xml({'NatGatewayAddressSet': [address_of(match[2])]}), body.decode())
+        text = re.sub(
+            r'(?s)(<natGatewayId>([^<]+).*?)<natGatewayAddressSet/>',
+            lambda match: match[1] + to_xml({'NatGatewayAddressSet': [address_of(match[2])]}),
+            body.decode(),
+        )
         return status, headers, text.encode()
 
     for action in 'CreateNatGateway', 'DescribeNatGateways':
@@ -66,6 +97,7 @@ def add_nat_addresses(ec2):
 
 def filter_by_members(ec2):
     """MiniStack ignores filters such as isDefault and availability-zone-id, so a look-up would find every VPC or subnet."""
+
     @replaces(ec2, '_matches_vpc_filters', '_matches_subnet_filters')
     def matches(original, resource, filters):
         members = {name.lower(): str(value).lower() for name, value in resource.items()}

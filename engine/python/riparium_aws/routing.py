@@ -3,6 +3,7 @@
 MiniStack also routes by paths and parameters. It would serve the Data Catalog at a bucket whose name starts with "iceberg", its own
 status at the bucket "health", and DocumentDB, with endpoints on localhost, for some calls to RDS.
 """
+
 from riparium_aws.adapter.patching import replaces
 
 OWN_PATHS = '/_'  # The gateway forwards none but the responses to stacks.
@@ -19,6 +20,12 @@ def install(app):
         is_stream = service == 'dynamodb' and headers.get('x-amz-target', '').startswith('DynamoDBStreams')
         return 'dynamodbstreams' if is_stream else service
 
-    @replaces(app, '_handle_pre_body_request', '_handle_post_body_shortcuts', '_handle_special_data_plane_request')
+    @replaces(
+        app, '_handle_pre_body_request', '_handle_post_body_shortcuts', '_handle_special_data_plane_request'
+    )
     async def handle_by_path(original, method, path, *more, **options):
-        return await original(method, path, *more, **options) if path.startswith((OWN_PATHS, S3_CONTROL_PATHS)) else None
+        return (
+            await original(method, path, *more, **options)
+            if path.startswith((OWN_PATHS, S3_CONTROL_PATHS))
+            else None
+        )

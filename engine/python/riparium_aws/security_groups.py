@@ -4,6 +4,7 @@ On AWS, each source of a permission is a rule with its own ID. MiniStack stores 
 a revocation that matches none. Here every stored permission has one source, and a request is applied completely or refused.
 Sources: the Amazon EC2 API Reference, "RevokeSecurityGroupIngress" and "ModifySecurityGroupRules".
 """
+
 import collections
 import functools
 import ipaddress
@@ -33,7 +34,10 @@ def make_rule(traffic, kind, source, description=None):
     protocol = traffic.get('IpProtocol', '').lower()
     if not protocol or not source:
         raise Ec2Error('MissingParameter', 'A rule needs an IpProtocol and a source.')
-    rule = {'SecurityGroupRuleId': 'sgr-0' + secrets.token_hex(8), 'IpProtocol': PROTOCOL_NAMES.get(protocol, protocol)}
+    rule = {
+        'SecurityGroupRuleId': 'sgr-0' + secrets.token_hex(8),
+        'IpProtocol': PROTOCOL_NAMES.get(protocol, protocol),
+    }
 
     try:
         if rule['IpProtocol'] in ('tcp', 'udp', 'icmp', 'icmpv6'):
@@ -52,13 +56,20 @@ def requested_rule(traffic, *source):
     """Like make_rule(), but missing ports are an error, so that they never stand for all ports."""
     rule = make_rule(traffic, *source)
     if rule['IpProtocol'] in ('tcp', 'udp') and not 0 <= rule['FromPort'] <= rule['ToPort'] <= 65535:
-        raise Ec2Error('InvalidParameterValue', 'Invalid value for portRange. Specify FromPort and ToPort from 0 to 65535.')
+        raise Ec2Error(
+            'InvalidParameterValue',
+            'Invalid value for portRange. Specify FromPort and ToPort from 0 to 65535.',
+        )
     return rule
 
 
 def sources_of(permission):
-    return [(kind, item[kind.member], item.get('Description'))
-            for kind in SOURCE_KINDS for item in permission.get(kind.stored, ()) if kind.member in item]
+    return [
+        (kind, item[kind.member], item.get('Description'))
+        for kind in SOURCE_KINDS
+        for item in permission.get(kind.stored, ())
+        if kind.member in item
+    ]
 
 
 def traffic_of(rule):
@@ -71,18 +82,27 @@ def source_of(rule):
 
 def find_equal(rules, wanted):
     """The ID and the description do not count."""
-    return next((rule for rule in rules if (traffic_of(rule), source_of(rule)) == (traffic_of(wanted), source_of(wanted))), None)
+    return next(
+        (
+            rule
+            for rule in rules
+            if (traffic_of(rule), source_of(rule)) == (traffic_of(wanted), source_of(wanted))
+        ),
+        None,
+    )
 
 
 def find_by_id(rules, rule_id):
     for rule in rules:
         if rule['SecurityGroupRuleId'] == rule_id:
             return rule
-    raise Ec2Error('InvalidSecurityGroupRuleId.NotFound', f"The security group rule ID '{rule_id}' does not exist")
+    raise Ec2Error(
+        'InvalidSecurityGroupRuleId.NotFound', f"The security group rule ID '{rule_id}' does not exist"
+    )
 
 
 def members_under(parameters, prefix):
-    return {name[len(prefix):]: value for name, value in parameters.items() if name.startswith(prefix)}
+    return {name[len(prefix) :]: value for name, value in parameters.items() if name.startswith(prefix)}
 
 
 def items_of(parameters, name):
@@ -98,7 +118,9 @@ def merged_permissions(rules):
     """DescribeSecurityGroups shows the rules with the same protocol and ports as one permission."""
     permissions = {}
     for rule in rules:
-        permission = permissions.setdefault(traffic_of(rule), {**rule, **{kind.stored: [] for kind in SOURCE_KINDS}})
+        permission = permissions.setdefault(
+            traffic_of(rule), {**rule, **{kind.stored: [] for kind in SOURCE_KINDS}}
+        )
         for kind in SOURCE_KINDS:
             permission[kind.stored] += rule.get(kind.stored, ())
     return list(permissions.values())
@@ -135,8 +157,14 @@ class SecurityGroups:
 
     def requested_rules(self, group, parameters):
         permissions = items_of(parameters, 'IpPermissions')
-        if not permissions:  # One rule can be given in top-level parameters. A group's name alone stands for all traffic.
-            paths = {'CidrIp': 'IpRanges.1.CidrIp', 'SourceSecurityGroupName': 'Groups.1.GroupName', 'SourceSecurityGroupId': 'Groups.1.GroupId'}
+        if (
+            not permissions
+        ):  # One rule can be given in top-level parameters. A group's name alone stands for all traffic.
+            paths = {
+                'CidrIp': 'IpRanges.1.CidrIp',
+                'SourceSecurityGroupName': 'Groups.1.GroupName',
+                'SourceSecurityGroupId': 'Groups.1.GroupId',
+            }
             permissions = [{paths.get(name, name): value for name, value in parameters.items()}]
             if 'SourceSecurityGroupName' in parameters:
                 permissions[0].setdefault('IpProtocol', '-1')
@@ -149,7 +177,10 @@ class SecurityGroups:
                     source = self.find_group(item, group['VpcId'])['GroupId']
                 rules.append(requested_rule(permission, kind, source, item.get('Description')))
         if not rules:
-            raise Ec2Error('MissingParameter', 'The request names no rule. Specify a CIDR range, a prefix list or a security group.')
+            raise Ec2Error(
+                'MissingParameter',
+                'The request names no rule. Specify a CIDR range, a prefix list or a security group.',
+            )
         return rules
 
     def authorize(self, direction, parameters):
@@ -168,18 +199,28 @@ class SecurityGroups:
 
     def revoke(self, direction, parameters):
         group = self.find_group(parameters)
-        revoked = [find_by_id(group[direction], rule_id) for rule_id in members_under(parameters, 'SecurityGroupRuleId.').values()]
+        revoked = [
+            find_by_id(group[direction], rule_id)
+            for rule_id in members_under(parameters, 'SecurityGroupRuleId.').values()
+        ]
         if not revoked or 'IpProtocol' in parameters or items_of(parameters, 'IpPermissions'):
-            revoked += [find_equal(group[direction], wanted) for wanted in self.requested_rules(group, parameters)]
+            revoked += [
+                find_equal(group[direction], wanted) for wanted in self.requested_rules(group, parameters)
+            ]
         if None in revoked:
-            raise Ec2Error('InvalidPermission.NotFound', 'The specified rule does not exist in this security group, so nothing was revoked. '
-                           'The protocol, the ports and the source must match a rule of DescribeSecurityGroupRules.')
+            raise Ec2Error(
+                'InvalidPermission.NotFound',
+                'The specified rule does not exist in this security group, so nothing was revoked. '
+                'The protocol, the ports and the source must match a rule of DescribeSecurityGroupRules.',
+            )
 
         group[direction] = [rule for rule in group[direction] if rule not in revoked]
         for rule in revoked:
             self.ec2._tags.pop(rule['SecurityGroupRuleId'], None)
 
-        items = ''.join(self.ec2._revoked_sg_rule_xml(group['GroupId'], rule, direction == EGRESS) for rule in revoked)
+        items = ''.join(
+            self.ec2._revoked_sg_rule_xml(group['GroupId'], rule, direction == EGRESS) for rule in revoked
+        )
         return f'<revokedSecurityGroupRuleSet>{items}</revokedSecurityGroupRuleSet>'
 
     def modify(self, parameters):
@@ -189,25 +230,38 @@ class SecurityGroups:
             rule_id, wanted = update.get('SecurityGroupRuleId'), members_under(update, 'SecurityGroupRule.')
             kind = sources_of(find_by_id(group[INGRESS] + group[EGRESS], rule_id))[0][0]
             if [other for other in SOURCE_KINDS if other.modified in wanted] != [kind]:
-                raise Ec2Error('InvalidParameterValue', f'The type of the rule {rule_id} cannot change. Specify only {kind.modified} as its source.')
+                raise Ec2Error(
+                    'InvalidParameterValue',
+                    f'The type of the rule {rule_id} cannot change. Specify only {kind.modified} as its source.',
+                )
             rule = requested_rule(wanted, kind, wanted[kind.modified], wanted.get('Description'))
             replacements[rule_id] = {**rule, 'SecurityGroupRuleId': rule_id}
 
-        changed = {direction: [replacements.get(rule['SecurityGroupRuleId'], rule) for rule in group[direction]] for direction in (INGRESS, EGRESS)}
+        changed = {
+            direction: [replacements.get(rule['SecurityGroupRuleId'], rule) for rule in group[direction]]
+            for direction in (INGRESS, EGRESS)
+        }
         if any(find_equal(rules, rule) is not rule for rules in changed.values() for rule in rules):
-            raise Ec2Error('InvalidPermission.Duplicate', 'The specified rule already exists. Revoke this rule instead.')
+            raise Ec2Error(
+                'InvalidPermission.Duplicate', 'The specified rule already exists. Revoke this rule instead.'
+            )
         group.update(changed)
         return ''
 
     def delete(self, parameters):
         if 'GroupId' not in parameters:  # The gateway checks by ID that no cluster uses the group.
-            raise Ec2Error('MissingParameter', 'Riparium deletes a security group only by its ID. Specify GroupId.')
+            raise Ec2Error(
+                'MissingParameter', 'Riparium deletes a security group only by its ID. Specify GroupId.'
+            )
         group, group_id = self.find_group(parameters), parameters['GroupId']
         if group['GroupName'] == 'default':
             raise Ec2Error('CannotDelete', f'The default group {group_id} cannot be deleted by a user.')
         for other in self.ec2._security_groups.values():
             if other is not group and group_id in map(source_of, other[INGRESS] + other[EGRESS]):
-                raise Ec2Error('DependencyViolation', f'resource {group_id} has a dependent object. Revoke the rules of {other["GroupId"]} that name it.')
+                raise Ec2Error(
+                    'DependencyViolation',
+                    f'resource {group_id} has a dependent object. Revoke the rules of {other["GroupId"]} that name it.',
+                )
 
         del self.ec2._security_groups[group_id]
         return f'<groupId>{group_id}</groupId>'
@@ -216,8 +270,12 @@ class SecurityGroups:
         parameters = {name: self.ec2._p(query, name) for name in query}
         try:
             if parameters.get('DryRun') == 'true':
-                return self.ec2._error('DryRunOperation', 'Nothing was changed, because the DryRun flag is set.', 412)
-            return self.ec2._xml(200, parameters['Action'] + 'Response', '<return>true</return>' + operation(parameters))
+                return self.ec2._error(
+                    'DryRunOperation', 'Nothing was changed, because the DryRun flag is set.', 412
+                )
+            return self.ec2._xml(
+                200, parameters['Action'] + 'Response', '<return>true</return>' + operation(parameters)
+            )
         except Ec2Error as error:
             code, message = error.args
             return self.ec2._error(code, escape(message), 400)
@@ -230,7 +288,9 @@ def install(ec2):
     for suffix, direction in (('Ingress', INGRESS), ('Egress', EGRESS)):
         operations['AuthorizeSecurityGroup' + suffix] = functools.partial(groups.authorize, direction)
         operations['RevokeSecurityGroup' + suffix] = functools.partial(groups.revoke, direction)
-    ec2._ACTION_MAP.update({action: functools.partial(groups.respond, operation) for action, operation in operations.items()})
+    ec2._ACTION_MAP.update(
+        {action: functools.partial(groups.respond, operation) for action, operation in operations.items()}
+    )
 
     handle_request, group_xml = ec2.handle_request, ec2._sg_xml
 
@@ -242,4 +302,6 @@ def install(ec2):
         return response
 
     ec2.handle_request = handle_with_converted_groups
-    ec2._sg_xml = lambda group: group_xml({**group, INGRESS: merged_permissions(group[INGRESS]), EGRESS: merged_permissions(group[EGRESS])})
+    ec2._sg_xml = lambda group: group_xml(
+        {**group, INGRESS: merged_permissions(group[INGRESS]), EGRESS: merged_permissions(group[EGRESS])}
+    )

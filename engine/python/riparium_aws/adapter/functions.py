@@ -1,4 +1,5 @@
 """Connects MiniStack's Lambda service to the gateway."""
+
 import collections
 import contextvars
 import http.client
@@ -12,11 +13,13 @@ from riparium_aws import function_runtime, placeholders
 from riparium_aws.adapter.patching import replaces
 from riparium_aws.gateway import GatewayError, region_of
 
-PLACEHOLDER_FUNCTION_HINT = 'If no mapping needs the function, start the endpoint with --placeholders instead.'
+PLACEHOLDER_FUNCTION_HINT = (
+    'If no mapping needs the function, start the endpoint with --placeholders instead.'
+)
 RENEW_SECONDS = 3600  # A worker is replaced this long before its credentials expire. A function runs for at most 15 minutes.
 
 # Runs before a Python handler is imported. The librdkafka in confluent-kafka's wheels ignores SSL_CERT_FILE.
-CONFLUENT_KAFKA_TRUST = '''
+CONFLUENT_KAFKA_TRUST = """
 import importlib.machinery, os, sys
 
 def with_default_ca(client):
@@ -42,12 +45,17 @@ class ConfluentKafkaLoader(importlib.machinery.ExtensionFileLoader):
             setattr(module, name, with_default_ca(getattr(module, name)))
 
 sys.meta_path.insert(0, ConfluentKafkaLoader)
-'''
+"""
+
 
 def worker_environment(config, session):
     """Adds the function's place in the VPC to its session's variables. Without a VpcConfig, it has no subnet and no group."""
     own = (config.get('Environment') or {}).get('Variables') or {}
-    variables = {name: value for name, value in session['environment'].items() if name.startswith('AWS_') or name not in own}
+    variables = {
+        name: value
+        for name, value in session['environment'].items()
+        if name.startswith('AWS_') or name not in own
+    }
 
     vpc = config.get('VpcConfig') or {}
     variables['RIPARIUM_SUBNET'] = (vpc.get('SubnetIds') or [''])[0]
@@ -57,13 +65,18 @@ def worker_environment(config, session):
 
 def without_keys(session):
     """Returns what is the same in two sessions unless the role or the trusted CAs have changed."""
-    return session['arn'], {name: value for name, value in session['environment'].items() if not name.startswith('AWS_')}
+    return session['arn'], {
+        name: value for name, value in session['environment'].items() if not name.startswith('AWS_')
+    }
 
 
 def use_execution_roles(gateway, lambda_service):
     """Starts each worker with the credentials of its function's role, its security groups and the brokers' CAs."""
     from ministack.core import lambda_runtime
-    lambda_runtime.execution_credentials = lambda_service.execution_credentials = lambda config: worker_environment(config, gateway.session(config))
+
+    lambda_runtime.execution_credentials = lambda_service.execution_credentials = lambda config: (
+        worker_environment(config, gateway.session(config))
+    )
     lambda_runtime._PYTHON_WORKER_SCRIPT = CONFLUENT_KAFKA_TRUST + lambda_runtime._PYTHON_WORKER_SCRIPT
     acquire_worker = lambda_service.acquire_worker
 
@@ -87,7 +100,9 @@ def use_execution_roles(gateway, lambda_service):
         def invoke_with_session(worker, *arguments, **options):
             # A worker's environment cannot change, and its role or a cluster's CA may have been replaced since it started.
             started_with, renew_at = getattr(worker, 'session', (None, None))
-            if started_with and (time.time() > renew_at or started_with != without_keys(gateway.session(worker.config))):
+            if started_with and (
+                time.time() > renew_at or started_with != without_keys(gateway.session(worker.config))
+            ):
                 worker.kill()
             return invoke(worker, *arguments, **options)
 
@@ -102,13 +117,19 @@ class FunctionLogs:
 
     def __init__(self, gateway):
         self.gateway, self.stream_id = gateway, uuid.uuid4().hex
-        self.invocations = collections.deque(maxlen=1000)  # The oldest are dropped if the gateway cannot keep up.
+        self.invocations = collections.deque(
+            maxlen=1000
+        )  # The oldest are dropped if the gateway cannot keep up.
         threading.Thread(target=self.send_periodically, daemon=True).start()
 
     def add(self, function, request_id, output, _failed, duration_ms, **_):
         config = function.get('config') or function
-        lines = [f'START RequestId: {request_id} Version: {config.get("Version", "$LATEST")}', *(output or '')[-256_000:].splitlines(),
-                 f'END RequestId: {request_id}', f'REPORT RequestId: {request_id}\tDuration: {duration_ms} ms']
+        lines = [
+            f'START RequestId: {request_id} Version: {config.get("Version", "$LATEST")}',
+            *(output or '')[-256_000:].splitlines(),
+            f'END RequestId: {request_id}',
+            f'REPORT RequestId: {request_id}\tDuration: {duration_ms} ms',
+        ]
         self.invocations.append((config, int(time.time() * 1000), lines))
 
     def send_periodically(self):
@@ -118,24 +139,46 @@ class FunctionLogs:
             by_function = {}
             for _ in range(len(self.invocations)):
                 config, now, lines = self.invocations.popleft()
-                _, events = by_function.setdefault((config['FunctionArn'], config.get('Version')), (config, []))
-                events += [{'timestamp': now, 'message': line.encode(errors='replace')[:8000].decode(errors='ignore')} for line in lines if line]
+                _, events = by_function.setdefault(
+                    (config['FunctionArn'], config.get('Version')), (config, [])
+                )
+                events += [
+                    {
+                        'timestamp': now,
+                        'message': line.encode(errors='replace')[:8000].decode(errors='ignore'),
+                    }
+                    for line in lines
+                    if line
+                ]
 
             for config, events in by_function.values():
                 try:
                     self.send(config, sorted(events, key=lambda event: event['timestamp']))
                 except (GatewayError, OSError, ValueError, http.client.HTTPException) as error:
-                    print(f'The log of {config["FunctionName"]} was not sent to CloudWatch Logs: {error}', flush=True)
+                    print(
+                        f'The log of {config["FunctionName"]} was not sent to CloudWatch Logs: {error}',
+                        flush=True,
+                    )
 
     def send(self, config, events):
         keys = self.gateway.session(config)['environment']
         group = (config.get('LoggingConfig') or {}).get('LogGroup') or f'/aws/lambda/{config["FunctionName"]}'
-        stream = time.strftime('%Y/%m/%d/', time.gmtime()) + f'[{config.get("Version", "$LATEST")}]{self.stream_id}'
+        stream = (
+            time.strftime('%Y/%m/%d/', time.gmtime())
+            + f'[{config.get("Version", "$LATEST")}]{self.stream_id}'
+        )
 
         def call(operation, **parameters):
             """Returns False if the group or the stream does not exist."""
             try:
-                self.gateway.call(keys, 'logs', region_of(config), f'Logs_20140328.{operation}', logGroupName=group, **parameters)
+                self.gateway.call(
+                    keys,
+                    'logs',
+                    region_of(config),
+                    f'Logs_20140328.{operation}',
+                    logGroupName=group,
+                    **parameters,
+                )
             except GatewayError as error:
                 if not error.code.endswith('ResourceNotFoundException'):
                     raise
@@ -143,7 +186,7 @@ class FunctionLogs:
             return True
 
         for first in range(0, len(events), 100):  # A request holds 1 MiB.
-            batch = {'logStreamName': stream, 'logEvents': events[first:first + 100]}
+            batch = {'logStreamName': stream, 'logEvents': events[first : first + 100]}
             if call('PutLogEvents', **batch):
                 continue
             if not call('CreateLogStream', logStreamName=stream):
@@ -171,10 +214,16 @@ def why_function_cannot_run(name, config, has_code=True):
     elif runtime is not None and not runtime.startswith(('python', 'nodejs', 'provided')):
         cause = f'the runtime {runtime}'
     else:
-        return None if has_code else f'The function {name} has no code. Give it a ZipFile, or an S3 object that exists.'
+        return (
+            None
+            if has_code
+            else f'The function {name} has no code. Give it a ZipFile, or an S3 object that exists.'
+        )
 
-    return (f"Riparium's AWS emulator cannot run {cause}. Run the handler as a local command or behind a local URL: "
-            f'`ripariumctl aws function create {name} --command COMMAND`, or `--url URL`. Kafka mappings and Firehose then use it.')
+    return (
+        f"Riparium's AWS emulator cannot run {cause}. Run the handler as a local command or behind a local URL: "
+        f'`ripariumctl aws function create {name} --command COMMAND`, or `--url URL`. Kafka mappings and Firehose then use it.'
+    )
 
 
 def refuse_functions_that_cannot_run(service):
@@ -184,7 +233,9 @@ def refuse_functions_that_cannot_run(service):
 
     def problem_of(function):
         config = function and (function.get('config') or function)
-        return config and why_function_cannot_run(config.get('FunctionName'), config, function.get('code_zip'))
+        return config and why_function_cannot_run(
+            config.get('FunctionName'), config, function.get('code_zip')
+        )
 
     def problem_of_stored(name, qualifier):
         return problem_of(service._get_func_record_for_qualifier(name, qualifier)[0])
@@ -193,7 +244,11 @@ def refuse_functions_that_cannot_run(service):
         return not has_local_function.get() and why_function_cannot_run(name, data, has_code)
 
     def placeholder_functions():
-        return {('Lambda::Function', name) for name, function in service._functions.items() if function.get('is_placeholder') and problem_of(function)}
+        return {
+            ('Lambda::Function', name)
+            for name, function in service._functions.items()
+            if function.get('is_placeholder') and problem_of(function)
+        }
 
     def refusal(problem, code='InvalidParameterValueException'):
         return problem and service.error_response_json(code, problem, 400)
@@ -216,10 +271,18 @@ def refuse_functions_that_cannot_run(service):
     def create(original, data):
         code = data.get('Code') or {}
         if problem := problem_of_change(data.get('FunctionName'), {**data, **code}):
-            return create_placeholder(original, data) if allows_placeholders.get() else refusal(f'{problem} {PLACEHOLDER_FUNCTION_HINT}')
+            return (
+                create_placeholder(original, data)
+                if allows_placeholders.get()
+                else refusal(f'{problem} {PLACEHOLDER_FUNCTION_HINT}')
+            )
 
-        has_code = code.get('ZipFile') or service._fetch_code_from_s3(code.get('S3Bucket'), code.get('S3Key'), code.get('S3ObjectVersion'))
-        return refusal(problem_of_change(data.get('FunctionName'), {**data, **code}, has_code)) or original(data)
+        has_code = code.get('ZipFile') or service._fetch_code_from_s3(
+            code.get('S3Bucket'), code.get('S3Key'), code.get('S3ObjectVersion')
+        )
+        return refusal(problem_of_change(data.get('FunctionName'), {**data, **code}, has_code)) or original(
+            data
+        )
 
     @replaces(service, '_update_code', '_update_config')
     def update(original, name, data):
@@ -243,8 +306,12 @@ def refuse_functions_that_cannot_run(service):
     @replaces(service, '_invoke')
     async def invoke(original, name, event, headers, path_qualifier=None, query_params=None):
         # This is not a function error, so mappings and Firehose keep their records and do not use up their retries.
-        problem = problem_of_stored(name, path_qualifier or service._qp_first(query_params or {}, 'Qualifier') or None)
-        return refusal(problem, 'InvalidRuntimeException') or await original(name, event, headers, path_qualifier, query_params)
+        problem = problem_of_stored(
+            name, path_qualifier or service._qp_first(query_params or {}, 'Qualifier') or None
+        )
+        return refusal(problem, 'InvalidRuntimeException') or await original(
+            name, event, headers, path_qualifier, query_params
+        )
 
     @replaces(service, '_execute_function_dispatch')
     def execute(original, function, *more):
@@ -252,5 +319,3 @@ def refuse_functions_that_cannot_run(service):
             print(problem, flush=True)
             return {'body': {'errorType': 'Runtime.InvalidRuntime', 'errorMessage': problem}, 'error': True}
         return original(function, *more)
-
-

@@ -3,6 +3,7 @@
 MiniStack stores these resources. The gateway decides which calls arrive here, and keeps the account's list from the header
 x-riparium-placeholders of the responses. See engine/aws/gateway/upstream/placeholders.h and decision 0184.
 """
+
 import asyncio
 import functools
 import json
@@ -16,34 +17,65 @@ HOST = 'placeholder.invalid'
 # the routes of an API, are not listed.
 TABLES = {
     'acm': {'_certificates': 'CertificateManager::Certificate'},
-    'alb': {'_lbs': 'ElasticLoadBalancingV2::LoadBalancer', '_tgs': 'ElasticLoadBalancingV2::TargetGroup',
-            '_listeners': 'ElasticLoadBalancingV2::Listener'},
+    'alb': {
+        '_lbs': 'ElasticLoadBalancingV2::LoadBalancer',
+        '_tgs': 'ElasticLoadBalancingV2::TargetGroup',
+        '_listeners': 'ElasticLoadBalancingV2::Listener',
+    },
     'apigateway': {'_apis': 'ApiGatewayV2::Api'},
     'apigateway_v1': {'_rest_apis': 'ApiGateway::RestApi'},
-    'autoscaling': {'_asgs': 'AutoScaling::AutoScalingGroup', '_launch_configs': 'AutoScaling::LaunchConfiguration'},
+    'autoscaling': {
+        '_asgs': 'AutoScaling::AutoScalingGroup',
+        '_launch_configs': 'AutoScaling::LaunchConfiguration',
+    },
     'budgets': {'_budgets': 'Budgets::Budget'},
-    'ec2': {'_instances': 'EC2::Instance', '_key_pairs': 'EC2::KeyPair', '_launch_templates': 'EC2::LaunchTemplate',
-            '_volumes': 'EC2::Volume', '_network_interfaces': 'EC2::NetworkInterface'},
+    'ec2': {
+        '_instances': 'EC2::Instance',
+        '_key_pairs': 'EC2::KeyPair',
+        '_launch_templates': 'EC2::LaunchTemplate',
+        '_volumes': 'EC2::Volume',
+        '_network_interfaces': 'EC2::NetworkInterface',
+    },
     'ecr': {'_repositories': 'ECR::Repository'},
-    'ecs': {'_clusters': 'ECS::Cluster', '_services': 'ECS::Service', '_task_defs': 'ECS::TaskDefinition',
-            '_capacity_providers': 'ECS::CapacityProvider'},
+    'ecs': {
+        '_clusters': 'ECS::Cluster',
+        '_services': 'ECS::Service',
+        '_task_defs': 'ECS::TaskDefinition',
+        '_capacity_providers': 'ECS::CapacityProvider',
+    },
     'efs': {'_file_systems': 'EFS::FileSystem'},
     'eks': {'_clusters': 'EKS::Cluster', '_nodegroups': 'EKS::Nodegroup'},
-    'elasticache': {'_clusters': 'ElastiCache::CacheCluster', '_replication_groups': 'ElastiCache::ReplicationGroup',
-                    '_subnet_groups': 'ElastiCache::SubnetGroup'},
+    'elasticache': {
+        '_clusters': 'ElastiCache::CacheCluster',
+        '_replication_groups': 'ElastiCache::ReplicationGroup',
+        '_subnet_groups': 'ElastiCache::SubnetGroup',
+    },
     'eventbridge': {'_event_buses': 'Events::EventBus', '_rules': 'Events::Rule'},
     'opensearch': {'_domains': 'OpenSearchService::Domain'},
-    'rds': {'_instances': 'RDS::DBInstance', '_clusters': 'RDS::DBCluster', '_subnet_groups': 'RDS::DBSubnetGroup',
-            '_param_groups': 'RDS::DBParameterGroup', '_db_cluster_param_groups': 'RDS::DBClusterParameterGroup',
-            '_db_proxies': 'RDS::DBProxy'},
+    'rds': {
+        '_instances': 'RDS::DBInstance',
+        '_clusters': 'RDS::DBCluster',
+        '_subnet_groups': 'RDS::DBSubnetGroup',
+        '_param_groups': 'RDS::DBParameterGroup',
+        '_db_cluster_param_groups': 'RDS::DBClusterParameterGroup',
+        '_db_proxies': 'RDS::DBProxy',
+    },
     'route53': {'_zones': 'Route53::HostedZone', '_health_checks': 'Route53::HealthCheck'},
-    scaling.SERVICE: {'targets': 'ApplicationAutoScaling::ScalableTarget', 'policies': 'ApplicationAutoScaling::ScalingPolicy'},
-    'servicediscovery': {'_namespaces': 'ServiceDiscovery::PrivateDnsNamespace', '_services': 'ServiceDiscovery::Service'},
+    scaling.SERVICE: {
+        'targets': 'ApplicationAutoScaling::ScalableTarget',
+        'policies': 'ApplicationAutoScaling::ScalingPolicy',
+    },
+    'servicediscovery': {
+        '_namespaces': 'ServiceDiscovery::PrivateDnsNamespace',
+        '_services': 'ServiceDiscovery::Service',
+    },
 }
 
 
 def is_listed(table, key, resource):
-    is_built_in = (table, key) == ('_event_buses', 'default') or (table.endswith('param_groups') and key.startswith('default.'))
+    is_built_in = (table, key) == ('_event_buses', 'default') or (
+        table.endswith('param_groups') and key.startswith('default.')
+    )
     is_deleted = resource.get('status') in ('INACTIVE', 'DELETE_IN_PROGRESS') or '_terminated_at' in resource
     return not (is_built_in or is_deleted or resource.get(instances.PART_OF))
 
@@ -57,13 +89,18 @@ def by_type(placeholders):
 
 def reporting(handler, existing, is_global=False):
     """Wraps a service's request handler. `existing` returns the (type, ID) pairs of the request's region, as a set."""
+
     async def handle_request(*request, **options):
         before = existing()
         status, headers, body = await handler(*request, **options)
         after = existing()
 
         if after != before:
-            changes = {'created': by_type(after - before), 'deleted': by_type(before - after), 'global': is_global}
+            changes = {
+                'created': by_type(after - before),
+                'deleted': by_type(before - after),
+                'global': is_global,
+            }
             headers = {**headers, 'x-riparium-placeholders': json.dumps(changes)}
         return status, headers, body
 
@@ -81,12 +118,17 @@ def one_at_a_time(handler):
 
 
 def undelivered_subscriptions(sns):
-    return {('SNS::Subscription', subscription['arn']) for topic in sns._topics.values()
-            for subscription in topic['subscriptions'] if subscription['protocol'] in ('email', 'email-json', 'sms')}
+    return {
+        ('SNS::Subscription', subscription['arn'])
+        for topic in sns._topics.values()
+        for subscription in topic['subscriptions']
+        if subscription['protocol'] in ('email', 'email-json', 'sms')
+    }
 
 
 def store_rebalancing(ecs):
     """MiniStack drops this setting of a service, so Terraform would plan to change it every time."""
+
     def change_service(original, data):
         response = original(data)
         if response[0] == 200 and 'availabilityZoneRebalancing' in data:
@@ -122,10 +164,22 @@ def install(name, module):
         module._HOST = HOST
 
     def existing():
-        return {(kind, key) for table, kind in TABLES[name].items()
-                for key, resource in getattr(module, table).items() if is_listed(table, key, resource)}
+        return {
+            (kind, key)
+            for table, kind in TABLES[name].items()
+            for key, resource in getattr(module, table).items()
+            if is_listed(table, key, resource)
+        }
 
     if name in TABLES:
-        module.handle_request = reporting(module.handle_request, existing, is_global=name in ('budgets', 'route53'))
-    if name in ('ecs', 'eks', 'elasticache', 'opensearch', 'rds'):  # They work on other threads, so one request could report the changes of another.
+        module.handle_request = reporting(
+            module.handle_request, existing, is_global=name in ('budgets', 'route53')
+        )
+    if name in (
+        'ecs',
+        'eks',
+        'elasticache',
+        'opensearch',
+        'rds',
+    ):  # They work on other threads, so one request could report the changes of another.
         module.handle_request = one_at_a_time(module.handle_request)

@@ -2,6 +2,7 @@
 
 Whatever would run such an image is a placeholder, and is reported as one.
 """
+
 import re
 
 from riparium_aws.adapter.patching import replaces
@@ -15,7 +16,9 @@ def install(ecr, host):
         names = data.get('repositoryNames')
         if not names or not all(map(REPOSITORY.fullmatch, names)):
             return original(data)
-        return ecr.json_response({'repositories': [{'repositoryName': name, 'repositoryUri': f'{host}/{name}'} for name in names]})
+        return ecr.json_response(
+            {'repositories': [{'repositoryName': name, 'repositoryUri': f'{host}/{name}'} for name in names]}
+        )
 
     @replaces(ecr, '_describe_images')
     def describe_images(original, data):
@@ -24,4 +27,6 @@ def install(ecr, host):
             return original(data)
 
         tags = [image['imageTag'] for image in data.get('imageIds', []) if 'imageTag' in image]
-        return ecr.json_response({'imageDetails': [{'repositoryName': name, 'imageTags': [tag]} for tag in tags]})
+        return ecr.json_response(
+            {'imageDetails': [{'repositoryName': name, 'imageTags': [tag]} for tag in tags]}
+        )

@@ -2,6 +2,7 @@
 
 An instance is only a record. Its state is `running`, because every tool waits for that. Its user data is never run.
 """
+
 import fnmatch
 import functools
 import ipaddress
@@ -14,22 +15,37 @@ from riparium_aws.security_groups import Ec2Error, items_of, members_under
 from . import images
 
 PART_OF = 'PartOfInstance'  # The ID of the instance with which a volume or a network interface is deleted.
-PUBLIC_NETWORK = '192.0.2.'  # For documentation (RFC 5737), so that a provisioner cannot reach a stranger's host.
+PUBLIC_NETWORK = (
+    '192.0.2.'  # For documentation (RFC 5737), so that a provisioner cannot reach a stranger's host.
+)
 MAX_INSTANCES = 100
 
 # The parameters of RunInstances that are only stored, and their defaults.
 SETTINGS = {
-    'UserData': '', 'DisableApiStop': 'false', 'DisableApiTermination': 'false', 'EbsOptimized': 'false',
-    'InstanceInitiatedShutdownBehavior': 'stop', 'CreditSpecification.CpuCredits': 'standard', 'HibernationOptions.Configured': 'false',
-    'EnclaveOptions.Enabled': 'false', 'MetadataOptions.State': 'applied', 'MetadataOptions.HttpEndpoint': 'enabled',
-    'MetadataOptions.HttpTokens': 'optional', 'MetadataOptions.HttpPutResponseHopLimit': '1', 'MetadataOptions.HttpProtocolIpv6': 'disabled',
-    'MetadataOptions.InstanceMetadataTags': 'disabled'}
+    'UserData': '',
+    'DisableApiStop': 'false',
+    'DisableApiTermination': 'false',
+    'EbsOptimized': 'false',
+    'InstanceInitiatedShutdownBehavior': 'stop',
+    'CreditSpecification.CpuCredits': 'standard',
+    'HibernationOptions.Configured': 'false',
+    'EnclaveOptions.Enabled': 'false',
+    'MetadataOptions.State': 'applied',
+    'MetadataOptions.HttpEndpoint': 'enabled',
+    'MetadataOptions.HttpTokens': 'optional',
+    'MetadataOptions.HttpPutResponseHopLimit': '1',
+    'MetadataOptions.HttpProtocolIpv6': 'disabled',
+    'MetadataOptions.InstanceMetadataTags': 'disabled',
+}
 
 
 def to_xml(value):
     """A name such as HttpTokens becomes the element httpTokens."""
     if isinstance(value, dict):
-        return ''.join('<{0}>{1}</{0}>'.format(name[0].lower() + name[1:], to_xml(member)) for name, member in value.items())
+        return ''.join(
+            '<{0}>{1}</{0}>'.format(name[0].lower() + name[1:], to_xml(member))
+            for name, member in value.items()
+        )
     if isinstance(value, list):
         return ''.join(to_xml({'item': item}) for item in value)
     return str(value).lower() if isinstance(value, bool) else escape(str(value))
@@ -64,7 +80,11 @@ class Instances:
         return find(self.ec2._network_interfaces, key, 'NetworkInterfaceID')
 
     def interfaces_of(self, key):
-        return [it for it in self.ec2._network_interfaces.values() if (it['Attachment'] or {}).get('InstanceId') == key]
+        return [
+            it
+            for it in self.ec2._network_interfaces.values()
+            if (it['Attachment'] or {}).get('InstanceId') == key
+        ]
 
     def launch_template(self, parameters):
         """Returns the version that RunInstances names, or an empty dictionary."""
@@ -73,15 +93,23 @@ class Instances:
             return {}
 
         member = 'LaunchTemplateId' if 'LaunchTemplateId' in wanted else 'LaunchTemplateName'
-        template = find({it[member]: it for it in self.ec2._launch_templates.values()}, wanted.get(member), member)
+        template = find(
+            {it[member]: it for it in self.ec2._launch_templates.values()}, wanted.get(member), member
+        )
         number = wanted.get('Version', '$Default')
         number = template.get(number.removeprefix('$') + 'VersionNumber', number)
-        return find({str(it['VersionNumber']): it for it in template['Versions']}, str(number), 'LaunchTemplateVersion')
+        return find(
+            {str(it['VersionNumber']): it for it in template['Versions']},
+            str(number),
+            'LaunchTemplateVersion',
+        )
 
     def run(self, parameters):
         count = int(parameters.get('MaxCount', 1))
         if count > MAX_INSTANCES:
-            raise Ec2Error('InstanceLimitExceeded', f'One request can create at most {MAX_INSTANCES} placeholders.')
+            raise Ec2Error(
+                'InstanceLimitExceeded', f'One request can create at most {MAX_INSTANCES} placeholders.'
+            )
         instances = ''.join(self.ec2._instance_xml(self.launch(parameters)) for _ in range(count))
         return self.ec2._xml(200, 'RunInstancesResponse', f'<instancesSet>{instances}</instancesSet>')
 
@@ -89,28 +117,53 @@ class Instances:
         ec2, template = self.ec2, self.launch_template(parameters)
         parameters = {**template.get('LaunchTemplateData', {}), **parameters}
         network = {**parameters, **members_under(parameters, 'NetworkInterface.1.')}
-        interface = self.interface(network['NetworkInterfaceId']) if 'NetworkInterfaceId' in network else self.new_interface(network)
+        interface = (
+            self.interface(network['NetworkInterfaceId'])
+            if 'NetworkInterfaceId' in network
+            else self.new_interface(network)
+        )
 
-        profile, _ = ec2._resolve_iam_instance_profile(parameters.get('IamInstanceProfile.Arn'), parameters.get('IamInstanceProfile.Name'))
+        profile, _ = ec2._resolve_iam_instance_profile(
+            parameters.get('IamInstanceProfile.Arn'), parameters.get('IamInstanceProfile.Name')
+        )
         [instance] = ec2._launch_instances_internal(
-            parameters.get('ImageId', ''), parameters.get('InstanceType', 'm1.small'), interface['SubnetId'], 1, parameters.get('KeyName', ''),
-            requested_private_ip=interface['PrivateIpAddress'], iam_profile=profile)
+            parameters.get('ImageId', ''),
+            parameters.get('InstanceType', 'm1.small'),
+            interface['SubnetId'],
+            1,
+            parameters.get('KeyName', ''),
+            requested_private_ip=interface['PrivateIpAddress'],
+            iam_profile=profile,
+        )
         key = instance['InstanceId']
-        instance.update(Settings={name: parameters.get(name, default) for name, default in SETTINGS.items()}, SecurityGroups=interface['Groups'])
-        instance['Placement']['AvailabilityZone'] = parameters.get('Placement.AvailabilityZone', interface['AvailabilityZone'])
-        instance['Monitoring']['State'] = 'enabled' if parameters.get('Monitoring.Enabled') == 'true' else 'disabled'
+        instance.update(
+            Settings={name: parameters.get(name, default) for name, default in SETTINGS.items()},
+            SecurityGroups=interface['Groups'],
+        )
+        instance['Placement']['AvailabilityZone'] = parameters.get(
+            'Placement.AvailabilityZone', interface['AvailabilityZone']
+        )
+        instance['Monitoring']['State'] = (
+            'enabled' if parameters.get('Monitoring.Enabled') == 'true' else 'disabled'
+        )
 
         self.attach_primary_interface(instance, interface, network)
         self.add_volumes(instance, parameters)
 
         ec2._parse_tag_specs(parameters, 'instance', key)
         if template:
-            ec2._tags.setdefault(key, []).extend([{'Key': 'aws:ec2launchtemplate:id', 'Value': template['LaunchTemplateId']},
-                                                  {'Key': 'aws:ec2launchtemplate:version', 'Value': str(template['VersionNumber'])}])
+            ec2._tags.setdefault(key, []).extend(
+                [
+                    {'Key': 'aws:ec2launchtemplate:id', 'Value': template['LaunchTemplateId']},
+                    {'Key': 'aws:ec2launchtemplate:version', 'Value': str(template['VersionNumber'])},
+                ]
+            )
         return instance
 
     def attach_primary_interface(self, instance, interface, network):
-        self.original['AttachNetworkInterface']({**interface, 'InstanceId': instance['InstanceId'], 'DeviceIndex': '0'})
+        self.original['AttachNetworkInterface'](
+            {**interface, 'InstanceId': instance['InstanceId'], 'DeviceIndex': '0'}
+        )
         if 'NetworkInterfaceId' not in network:
             interface[PART_OF] = instance['InstanceId']
 
@@ -123,14 +176,29 @@ class Instances:
     def add_volumes(self, instance, parameters):
         """Replaces the root volume that MiniStack has made by the requested volumes."""
         root = self.ec2._volumes.pop(instance['BlockDeviceMappings'].pop()['Ebs']['VolumeId'])
-        requested = {it.get('DeviceName'): ebs for it in items_of(parameters, 'BlockDeviceMapping') if (ebs := members_under(it, 'Ebs.'))}
+        requested = {
+            it.get('DeviceName'): ebs
+            for it in items_of(parameters, 'BlockDeviceMapping')
+            if (ebs := members_under(it, 'Ebs.'))
+        }
 
         for device, ebs in {images.ROOT_DEVICE: {}, **requested}.items():
             key, is_deleted = self.ec2._new_volume_id(), ebs.get('DeleteOnTermination') != 'false'
-            attachment = {**root['Attachments'][0], 'VolumeId': key, 'Device': device, 'DeleteOnTermination': is_deleted}
+            attachment = {
+                **root['Attachments'][0],
+                'VolumeId': key,
+                'Device': device,
+                'DeleteOnTermination': is_deleted,
+            }
             self.ec2._volumes[key] = {
-                **root, **ebs, 'VolumeId': key, 'Size': ebs.get('VolumeSize', root['Size']), 'Encrypted': ebs.get('Encrypted') == 'true',
-                'Attachments': [attachment], PART_OF: is_deleted and instance['InstanceId']}
+                **root,
+                **ebs,
+                'VolumeId': key,
+                'Size': ebs.get('VolumeSize', root['Size']),
+                'Encrypted': ebs.get('Encrypted') == 'true',
+                'Attachments': [attachment],
+                PART_OF: is_deleted and instance['InstanceId'],
+            }
             self.ec2._parse_tag_specs(parameters, 'volume', key)
 
     def terminate(self, parameters):
@@ -151,27 +219,50 @@ class Instances:
         return self.original['TerminateInstances'](parameters)
 
     def volume_attachments(self, key):
-        return [it for volume in self.ec2._volumes.values() for it in volume['Attachments'] if it['InstanceId'] == key]
+        return [
+            it
+            for volume in self.ec2._volumes.values()
+            for it in volume['Attachments']
+            if it['InstanceId'] == key
+        ]
 
     def instance_xml(self, original, instance):
         settings, key = instance['Settings'], instance['InstanceId']
-        options = {name: members_under(settings, name + '.') for name in ('MetadataOptions', 'HibernationOptions', 'EnclaveOptions')}
+        options = {
+            name: members_under(settings, name + '.')
+            for name in ('MetadataOptions', 'HibernationOptions', 'EnclaveOptions')
+        }
         devices = [{'DeviceName': it['Device'], 'Ebs': it} for it in self.volume_attachments(key)]
 
-        association = to_xml({'association': {'publicIp': instance['PublicIpAddress']}}) if instance['PublicIpAddress'] else ''
-        interfaces = ''.join(extended(self.ec2._eni_fields_xml(it), association) for it in self.interfaces_of(key))
-        return extended(original({**instance, 'BlockDeviceMappings': devices}),
-                        to_xml({**options, 'ebsOptimized': settings['EbsOptimized']}) + f'<networkInterfaceSet>{interfaces}</networkInterfaceSet>')
+        association = (
+            to_xml({'association': {'publicIp': instance['PublicIpAddress']}})
+            if instance['PublicIpAddress']
+            else ''
+        )
+        interfaces = ''.join(
+            extended(self.ec2._eni_fields_xml(it), association) for it in self.interfaces_of(key)
+        )
+        return extended(
+            original({**instance, 'BlockDeviceMappings': devices}),
+            to_xml({**options, 'ebsOptimized': settings['EbsOptimized']})
+            + f'<networkInterfaceSet>{interfaces}</networkInterfaceSet>',
+        )
 
     def describe_attribute(self, parameters):
         key, attribute = parameters.get('InstanceId'), parameters.get('Attribute', '')
         value = self.instance(key)['Settings'].get(attribute[:1].upper() + attribute[1:])
-        return {'instanceId': key, attribute: {'value': value}} if value else self.original['DescribeInstanceAttribute'](parameters)
+        return (
+            {'instanceId': key, attribute: {'value': value}}
+            if value
+            else self.original['DescribeInstanceAttribute'](parameters)
+        )
 
     def modify_attribute(self, parameters):
         instance = self.instance(parameters.get('InstanceId'))
         instance['InstanceType'] = parameters.get('InstanceType.Value', instance['InstanceType'])
-        instance['Settings'].update({name: parameters[name + '.Value'] for name in SETTINGS if name + '.Value' in parameters})
+        instance['Settings'].update(
+            {name: parameters[name + '.Value'] for name in SETTINGS if name + '.Value' in parameters}
+        )
         for interface in self.interfaces_of(instance['InstanceId']):
             self.modify_interface({**parameters, 'NetworkInterfaceId': interface['NetworkInterfaceId']})
 
@@ -185,19 +276,27 @@ class Instances:
             self.instance(key)['Monitoring']['State'] = state
 
     def describe_credits(self, parameters):
-        return {'instanceCreditSpecificationSet': [{'instanceId': key, **members_under(self.instance(key)['Settings'], 'CreditSpecification.')}
-                                                   for key in self.values(parameters, 'InstanceId')]}
+        return {
+            'instanceCreditSpecificationSet': [
+                {'instanceId': key, **members_under(self.instance(key)['Settings'], 'CreditSpecification.')}
+                for key in self.values(parameters, 'InstanceId')
+            ]
+        }
 
     def modify_credits(self, parameters):
         for change in items_of(parameters, 'InstanceCreditSpecification'):
-            self.instance(change.get('InstanceId'))['Settings']['CreditSpecification.CpuCredits'] = change.get('CpuCredits', 'standard')
+            self.instance(change.get('InstanceId'))['Settings']['CreditSpecification.CpuCredits'] = (
+                change.get('CpuCredits', 'standard')
+            )
 
     def new_interface(self, parameters):
         key = element_text(self.original['CreateNetworkInterface'](parameters), 'networkInterfaceId')
         interface = self.interface(key)
         self.ec2._parse_tag_specs(parameters, 'network-interface', key)
 
-        if requested := parameters.get('PrivateIpAddress') or parameters.get('PrivateIpAddresses.1.PrivateIpAddress'):
+        if requested := parameters.get('PrivateIpAddress') or parameters.get(
+            'PrivateIpAddresses.1.PrivateIpAddress'
+        ):
             interface['PrivateIpAddress'] = requested
         elif subnet := self.ec2._subnets.get(interface['SubnetId']):
             addresses = ipaddress.ip_network(subnet['CidrBlock'], strict=False)
@@ -208,11 +307,18 @@ class Instances:
         return interface
 
     def groups(self, names):
-        return [{'GroupId': key, 'GroupName': group['GroupName']}
-                for key, group in self.ec2._security_groups.items() if key in names or group['GroupName'] in names]
+        return [
+            {'GroupId': key, 'GroupName': group['GroupName']}
+            for key, group in self.ec2._security_groups.items()
+            if key in names or group['GroupName'] in names
+        ]
 
     def create_interface(self, parameters):
-        return self.ec2._xml(200, 'CreateNetworkInterfaceResponse', self.ec2._eni_fields_xml(self.new_interface(parameters), 'networkInterface'))
+        return self.ec2._xml(
+            200,
+            'CreateNetworkInterfaceResponse',
+            self.ec2._eni_fields_xml(self.new_interface(parameters), 'networkInterface'),
+        )
 
     def modify_interface(self, parameters):
         interface = self.interface(parameters.get('NetworkInterfaceId'))
@@ -223,7 +329,9 @@ class Instances:
             interface['Groups'] = self.groups(groups)
 
         if (attachment := interface['Attachment']) and attachment['DeviceIndex'] == 0:
-            self.instance(attachment['InstanceId']).update(SecurityGroups=interface['Groups'], SourceDestCheck=interface['SourceDestCheck'])
+            self.instance(attachment['InstanceId']).update(
+                SecurityGroups=interface['Groups'], SourceDestCheck=interface['SourceDestCheck']
+            )
 
     def describe_filtered(self, table, id_member, parameters):
         """MiniStack ignores these filters. Terraform would delete every interface when it deletes a subnet or a group."""
@@ -233,18 +341,37 @@ class Instances:
             """The filter attachment.instance-id is for the member InstanceId of the resource or of a part of it."""
             member = name.rpartition('.')[2].title().replace('-', '')
             parts = resource, resource.get('Attachment') or {}, *resource.get('Groups', ())
-            return any(fnmatch.fnmatchcase(str(part[member]), pattern) for part in parts if member in part for pattern in filters[name])
+            return any(
+                fnmatch.fnmatchcase(str(part[member]), pattern)
+                for part in parts
+                if member in part
+                for pattern in filters[name]
+            )
 
-        keys = [key for key in self.values(parameters, id_member) or table.keys()
-                if key in table and self.ec2._resource_matches_tag_filters(key, filters)
-                and all(name.startswith('tag') or matches(table[key], name) for name in filters)]
-        return self.original[parameters['Action']]({f'{id_member}.{number}': key for number, key in enumerate(keys or ['none'], 1)})
+        keys = [
+            key
+            for key in self.values(parameters, id_member) or table.keys()
+            if key in table
+            and self.ec2._resource_matches_tag_filters(key, filters)
+            and all(name.startswith('tag') or matches(table[key], name) for name in filters)
+        ]
+        return self.original[parameters['Action']](
+            {f'{id_member}.{number}': key for number, key in enumerate(keys or ['none'], 1)}
+        )
 
     def describe_images(self, parameters):
-        return {'imagesSet': images.find(self.values(parameters, 'ImageId'), self.values(parameters, 'Owner'), self.ec2._parse_filters(parameters))}
+        return {
+            'imagesSet': images.find(
+                self.values(parameters, 'ImageId'),
+                self.values(parameters, 'Owner'),
+                self.ec2._parse_filters(parameters),
+            )
+        }
 
     def import_key_pair(self, parameters):
-        response = self.original['CreateKeyPair'](parameters)  # Unlike ImportKeyPair, it stores tags and refuses a duplicate.
+        response = self.original['CreateKeyPair'](
+            parameters
+        )  # Unlike ImportKeyPair, it stores tags and refuses a duplicate.
         return self.ec2._key_pairs[parameters['KeyName']] if response[0] == 200 else response
 
     def describe_key_pairs(self, parameters):
@@ -255,35 +382,61 @@ class Instances:
     def respond(self, operation, query):
         parameters = {name: self.ec2._p(query, name) for name in query}
         if parameters.get('DryRun') == 'true':
-            return self.ec2._error('DryRunOperation', 'Nothing was changed, because the DryRun flag is set.', 412)
+            return self.ec2._error(
+                'DryRunOperation', 'Nothing was changed, because the DryRun flag is set.', 412
+            )
 
         try:
             result = operation(parameters) or {'return': True}
         except Ec2Error as error:
             code, message = error.args
             return self.ec2._error(code, escape(message), 400)
-        return self.ec2._xml(200, parameters['Action'] + 'Response', to_xml(result)) if isinstance(result, dict) else result
+        return (
+            self.ec2._xml(200, parameters['Action'] + 'Response', to_xml(result))
+            if isinstance(result, dict)
+            else result
+        )
 
 
 def install(ec2):
     """`ec2` is MiniStack's module."""
     instances, partial = Instances(ec2), functools.partial
     operations = {
-        'RunInstances': instances.run, 'TerminateInstances': instances.terminate,
-        'DescribeInstanceAttribute': instances.describe_attribute, 'ModifyInstanceAttribute': instances.modify_attribute,
+        'RunInstances': instances.run,
+        'TerminateInstances': instances.terminate,
+        'DescribeInstanceAttribute': instances.describe_attribute,
+        'ModifyInstanceAttribute': instances.modify_attribute,
         'ModifyInstanceMetadataOptions': instances.modify_metadata_options,
-        'MonitorInstances': partial(instances.set_monitoring, 'enabled'), 'UnmonitorInstances': partial(instances.set_monitoring, 'disabled'),
-        'DescribeInstanceCreditSpecifications': instances.describe_credits, 'ModifyInstanceCreditSpecification': instances.modify_credits,
-        'CreateNetworkInterface': instances.create_interface, 'ModifyNetworkInterfaceAttribute': instances.modify_interface,
-        'DescribeNetworkInterfaces': partial(instances.describe_filtered, ec2._network_interfaces, 'NetworkInterfaceId'),
+        'MonitorInstances': partial(instances.set_monitoring, 'enabled'),
+        'UnmonitorInstances': partial(instances.set_monitoring, 'disabled'),
+        'DescribeInstanceCreditSpecifications': instances.describe_credits,
+        'ModifyInstanceCreditSpecification': instances.modify_credits,
+        'CreateNetworkInterface': instances.create_interface,
+        'ModifyNetworkInterfaceAttribute': instances.modify_interface,
+        'DescribeNetworkInterfaces': partial(
+            instances.describe_filtered, ec2._network_interfaces, 'NetworkInterfaceId'
+        ),
         'DescribeAddresses': partial(instances.describe_filtered, ec2._addresses, 'AllocationId'),
         'DescribeImages': instances.describe_images,
-        'ImportKeyPair': instances.import_key_pair, 'DescribeKeyPairs': instances.describe_key_pairs}
-    ec2._ACTION_MAP.update({action: partial(instances.respond, operation) for action, operation in operations.items()})
+        'ImportKeyPair': instances.import_key_pair,
+        'DescribeKeyPairs': instances.describe_key_pairs,
+    }
+    ec2._ACTION_MAP.update(
+        {action: partial(instances.respond, operation) for action, operation in operations.items()}
+    )
 
-    random_ip, resolve_profile, volume_xml = ec2._random_ip, ec2._resolve_iam_instance_profile, ec2._volume_inner_xml
+    random_ip, resolve_profile, volume_xml = (
+        ec2._random_ip,
+        ec2._resolve_iam_instance_profile,
+        ec2._volume_inner_xml,
+    )
     ec2._random_ip = lambda prefix: random_ip(prefix if prefix.startswith('10.') else PUBLIC_NETWORK)
     ec2._instance_xml = partial(instances.instance_xml, ec2._instance_xml)
-    ec2._volume_inner_xml = lambda volume: volume_xml(volume) + to_xml({name: volume[name] for name in ('Throughput', 'KmsKeyId') if volume.get(name)})
+    ec2._volume_inner_xml = lambda volume: (
+        volume_xml(volume)
+        + to_xml({name: volume[name] for name in ('Throughput', 'KmsKeyId') if volume.get(name)})
+    )
     # Instance profiles are in the gateway's IAM.
-    ec2._resolve_iam_instance_profile = lambda iam_arn, iam_name, **_: resolve_profile(iam_arn, iam_name, allow_missing=True)
+    ec2._resolve_iam_instance_profile = lambda iam_arn, iam_name, **_: resolve_profile(
+        iam_arn, iam_name, allow_missing=True
+    )

@@ -2,6 +2,7 @@
 
 The gateway serves those of MSK. Source: the Application Auto Scaling API Reference.
 """
+
 import copy
 import json
 import time
@@ -32,7 +33,11 @@ def stored(table, key):
 def selected(table, request, name_key):
     """Applies the filters of a Describe request, which may list the wanted values of `name_key`."""
     names = request.get(name_key + 's')
-    matches = [item for item in table.values() if all(request.get(key, item[key]) == item[key] for key in TARGET_KEYS)]
+    matches = [
+        item
+        for item in table.values()
+        if all(request.get(key, item[key]) == item[key] for key in TARGET_KEYS)
+    ]
     return [item for item in matches if not names or item[name_key] in names]
 
 
@@ -46,10 +51,14 @@ class ScalingService:
         self.operations = {
             'RegisterScalableTarget': self.register_target,
             'DeregisterScalableTarget': self.deregister_target,
-            'DescribeScalableTargets': lambda request: {'ScalableTargets': selected(self.targets, request, 'ResourceId')},
+            'DescribeScalableTargets': lambda request: {
+                'ScalableTargets': selected(self.targets, request, 'ResourceId')
+            },
             'PutScalingPolicy': self.put_policy,
             'DeleteScalingPolicy': self.delete_policy,
-            'DescribeScalingPolicies': lambda request: {'ScalingPolicies': selected(self.policies, request, 'PolicyName')},
+            'DescribeScalingPolicies': lambda request: {
+                'ScalingPolicies': selected(self.policies, request, 'PolicyName')
+            },
             'ListTagsForResource': lambda request: {'Tags': self.tags_of(request)},
             'TagResource': lambda request: self.tags_of(request).update(request['Tags']),
             'UntagResource': self.untag,
@@ -69,14 +78,19 @@ class ScalingService:
         except NotFound as error:
             return self.responses.error_response_json(*error.args, 400)
         except KeyError as name:
-            return self.responses.error_response_json('ValidationException', f'The parameter {name} is required.', 400)
+            return self.responses.error_response_json(
+                'ValidationException', f'The parameter {name} is required.', 400
+            )
 
     def arn(self, service, resource):
         return f'arn:aws:{service}:{self.responses.get_region()}:{self.responses.get_account_id()}:{resource}'
 
     def register_target(self, request):
-        new = {'ScalableTargetARN': self.arn(SERVICE, f'scalable-target/{uuid.uuid4().hex}'), 'CreationTime': time.time(),
-               'RoleARN': f'arn:aws:iam::{self.responses.get_account_id()}:role/AWSServiceRoleForApplicationAutoScaling'}
+        new = {
+            'ScalableTargetARN': self.arn(SERVICE, f'scalable-target/{uuid.uuid4().hex}'),
+            'CreationTime': time.time(),
+            'RoleARN': f'arn:aws:iam::{self.responses.get_account_id()}:role/AWSServiceRoleForApplicationAutoScaling',
+        }
         target = self.targets.setdefault(target_id(request), new)
 
         self.tags.setdefault(target['ScalableTargetARN'], {}).update(request.pop('Tags', {}))
@@ -91,7 +105,12 @@ class ScalingService:
 
     def put_policy(self, request):
         stored(self.targets, target_id(request))
-        new = {'PolicyARN': self.arn('autoscaling', f'scalingPolicy:{uuid.uuid4()}:policyName/{request["PolicyName"]}'), 'CreationTime': time.time()}
+        new = {
+            'PolicyARN': self.arn(
+                'autoscaling', f'scalingPolicy:{uuid.uuid4()}:policyName/{request["PolicyName"]}'
+            ),
+            'CreationTime': time.time(),
+        }
         old = self.policies.get(policy_id(request), new)
 
         self.policies[policy_id(request)] = request | {key: old[key] for key in new}
@@ -103,7 +122,9 @@ class ScalingService:
 
     def tags_of(self, request):
         if request['ResourceARN'] not in self.tags:
-            raise NotFound('ResourceNotFoundException', f'The scalable target {request["ResourceARN"]} does not exist.')
+            raise NotFound(
+                'ResourceNotFoundException', f'The scalable target {request["ResourceARN"]} does not exist.'
+            )
         return self.tags[request['ResourceARN']]
 
     def untag(self, request):

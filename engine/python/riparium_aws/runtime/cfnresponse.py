@@ -1,4 +1,5 @@
 """The module that CloudFormation adds to inline functions. See "cfn-response module" in its user guide."""
+
 import json
 import urllib.request
 
@@ -8,10 +9,19 @@ FAILED = 'FAILED'
 
 def send(event, context, responseStatus, responseData, physicalResourceId=None, noEcho=False, reason=None):
     response = {name: event[name] for name in ('StackId', 'RequestId', 'LogicalResourceId')}
-    response.update(Status=responseStatus, Data=responseData, NoEcho=noEcho, PhysicalResourceId=physicalResourceId or context.log_stream_name,
-                    Reason=reason or f'See the log group {context.log_group_name}.')
+    response.update(
+        Status=responseStatus,
+        Data=responseData,
+        NoEcho=noEcho,
+        PhysicalResourceId=physicalResourceId or context.log_stream_name,
+        Reason=reason or f'See the log group {context.log_group_name}.',
+    )
 
     try:
-        urllib.request.urlopen(urllib.request.Request(event['ResponseURL'], json.dumps(response).encode(), {'Content-Type': ''}, method='PUT')).close()
+        urllib.request.urlopen(
+            urllib.request.Request(
+                event['ResponseURL'], json.dumps(response).encode(), {'Content-Type': ''}, method='PUT'
+            )
+        ).close()
     except OSError as error:
         print(f'The response was not accepted: {error}')

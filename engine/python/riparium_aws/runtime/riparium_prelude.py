@@ -1,4 +1,5 @@
 """Runs before a Python function, and adapts what common providers of custom resources assume about AWS."""
+
 import http.client
 import os
 import subprocess
@@ -17,7 +18,9 @@ def connect(connection):
 def start_with_layers(process, args, *more, **options):
     """CDK's BucketDeployment runs the AWS CLI from a layer in /opt, with a configuration in /tmp, where other users can write."""
     if isinstance(args, list) and args[:1] == ['/opt/awscli/aws']:
-        scripts = [f'{layer}/awscli/aws' for layer in os.environ.get('_LAMBDA_LAYERS_DIRS', '').split(os.pathsep)]
+        scripts = [
+            f'{layer}/awscli/aws' for layer in os.environ.get('_LAMBDA_LAYERS_DIRS', '').split(os.pathsep)
+        ]
         if script := next(filter(os.path.exists, scripts), None):
             args = [sys.executable, script, *args[1:]]
             options['env'] = {**(options.get('env') or os.environ), 'AWS_CONFIG_FILE': script + '.config'}

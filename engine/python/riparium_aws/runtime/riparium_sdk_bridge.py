@@ -1,4 +1,5 @@
 """Makes the calls of aws_sdk.js with botocore and the function's credentials. Each request and response is a line of JSON."""
+
 import base64
 import concurrent.futures
 import datetime
@@ -30,19 +31,37 @@ def drop_unknown_members(params, model, **_):
 
 @functools.lru_cache
 def client_for(service, region, endpoint, key, secret, token):
-    return session.create_client(service, region, endpoint_url=endpoint, aws_access_key_id=key, aws_secret_access_key=secret, aws_session_token=token,
-                                 config=botocore.config.Config(read_timeout=960, parameter_validation=False))
+    return session.create_client(
+        service,
+        region,
+        endpoint_url=endpoint,
+        aws_access_key_id=key,
+        aws_secret_access_key=secret,
+        aws_session_token=token,
+        config=botocore.config.Config(read_timeout=960, parameter_validation=False),
+    )
 
 
 def with_metadata(response):
     metadata = response.pop('ResponseMetadata', {})
-    return {**response, '$metadata': {'httpStatusCode': metadata.get('HTTPStatusCode'), 'requestId': metadata.get('RequestId')}}
+    return {
+        **response,
+        '$metadata': {
+            'httpStatusCode': metadata.get('HTTPStatusCode'),
+            'requestId': metadata.get('RequestId'),
+        },
+    }
 
 
 def call(request):
     keys = request.get('credentials') or {}
     with lock:
-        client = client_for(request['service'], request['region'], request.get('endpoint'), *map(keys.get, ('accessKeyId', 'secretAccessKey', 'sessionToken')))
+        client = client_for(
+            request['service'],
+            request['region'],
+            request.get('endpoint'),
+            *map(keys.get, ('accessKeyId', 'secretAccessKey', 'sessionToken')),
+        )
     current.headers = request['headers']
 
     name = xform_name(request['name'])
@@ -72,7 +91,18 @@ def respond(request):
         details = response.pop('Error', {})
         code = {'404': 'NotFound'}.get(details.get('Code'), details.get('Code'))
         name = code if type(error).__name__ == 'ClientError' else type(error).__name__
-        line = json.dumps({'id': request['id'], 'error': {**response, 'name': name, 'Code': code, 'message': details.get('Message', str(error))}}, default=str)
+        line = json.dumps(
+            {
+                'id': request['id'],
+                'error': {
+                    **response,
+                    'name': name,
+                    'Code': code,
+                    'message': details.get('Message', str(error)),
+                },
+            },
+            default=str,
+        )
 
     with lock:
         print(line, flush=True)

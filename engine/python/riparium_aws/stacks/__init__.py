@@ -2,6 +2,7 @@
 
 api.py receives requests, lifecycle.py runs the operations that they start, and provisioning.py connects the engine to resources/.
 """
+
 import importlib
 
 from riparium_aws.adapter.patching import replaces
@@ -14,7 +15,9 @@ def install(app):
 
     @replaces(app, '_get_module')
     def get_module(original, name):
-        return importlib.import_module('riparium_aws.stacks.api') if name == 'cloudformation' else original(name)
+        return (
+            importlib.import_module('riparium_aws.stacks.api') if name == 'cloudformation' else original(name)
+        )
 
     @replaces(app, '_handle_post_body_shortcuts')
     async def handle_callback(original, method, path, headers, body, *more):

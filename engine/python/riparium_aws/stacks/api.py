@@ -1,4 +1,5 @@
 """CloudFormation's API. The gateway has authorized each request for its StackName, and has added the caller's credentials."""
+
 import contextlib
 import contextvars
 import functools
@@ -16,11 +17,24 @@ from . import lifecycle, limits, lookups, operation, provisioning, secret_values
 from .session import Session
 from .template_engine import actions, change_sets, deployment, helpers, overrides, service
 
-OPERATIONS = {'CreateStack', 'UpdateStack', 'DeleteStack', 'ExecuteChangeSet', 'RollbackStack', 'ContinueUpdateRollback'}
+OPERATIONS = {
+    'CreateStack',
+    'UpdateStack',
+    'DeleteStack',
+    'ExecuteChangeSet',
+    'RollbackStack',
+    'ContinueUpdateRollback',
+}
 DEPLOYMENTS = OPERATIONS | {'CreateChangeSet'}  # These use the service role.
 CHANGES = DEPLOYMENTS | {'DeleteChangeSet', 'UpdateTerminationProtection', 'SetStackPolicy'}
 RESOURCE_READS = {'DescribeStackResource', 'DescribeStackResources', 'ListStackResources'}
-WITHOUT_EFFECT = ('NotificationARNs', 'RollbackConfiguration.RollbackTriggers', 'TimeoutInMinutes', 'StackPolicyBody', 'StackPolicyURL')
+WITHOUT_EFFECT = (
+    'NotificationARNs',
+    'RollbackConfiguration.RollbackTriggers',
+    'TimeoutInMinutes',
+    'StackPolicyBody',
+    'StackPolicyURL',
+)
 
 # The engine checks a stack's status before it reads the template, which releases store.lock. This lock is taken first, and kept.
 change_lock = threading.Lock()
@@ -42,7 +56,9 @@ async def handle_request(_method, _path, headers, body, query):
     if len(request) != len(pairs):  # The gateway might have authorized the other value.
         return helpers._error('ValidationError', 'A parameter is given twice.')
 
-    return await run_reentrant(respond, request, Session(json.loads(headers['x-riparium-caller']), get_region()))
+    return await run_reentrant(
+        respond, request, Session(json.loads(headers['x-riparium-caller']), get_region())
+    )
 
 
 def respond(request, caller):
@@ -58,16 +74,28 @@ def respond(request, caller):
         with change_lock if action in CHANGES | RESOURCE_READS else contextlib.nullcontext(), store.lock:
             restore_once()
             change_set = find_target(action, request, current)
-            return change(action, request, current, change_set) if action in CHANGES else read(action, request, current)
+            return (
+                change(action, request, current, change_set)
+                if action in CHANGES
+                else read(action, request, current)
+            )
     except ApiError as error:
         return error.response
     except ClientError as error:
         return helpers._error('ValidationError', error.response['Error']['Message'])
     except (ValueError, BotoCoreError) as error:
         return helpers._error('ValidationError', str(error))
-    except (AttributeError, LookupError, TypeError, RecursionError) as error:  # The engine trusts the structure of a template.
+    except (
+        AttributeError,
+        LookupError,
+        TypeError,
+        RecursionError,
+    ) as error:  # The engine trusts the structure of a template.
         traceback.print_exc(limit=-5)
-        return helpers._error('ValidationError', f'Template format error: a value has the wrong structure ({error}). Check it with cfn-lint.')
+        return helpers._error(
+            'ValidationError',
+            f'Template format error: a value has the wrong structure ({error}). Check it with cfn-lint.',
+        )
     except OSError as error:
         return helpers._error('InternalFailure', str(error), 500)
 
@@ -113,14 +141,18 @@ def read(action, request, current):
     if not stack and action in RESOURCE_READS | {'GetTemplate'}:
         raise ValueError(f'Stack with id {current.stack_name} does not exist')
     if action == 'DescribeStackResource' and request.get('LogicalResourceId') not in stack['_resources']:
-        raise ValueError(f'Resource {request.get("LogicalResourceId")} does not exist for stack {current.stack_name}')
+        raise ValueError(
+            f'Resource {request.get("LogicalResourceId")} does not exist for stack {current.stack_name}'
+        )
 
     return actions._ACTION_HANDLERS[action](request)
 
 
 def change(action, request, current, change_set):
     stack = current.stack
-    if action == 'DeleteStack' and (not stack or stack['StackStatus'] in ('DELETE_IN_PROGRESS', 'DELETE_COMPLETE')):
+    if action == 'DeleteStack' and (
+        not stack or stack['StackStatus'] in ('DELETE_IN_PROGRESS', 'DELETE_COMPLETE')
+    ):
         return helpers._xml(200, 'DeleteStackResponse', '')
 
     # `cdk bootstrap` always sets this option. Without it, a resource whose name is taken fails instead of being adopted.
@@ -135,9 +167,18 @@ def change(action, request, current, change_set):
         if stack:
             check_status(action, request, stack)
 
-    response = create_change_set(request, current, role) if action == 'CreateChangeSet' else actions._ACTION_HANDLERS[action](request)
+    response = (
+        create_change_set(request, current, role)
+        if action == 'CreateChangeSet'
+        else actions._ACTION_HANDLERS[action](request)
+    )
     if current.work:
-        begin(action, current, role, change_set['_without_effect'] if change_set else options_without_effect(request))
+        begin(
+            action,
+            current,
+            role,
+            change_set['_without_effect'] if change_set else options_without_effect(request),
+        )
     elif response[0] == 200:
         store.save(current.stack)
     return response
@@ -147,11 +188,17 @@ def check_options(request):
     if request.get('ChangeSetType', 'UPDATE') not in ('CREATE', 'UPDATE'):
         raise ValueError('Riparium cannot import resources into a stack. Let the stack create them.')
     if 'ResourceTypes.member.1' in request:
-        raise ValueError('Riparium does not support ResourceTypes. Limit the caller or the service role with IAM.')
+        raise ValueError(
+            'Riparium does not support ResourceTypes. Limit the caller or the service role with IAM.'
+        )
 
 
 def options_without_effect(request):
-    return [option for option in WITHOUT_EFFECT if any(name.startswith(option) and value for name, value in request.items())]
+    return [
+        option
+        for option in WITHOUT_EFFECT
+        if any(name.startswith(option) and value for name, value in request.items())
+    ]
 
 
 def check_status(action, request, stack):
@@ -162,11 +209,15 @@ def check_status(action, request, stack):
         raise ApiError('AlreadyExistsException', f'Stack [{stack["StackName"]}] already exists')
 
     if stack['StackId'] in lifecycle.running and (action, status) != ('DeleteStack', 'CREATE_IN_PROGRESS'):
-        raise ValueError(f'Stack:{stack["StackId"]} is in {status} state and can not be {"deleted" if action == "DeleteStack" else "updated"}.')
+        raise ValueError(
+            f'Stack:{stack["StackId"]} is in {status} state and can not be {"deleted" if action == "DeleteStack" else "updated"}.'
+        )
     if 'ChangeSet' in action and status.startswith(('ROLLBACK', 'DELETE', 'UPDATE_ROLLBACK_FAILED')):
         raise ValueError(f'Stack:{stack["StackId"]} is in {status} state and can not be updated.')
     if action == 'RollbackStack' and '_failed_operation' not in stack:
-        raise ValueError(f'Stack:{stack["StackId"]} has no earlier state to return to. Deploy it again, or delete it.')
+        raise ValueError(
+            f'Stack:{stack["StackId"]} has no earlier state to return to. Deploy it again, or delete it.'
+        )
 
 
 def create_change_set(request, current, role):
@@ -198,19 +249,26 @@ def create_change_set(request, current, role):
 
 def has_other_changes(stack, change_set):
     """The engine compares only the resources of two templates, whether or not the first one was deployed."""
-    return (stack['StackStatus'] not in ('CREATE_COMPLETE', 'UPDATE_COMPLETE')
-            or change_set['_template'].get('Outputs') != stack['_template'].get('Outputs')
-            or change_set['_resolved_params'] != stack['_resolved_params']
-            or any(record['ResourceType'] == operation.STACK_TYPE for record in stack['_resources'].values()))
+    return (
+        stack['StackStatus'] not in ('CREATE_COMPLETE', 'UPDATE_COMPLETE')
+        or change_set['_template'].get('Outputs') != stack['_template'].get('Outputs')
+        or change_set['_resolved_params'] != stack['_resolved_params']
+        or any(record['ResourceType'] == operation.STACK_TYPE for record in stack['_resources'].values())
+    )
 
 
 def begin(action, current, role, without_effect):
     """Saves the status before the response is sent."""
     stack = current.stack
-    status = {'DeleteStack': 'DELETE_IN_PROGRESS', 'ContinueUpdateRollback': 'UPDATE_ROLLBACK_IN_PROGRESS'}.get(action, stack['StackStatus'])
+    status = {
+        'DeleteStack': 'DELETE_IN_PROGRESS',
+        'ContinueUpdateRollback': 'UPDATE_ROLLBACK_IN_PROGRESS',
+    }.get(action, stack['StackStatus'])
     stack.update(StackStatus=status, StackStatusReason='', RoleARN=role)
     if without_effect:
-        operation.add_stack_event(stack, f'These options have no effect in Riparium: {", ".join(without_effect)}.')
+        operation.add_stack_event(
+            stack, f'These options have no effect in Riparium: {", ".join(without_effect)}.'
+        )
 
     store.save_if_possible(stack)  # On a full disk, the first resource fails with the cause.
     lifecycle.start(current)
@@ -218,7 +276,9 @@ def begin(action, current, role, without_effect):
 
 def describe_role(original, stack):
     """Extends the only part of a stack's XML that is a function of its own."""
-    return original(stack) + (f'<RoleARN>{escape(stack["RoleARN"])}</RoleARN>' if stack.get('RoleARN') else '')
+    return original(stack) + (
+        f'<RoleARN>{escape(stack["RoleARN"])}</RoleARN>' if stack.get('RoleARN') else ''
+    )
 
 
 def signal_resource(stack_id, logical_id, unique_id, status):

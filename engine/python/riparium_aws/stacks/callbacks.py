@@ -1,4 +1,5 @@
 """The URLs to which custom resources respond and wait conditions are signalled. Knowing one is the permission to use it. Any thread."""
+
 import json
 import os
 import secrets

@@ -1,4 +1,5 @@
 """Runs a step of reading a template in a child process, because a thread can be neither limited nor stopped. Called with store.lock."""
+
 import gc
 import os
 import pathlib
@@ -70,7 +71,10 @@ def _run_child(step, writer, cpu_seconds):
 
 
 def _set_limits(cpu_seconds):
-    size = int(pathlib.Path('/proc/self/statm').read_text().split()[0]) * resource.getpagesize() + MAX_ADDED_BYTES
+    size = (
+        int(pathlib.Path('/proc/self/statm').read_text().split()[0]) * resource.getpagesize()
+        + MAX_ADDED_BYTES
+    )
     inherited, hard = resource.getrlimit(resource.RLIMIT_AS)
     if inherited == resource.RLIM_INFINITY or size < inherited:
         resource.setrlimit(resource.RLIMIT_AS, (size, hard))

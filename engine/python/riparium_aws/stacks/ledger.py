@@ -3,6 +3,7 @@
 The engine keeps one record for each logical ID, written after the resource is complete. It forgets half-created resources, the
 predecessors of replacements, and failed deletions. The ledger's entries are saved before the creation and removed after the deletion.
 """
+
 import copy
 import typing
 
@@ -38,12 +39,18 @@ def is_in_doubt(entry):
 
 def doubt_of(entry):
     subject = f'{entry["type"]} {entry["state"]["name"] or entry["state"]["id"]}'.strip()
-    return (f'A call for this {subject} got no response, so it may exist. A stack does not delete what it cannot prove to be its own. '
-            'Look for it, and delete it if it is yours.')
+    return (
+        f'A call for this {subject} got no response, so it may exist. A stack does not delete what it cannot prove to be its own. '
+        'Look for it, and delete it if it is yours.'
+    )
 
 
 def find(stack, logical_id, physical_id):
-    matches = [entry for entry in entries(stack) if logical_id in (entry['logical_id'], alias_of(entry)) and entry['state']['id'] == physical_id]
+    matches = [
+        entry
+        for entry in entries(stack)
+        if logical_id in (entry['logical_id'], alias_of(entry)) and entry['state']['id'] == physical_id
+    ]
     return matches[-1] if matches else None
 
 
@@ -53,18 +60,30 @@ def remove(stack, entry):
 
 def record_of(entry, logical_id, status):
     """An entry in the engine's format."""
-    return {'LogicalResourceId': logical_id, 'PhysicalResourceId': entry['state']['id'], 'ResourceType': entry['type'], 'ResourceStatus': status,
-            'Properties': entry['properties'], 'Attributes': copy.copy(entry['state']['attributes']), 'Timestamp': now_iso()}
+    return {
+        'LogicalResourceId': logical_id,
+        'PhysicalResourceId': entry['state']['id'],
+        'ResourceType': entry['type'],
+        'ResourceStatus': status,
+        'Properties': entry['properties'],
+        'Attributes': copy.copy(entry['state']['attributes']),
+        'Timestamp': now_iso(),
+    }
 
 
 def correct_records(stack):
     """Makes the engine's records list exactly the entries. Call it only between operations."""
     records = stack['_resources']
     for logical_id, record in list(records.items()):
-        if record['ResourceStatus'].endswith('_IN_PROGRESS') or not find(stack, logical_id, record['PhysicalResourceId']):
+        if record['ResourceStatus'].endswith('_IN_PROGRESS') or not find(
+            stack, logical_id, record['PhysicalResourceId']
+        ):
             del records[logical_id]
 
-    listed = {id(find(stack, logical_id, record['PhysicalResourceId'])): record for logical_id, record in records.items()}
+    listed = {
+        id(find(stack, logical_id, record['PhysicalResourceId'])): record
+        for logical_id, record in records.items()
+    }
     for entry in entries(stack):
         record = listed.get(id(entry))
         if not record:
@@ -75,7 +94,10 @@ def correct_records(stack):
         if entry['failure']:
             record.update(ResourceStatus='DELETE_FAILED', ResourceStatusReason=entry['failure'])
         elif is_in_doubt(entry):
-            record.update(ResourceStatus='DELETE_FAILED' if entry['is_complete'] else 'CREATE_FAILED', ResourceStatusReason=doubt_of(entry))
+            record.update(
+                ResourceStatus='DELETE_FAILED' if entry['is_complete'] else 'CREATE_FAILED',
+                ResourceStatusReason=doubt_of(entry),
+            )
         elif not entry['is_complete']:
             record.update(ResourceStatus='CREATE_FAILED', ResourceStatusReason='The creation did not finish.')
         elif entry['attempted']:

@@ -1,4 +1,5 @@
 """Runs each stack operation on a thread of its own, and leaves a true status however it ends. Called with store.lock."""
+
 import asyncio
 import contextvars
 import threading
@@ -7,14 +8,23 @@ import traceback
 from . import ledger, operation, secret_values, store
 from .template_engine import actions, deployment, language, overrides, service
 
-INTERRUPTED = 'Riparium or its AWS emulator stopped during the operation. Deploy the stack again, or delete it.'
+INTERRUPTED = (
+    'Riparium or its AWS emulator stopped during the operation. Deploy the stack again, or delete it.'
+)
 
 # The engine creates one resource at a time. Templates rely on AWS's timing instead of DependsOn: the quick resources exist before a
 # cluster does, and a wait condition does not block the resource that signals it. So these types come last, in this order.
-LATE_TYPES = (('AWS::MSK::Cluster', 'AWS::MSK::ServerlessCluster'),
-              ('Custom', 'AWS::CloudFormation::CustomResource'),
-              ('AWS::Lambda::EventSourceMapping', 'AWS::KafkaConnect::Connector', 'AWS::KinesisFirehose::DeliveryStream', 'AWS::MSK::Replicator'),
-              ('AWS::CloudFormation::WaitCondition',))
+LATE_TYPES = (
+    ('AWS::MSK::Cluster', 'AWS::MSK::ServerlessCluster'),
+    ('Custom', 'AWS::CloudFormation::CustomResource'),
+    (
+        'AWS::Lambda::EventSourceMapping',
+        'AWS::KafkaConnect::Connector',
+        'AWS::KinesisFirehose::DeliveryStream',
+        'AWS::MSK::Replicator',
+    ),
+    ('AWS::CloudFormation::WaitCondition',),
+)
 
 running = {}  # The latest Operation that has not ended, by stack ID.
 
@@ -26,7 +36,9 @@ def start(current):
         previous.is_abandoned = True
 
     running[current.stack['StackId']] = current
-    current.thread = threading.Thread(target=contextvars.copy_context().run, args=(run, current, previous), daemon=True)
+    current.thread = threading.Thread(
+        target=contextvars.copy_context().run, args=(run, current, previous), daemon=True
+    )
     current.thread.start()
 
 
@@ -73,8 +85,11 @@ def touched_resources(stack, previous_stack):
     """What a rollback reverts or deletes: everything but the predecessors of replacements, which it restores."""
     previous = previous_stack['_resources'] if previous_stack else {}
     previous_ids = {(record['ResourceType'], record['PhysicalResourceId']) for record in previous.values()}
-    return [name for name, record in stack['_resources'].items()
-            if name in previous or (record['ResourceType'], record['PhysicalResourceId']) not in previous_ids]
+    return [
+        name
+        for name, record in stack['_resources'].items()
+        if name in previous or (record['ResourceType'], record['PhysicalResourceId']) not in previous_ids
+    ]
 
 
 def settle(stack):
@@ -102,7 +117,9 @@ def report_skipped(stack, names):
 
 
 def exports_of(stack):
-    return {name: export for name, export in service._exports.items() if export['StackId'] == stack['StackId']}
+    return {
+        name: export for name, export in service._exports.items() if export['StackId'] == stack['StackId']
+    }
 
 
 def publish_exports(stack):
@@ -110,7 +127,11 @@ def publish_exports(stack):
         del service._exports[name]
     for output in stack['Outputs']:
         if name := output.get('ExportName'):
-            service._exports[name] = {'StackId': stack['StackId'], 'Name': name, 'Value': output['OutputValue']}
+            service._exports[name] = {
+                'StackId': stack['StackId'],
+                'Name': name,
+                'Value': output['OutputValue'],
+            }
 
 
 def restore():
@@ -125,7 +146,13 @@ def release_retained_leftovers(stack, declared):
     """The engine finds no policy for what a failed operation has left outside of the template."""
     for name, record in list(stack['_resources'].items()):
         if name not in declared and ledger.find(stack, name, record['PhysicalResourceId'])['is_retained']:
-            operation.add_event(stack, name, record['ResourceType'], 'DELETE_SKIPPED', physical_id=record['PhysicalResourceId'])
+            operation.add_event(
+                stack,
+                name,
+                record['ResourceType'],
+                'DELETE_SKIPPED',
+                physical_id=record['PhysicalResourceId'],
+            )
             del stack['_resources'][name]
 
 
@@ -149,8 +176,19 @@ async def deploy(original, name, stack_id, template, parameters, *more, **option
     release_retained_leftovers(stack, {*template['Resources'], *stack['_template'].get('Resources', ())})
 
     stack['_rollback_plan'] = deployment._failed_operation(
-        is_update=bool(previous), previous_stack=previous, created=[], failed_update=None, failed_logical_id=None, replaced_ids=[], cancelled=False,
-        template=template, param_values=parameters, retain_except_on_create=False, stack_tags=stack['Tags'], previous_tags=previous and previous['Tags'])
+        is_update=bool(previous),
+        previous_stack=previous,
+        created=[],
+        failed_update=None,
+        failed_logical_id=None,
+        replaced_ids=[],
+        cancelled=False,
+        template=template,
+        param_values=parameters,
+        retain_except_on_create=False,
+        stack_tags=stack['Tags'],
+        previous_tags=previous and previous['Tags'],
+    )
     await original(name, stack_id, template, parameters, *more, **options)
 
 
@@ -184,8 +222,14 @@ def creation_order(original, resources, conditions):
     ranks = {}
     for name in original(resources, conditions):
         kind = resources[name]['Type']
-        own = [rank for rank, types in enumerate(LATE_TYPES, 1) if kind in types or kind.partition('::')[0] in types]
-        ranks[name] = max(own + [ranks[other] for other in language._extract_deps(resources[name], ranks)], default=0)
+        own = [
+            rank
+            for rank, types in enumerate(LATE_TYPES, 1)
+            if kind in types or kind.partition('::')[0] in types
+        ]
+        ranks[name] = max(
+            own + [ranks[other] for other in language._extract_deps(resources[name], ranks)], default=0
+        )
     return sorted(ranks, key=ranks.get)
 
 
@@ -199,12 +243,16 @@ def resolve_outputs(original, *arguments):
 
     for name in exports.keys() - exports_of(stack).keys():
         if name in service._exports:
-            raise ValueError(f'Export with name {name} is already exported by stack {service._exports[name]["StackId"].split("/")[1]}.')
+            raise ValueError(
+                f'Export with name {name} is already exported by stack {service._exports[name]["StackId"].split("/")[1]}.'
+            )
 
     for name in [name for name, export in exports_of(stack).items() if exports.get(name) != export]:
         for other in service._stacks.values():
             if other['_resources'] and name in actions._imported_export_names(other, other['StackName']):
-                raise ValueError(f'Export {name} cannot be changed or deleted as it is in use by {other["StackName"]}.')
+                raise ValueError(
+                    f'Export {name} cannot be changed or deleted as it is in use by {other["StackName"]}.'
+                )
 
     return outputs, exports
 

@@ -3,6 +3,7 @@
 Parsing, transforms and patterns run in a limited process. Intrinsic functions need the stack and the gateway, so they run here,
 and each operation has a budget for what they produce.
 """
+
 import contextlib
 import functools
 import re
@@ -17,7 +18,9 @@ NODE_BYTES = 10
 MAX_TEMPLATE_BYTES = 5_000_000  # After aliases, included files and transforms.
 MAX_RULES_BYTES = 100_000  # A rule can compare each item of one list with each of another.
 BUDGET_BYTES = 20_000_000
-SMALL_VALUE_BYTES = 4096  # Allowed even after the budget is spent, because the rollback has to resolve deletion policies.
+SMALL_VALUE_BYTES = (
+    4096  # Allowed even after the budget is spent, because the rollback has to resolve deletion policies.
+)
 SEARCH_STEPS_PER_BYTE = 20
 PATTERN_CPU_SECONDS = 1
 TOO_LARGE = 'The template is too large after its aliases, transforms and functions are expanded. Divide it into several stacks.'
@@ -25,7 +28,9 @@ TOO_LARGE = 'The template is too large after its aliases, transforms and functio
 
 def text_size(text):
     """Includes the engine's searches for variables and dynamic references, which read from each opening brace to the next closing one."""
-    steps = sum(len(part[0]) * part[0].count('{') for part in re.finditer('{[^}]*', text)) if '{' in text else 0
+    steps = (
+        sum(len(part[0]) * part[0].count('{') for part in re.finditer('{[^}]*', text)) if '{' in text else 0
+    )
     return len(text) + steps // SEARCH_STEPS_PER_BYTE
 
 
@@ -46,6 +51,7 @@ def measure(value, limit=MAX_TEMPLATE_BYTES):
 
 def expand(step, *arguments, **options):
     """Runs a parser or a transform."""
+
     def measured_step():
         result = step(*arguments, **options)
         measure(result)
@@ -56,7 +62,11 @@ def expand(step, *arguments, **options):
 
 def check_constraints(original, name, definition, *more):
     check = functools.partial(original, name, definition, *more)
-    return isolation.run(f'The AllowedPattern of {name}', check, PATTERN_CPU_SECONDS) if 'AllowedPattern' in definition else check()
+    return (
+        isolation.run(f'The AllowedPattern of {name}', check, PATTERN_CPU_SECONDS)
+        if 'AllowedPattern' in definition
+        else check()
+    )
 
 
 @contextlib.contextmanager
@@ -90,7 +100,9 @@ def counted(value):
 
 def resolve(original, value, *scope):
     with evaluation(SMALL_VALUE_BYTES):
-        if not isinstance(value, dict) or not any(key == 'Ref' or str(key).startswith('Fn::') for key in value):
+        if not isinstance(value, dict) or not any(
+            key == 'Ref' or str(key).startswith('Fn::') for key in value
+        ):
             return original(value, *scope)
 
         counted(value)
@@ -143,6 +155,9 @@ def install():
     overrides('_rule_param_value')(read_rule_parameter)
 
     reference = language._DYNAMIC_REFERENCE
-    language._DYNAMIC_REFERENCE = types.SimpleNamespace(finditer=reference.finditer, fullmatch=reference.fullmatch,
-                                                        sub=functools.partial(substitute, reference))
+    language._DYNAMIC_REFERENCE = types.SimpleNamespace(
+        finditer=reference.finditer,
+        fullmatch=reference.fullmatch,
+        sub=functools.partial(substitute, reference),
+    )
     language.re = types.SimpleNamespace(**vars(re) | {'sub': substitute, 'findall': find_all})

@@ -1,4 +1,5 @@
 """Sends the engine's reads of other services through the gateway, so that a template reveals nothing that its user may not read."""
+
 import functools
 import re
 import urllib.parse
@@ -13,9 +14,11 @@ from . import operation, store
 from .template_engine import helpers, language, overrides
 
 # For the functions of Rules: the operation that lists a parameter type, its result and the member with the ID.
-RULE_TYPES = {'AWS::EC2::VPC::Id': ('describe_vpcs', 'Vpcs', 'VpcId'),
-              'AWS::EC2::Subnet::Id': ('describe_subnets', 'Subnets', 'SubnetId'),
-              'AWS::EC2::SecurityGroup::Id': ('describe_security_groups', 'SecurityGroups', 'GroupId')}
+RULE_TYPES = {
+    'AWS::EC2::VPC::Id': ('describe_vpcs', 'Vpcs', 'VpcId'),
+    'AWS::EC2::Subnet::Id': ('describe_subnets', 'Subnets', 'SubnetId'),
+    'AWS::EC2::SecurityGroup::Id': ('describe_security_groups', 'SecurityGroups', 'GroupId'),
+}
 
 
 def call(subject, service, method, session=None, **parameters):
@@ -23,13 +26,23 @@ def call(subject, service, method, session=None, **parameters):
     session = session or operation.current.get().session
     try:
         with store.unlocked():
-            return getattr(session.client(service), method)(**{name: value for name, value in parameters.items() if value is not None})
+            return getattr(session.client(service), method)(
+                **{name: value for name, value in parameters.items() if value is not None}
+            )
     except ClientError as error:
         raise ValueError(f'Cannot read {subject}: {error}') from None
 
 
 def read_object(bucket, key, version=None):
-    response = call(f's3://{bucket}/{key}', 's3', 'get_object', operation.current.get().caller, Bucket=bucket, Key=key, VersionId=version)
+    response = call(
+        f's3://{bucket}/{key}',
+        's3',
+        'get_object',
+        operation.current.get().caller,
+        Bucket=bucket,
+        Key=key,
+        VersionId=version,
+    )
     with response['Body'] as body:
         if response['ContentLength'] > helpers.TEMPLATE_URL_MAX_BYTES:
             raise ValueError(f'Template may not exceed {helpers.TEMPLATE_URL_MAX_BYTES} bytes in size.')
@@ -47,7 +60,9 @@ def s3_location(url):
 
     bucket, _, key = path.partition('/')
     if not parts.scheme or not key:
-        raise ValueError(f'{url} is not the URL of an S3 object. `aws cloudformation package` uploads local templates.')
+        raise ValueError(
+            f'{url} is not the URL of an S3 object. `aws cloudformation package` uploads local templates.'
+        )
     return bucket, key, dict(urllib.parse.parse_qsl(parts.query)).get('versionId')
 
 
@@ -58,12 +73,21 @@ def read_document(_original, request, body_name, url_name, _label):
 
 def read_parameter(name, version=None, decrypt=False):
     selector = f'{name}:{version}' if version else name
-    found = call(f'the SSM parameter {name}', 'ssm', 'get_parameters', Names=[selector], WithDecryption=decrypt)['Parameters']
+    found = call(
+        f'the SSM parameter {name}', 'ssm', 'get_parameters', Names=[selector], WithDecryption=decrypt
+    )['Parameters']
     return found[0]['Value'] if found else None
 
 
 def read_secret(secret, stage, version):
-    response = call(f'the secret {secret}', 'secretsmanager', 'get_secret_value', SecretId=secret, VersionId=version, VersionStage=None if version else stage)
+    response = call(
+        f'the secret {secret}',
+        'secretsmanager',
+        'get_secret_value',
+        SecretId=secret,
+        VersionId=version,
+        VersionStage=None if version else stage,
+    )
     return response.get('SecretString')
 
 
@@ -90,7 +114,9 @@ def read_for_rule(_original, parameter_type, identifier, attribute):
     item = language._rule_account_records(parameter_type)[0].get(identifier, {})
     values = item | {f'Tags.{tag["Key"]}': tag['Value'] for tag in item.get('Tags', [])}
     if item and attribute not in values and not attribute.startswith('Tags.'):
-        raise ValueError(f'Riparium cannot look up {attribute} of {parameter_type} in Rules. Remove the rule.')
+        raise ValueError(
+            f'Riparium cannot look up {attribute} of {parameter_type} in Rules. Remove the rule.'
+        )
     return values.get(attribute, '')
 
 

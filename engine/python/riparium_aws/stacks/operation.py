@@ -1,4 +1,5 @@
 """One request, and the work that it starts in the background."""
+
 import contextvars
 import dataclasses
 import threading
@@ -34,10 +35,16 @@ class Operation:
     is_abandoned: bool = False
     added: set = dataclasses.field(default_factory=set)  # The logical IDs that the stack did not have before.
     unchanged: set = dataclasses.field(default_factory=set)  # Those that the update has skipped.
-    unproven: set = dataclasses.field(default_factory=set)  # The logical and physical IDs of what it has skipped instead of deleted.
+    unproven: set = dataclasses.field(
+        default_factory=set
+    )  # The logical and physical IDs of what it has skipped instead of deleted.
     skipped: list = dataclasses.field(default_factory=list)  # The same by their names in the template.
-    secrets: set = dataclasses.field(default_factory=set)  # The values of the secure dynamic references that it has resolved.
-    signals: dict = dataclasses.field(default_factory=dict)  # The messages of each waiting wait condition, by logical ID.
+    secrets: set = dataclasses.field(
+        default_factory=set
+    )  # The values of the secure dynamic references that it has resolved.
+    signals: dict = dataclasses.field(
+        default_factory=dict
+    )  # The messages of each waiting wait condition, by logical ID.
     cpu_seconds: float = 0  # Used by the processes of isolation.py.
     spent_bytes: int = 0  # Of the budget in limits.py.
     byte_limit: int | None = None  # What spent_bytes may reach in the running evaluation.
@@ -49,7 +56,9 @@ class Operation:
     @property
     def is_cancelled(self):
         """A rollback cannot be cancelled."""
-        return self.stack['StackStatus'] == 'UPDATE_IN_PROGRESS' and self.stack.get('_cancel_requested', False)
+        return self.stack['StackStatus'] == 'UPDATE_IN_PROGRESS' and self.stack.get(
+            '_cancel_requested', False
+        )
 
     def check_cancelled(self):
         """Raises once for each CancelUpdateStack, and always if the stack is being deleted."""
@@ -60,7 +69,9 @@ class Operation:
 
 
 def add_event(stack, logical_id, resource_type, status, reason='', physical_id=''):
-    deployment._add_event(stack['StackId'], stack['StackName'], logical_id, resource_type, status, reason, physical_id)
+    deployment._add_event(
+        stack['StackId'], stack['StackName'], logical_id, resource_type, status, reason, physical_id
+    )
 
 
 def add_stack_event(stack, reason):

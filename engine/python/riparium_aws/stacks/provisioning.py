@@ -1,4 +1,5 @@
 """Creates, updates and deletes resources for the engine, and keeps the ledger. Called with store.lock, which handlers run without."""
+
 import contextlib
 import contextvars
 import dataclasses
@@ -23,7 +24,10 @@ GATEWAY_STOPPED = (ConnectionClosedError, EndpointConnectionError, ResponseStrea
 
 def real_handler(resource_type):
     """The subclass of Resource, or None if the type can at most be a placeholder."""
-    return HANDLERS.get(resource_type, CustomResource if placeholder.listed_type(resource_type).startswith('Custom::') else None)
+    return HANDLERS.get(
+        resource_type,
+        CustomResource if placeholder.listed_type(resource_type).startswith('Custom::') else None,
+    )
 
 
 def resource_of(entry, status):
@@ -41,9 +45,18 @@ def resource_of(entry, status):
         with store.lock:
             operation.add_event(stack, entry['logical_id'], entry['type'], status, text, entry['state']['id'])
 
-    context = Context(client=current.session.client, riparium=current.session.riparium, save=save, warn=warn, check_cancelled=current.check_cancelled,
-                      stack_name=stack['StackName'], stack_id=stack['StackId'], logical_id=entry['logical_id'], region=stack['_region'],
-                      account=get_account_id())
+    context = Context(
+        client=current.session.client,
+        riparium=current.session.riparium,
+        save=save,
+        warn=warn,
+        check_cancelled=current.check_cancelled,
+        stack_name=stack['StackName'],
+        stack_id=stack['StackId'],
+        logical_id=entry['logical_id'],
+        region=stack['_region'],
+        account=get_account_id(),
+    )
     handler = real_handler(entry['type']) or placeholder.handler_for(entry['type'])
     resource = handler(context, entry['properties'], State(**entry['state']), entry['stack_tags'])
     resource.type = placeholder.listed_type(entry['type'])
@@ -59,18 +72,36 @@ def save_state(stack, entry, state):
     entry['state'] = dataclasses.asdict(state)
     ledger.entries(stack).append(entry)
     if entry['logical_id'] in operation.current.get().added:
-        stack['_resources'][entry['logical_id']] = ledger.record_of(entry, entry['logical_id'], 'CREATE_IN_PROGRESS')
+        stack['_resources'][entry['logical_id']] = ledger.record_of(
+            entry, entry['logical_id'], 'CREATE_IN_PROGRESS'
+        )
     store.save(stack)
 
 
 def new_entry(resource_type, logical_id, desired):
     current = operation.current.get()
     stack = current.stack
-    policy = deployment._resource_policy(current.template.get('Resources', {}).get(logical_id), 'DeletionPolicy', {}, current.parameters,
-                                         stack['_conditions'], current.template.get('Mappings', {}), stack['StackName'], stack['StackId'])
+    policy = deployment._resource_policy(
+        current.template.get('Resources', {}).get(logical_id),
+        'DeletionPolicy',
+        {},
+        current.parameters,
+        stack['_conditions'],
+        current.template.get('Mappings', {}),
+        stack['StackName'],
+        stack['StackId'],
+    )
 
-    return ledger.Entry(logical_id=logical_id, type=resource_type, **desired, state=dataclasses.asdict(State()),
-                        is_complete=False, is_retained=policy in RETAINING_POLICIES, attempted=None, failure='')
+    return ledger.Entry(
+        logical_id=logical_id,
+        type=resource_type,
+        **desired,
+        state=dataclasses.asdict(State()),
+        is_complete=False,
+        is_retained=policy in RETAINING_POLICIES,
+        attempted=None,
+        failure='',
+    )
 
 
 @contextlib.contextmanager
@@ -87,7 +118,14 @@ def removing_on_failure(entry):
             try:
                 delete_entry(entry)
             except Exception as error:
-                operation.add_event(current.stack, entry['logical_id'], entry['type'], 'DELETE_FAILED', str(error), entry['state']['id'])
+                operation.add_event(
+                    current.stack,
+                    entry['logical_id'],
+                    entry['type'],
+                    'DELETE_FAILED',
+                    str(error),
+                    entry['state']['id'],
+                )
         raise ResourceError(secret_values.masked(str(failure))) from None
     finally:
         current.check_abandoned()
@@ -129,7 +167,9 @@ def delete_resource(stack, entry):
             resource.remove()
     except Exception as error:
         # Without a connection, the call was not sent. The handlers that poll after it have unique IDs.
-        entry['state']['is_unconfirmed'] = is_outcome_unknown(error) and not isinstance(error, EndpointConnectionError)
+        entry['state']['is_unconfirmed'] = is_outcome_unknown(error) and not isinstance(
+            error, EndpointConnectionError
+        )
         raise
 
 
@@ -138,7 +178,14 @@ def skip_unproven(entry):
     physical_id = entry['state']['id']
     current.skipped.append(entry['logical_id'])
     current.unproven |= {(name, physical_id) for name in (entry['logical_id'], ledger.alias_of(entry))}
-    operation.add_event(current.stack, entry['logical_id'], entry['type'], 'DELETE_SKIPPED', ledger.doubt_of(entry), physical_id)
+    operation.add_event(
+        current.stack,
+        entry['logical_id'],
+        entry['type'],
+        'DELETE_SKIPPED',
+        ledger.doubt_of(entry),
+        physical_id,
+    )
 
 
 def delete_entry(entry):
@@ -181,7 +228,9 @@ def update(resource_type, physical_id, _previous, desired, _stack_name, logical_
     stack = operation.current.get().stack
     old = ledger.find(stack, logical_id, physical_id)
     if old and old['type'] != resource_type:
-        raise ResourceError(f'Update of resource type is not permitted. Give the new {resource_type} another logical ID.')
+        raise ResourceError(
+            f'Update of resource type is not permitted. Give the new {resource_type} another logical ID.'
+        )
     if old and old['is_complete'] and not ledger.is_in_doubt(old):
         if desired.items() <= old.items() and not old['attempted'] and resource_type != operation.STACK_TYPE:
             operation.current.get().unchanged.add(logical_id)
@@ -242,14 +291,27 @@ def recreation(resource_type, name):
 
 def install():
     vars(deployment).update(
-        _provision_resource=create, _update_resource=update, _delete_resource=delete, _property_recreation=recreation,
-        _with_stack_tags=lambda _type, properties, tags, *_: {'properties': properties or {}, 'stack_tags': shapes.tag_map(tags)},
+        _provision_resource=create,
+        _update_resource=update,
+        _delete_resource=delete,
+        _property_recreation=recreation,
+        _with_stack_tags=lambda _type, properties, tags, *_: {
+            'properties': properties or {},
+            'stack_tags': shapes.tag_map(tags),
+        },
         _tag_map=shapes.tag_map,
         _RETAINING_POLICIES=RETAINING_POLICIES,
         _RETAIN_REPLACED=contextvars.ContextVar('retain_replaced', default=False),
         _DEFERRED_PREDECESSOR_DELETES=contextvars.ContextVar('cleanup', default=None),
-        _NAME_SEED=contextvars.ContextVar('name_seed', default=''))
+        _NAME_SEED=contextvars.ContextVar('name_seed', default=''),
+    )
 
     # Handlers validate and replace by themselves, a whole operation has its own thread, and only placeholders have snapshots.
-    for name in ('_fail_property_validation', '_custom_named_replacement_error', '_replacing_change', '_runs_on_worker_thread', '_snapshot_resource'):
+    for name in (
+        '_fail_property_validation',
+        '_custom_named_replacement_error',
+        '_replacing_change',
+        '_runs_on_worker_thread',
+        '_snapshot_resource',
+    ):
         overrides(name)(lambda *_, **__: False)

@@ -4,6 +4,7 @@ A handler is a subclass of Resource in resources/. It declares its names and rep
 delete(), and marks a method with @updates or @configures for each property that can change in place. The stack calls provision(),
 change(), recover() and remove().
 """
+
 import contextlib
 import copy
 import dataclasses
@@ -41,7 +42,10 @@ class Ownership(enum.Enum):
 @dataclasses.dataclass
 class Context:
     """What a stack provides to one of its resources during one operation."""
-    client: typing.Callable  # Returns the boto3 client of a service, which calls the gateway with the operation's credentials.
+
+    client: (
+        typing.Callable
+    )  # Returns the boto3 client of a service, which calls the gateway with the operation's credentials.
     riparium: typing.Callable  # Calls an operation that only Riparium has, with the same credentials.
     save: typing.Callable  # Stores a State durably before it returns. None means that nothing was created.
     warn: typing.Callable  # Shows a text to the user.
@@ -57,19 +61,24 @@ class Context:
 @dataclasses.dataclass
 class State:
     """What a stack stores about a resource besides its properties. It holds only JSON values."""
+
     id: str = ''  # The physical ID, which Ref returns. Empty while the outcome of create() is unknown.
     name: str = ''  # From the template, or generated.
-    token: str = dataclasses.field(default_factory=lambda: uuid.uuid4().hex)  # Identifies this creation, as a client token or a tag.
+    token: str = dataclasses.field(
+        default_factory=lambda: uuid.uuid4().hex
+    )  # Identifies this creation, as a client token or a tag.
     is_unconfirmed: bool = False  # It has an ID, but the outcome of its attachment or deletion is unknown.
     attributes: dict = dataclasses.field(default_factory=dict)  # For Fn::GetAtt.
 
 
 def updates(*paths, at_creation=False):
     """Marks method(self, old), which applies a change of these properties. `old` is the Resource as it was. A path may have dots."""
+
     def mark(method):
         method.paths = paths
         method.at_creation = at_creation
         return method
+
     return mark
 
 
@@ -91,7 +100,11 @@ def changed_paths(old, new, path=''):
     """The dotted paths of the values that differ. A list is one value. 3 equals "3", and an empty list equals none."""
     if all(value is None or isinstance(value, dict) for value in (old, new)):
         old, new = old or {}, new or {}
-        return [changed for key in {**old, **new} for changed in changed_paths(old.get(key), new.get(key), f'{path}.{key}' if path else key)]
+        return [
+            changed
+            for key in {**old, **new}
+            for changed in changed_paths(old.get(key), new.get(key), f'{path}.{key}' if path else key)
+        ]
 
     if all(value is None or isinstance(value, list) for value in (old, new)):
         old, new = old or [], new or []
@@ -114,7 +127,9 @@ class Resource:
     without_effect = ()  # Properties that are accepted with a warning, and never sent.
     tags_property = ''  # Set for a type that has tags. It then also gets the stack's tags.
     is_found_by_token = False  # find() looks for state.token, so no other resource can be in the way.
-    rejects_duplicates = False  # create() fails for a name in use, so the caller may lack find()'s permission.
+    rejects_duplicates = (
+        False  # create() fails for a name in use, so the caller may lack find()'s permission.
+    )
     has_unique_id = False  # No later resource can get the same physical ID.
     is_attachment = False  # create() makes no call. The @configures methods add something to other resources.
 
@@ -163,8 +178,8 @@ class Resource:
     def generate_name(self):
         suffix = self.state.token[:12].upper()
         room = self.name_length - len(suffix) - 2
-        stack = self.context.stack_name[:max(room // 2, room - len(self.context.logical_id))]
-        return f'{stack}-{self.context.logical_id[:room - len(stack)]}-{suffix}'
+        stack = self.context.stack_name[: max(room // 2, room - len(self.context.logical_id))]
+        return f'{stack}-{self.context.logical_id[: room - len(stack)]}-{suffix}'
 
     # What a handler uses.
 
@@ -185,7 +200,9 @@ class Resource:
         return self.get(self.tags_property, {})
 
     def arn(self, service, resource):
-        return f'arn:{self.context.partition}:{service}:{self.context.region}:{self.context.account}:{resource}'
+        return (
+            f'arn:{self.context.partition}:{service}:{self.context.region}:{self.context.account}:{resource}'
+        )
 
     def get(self, path, default=None):
         """A property by its dotted path. One that is neither read nor sent during creation causes a warning."""
@@ -209,7 +226,11 @@ class Resource:
 
     def changed_values(self, old, defaults):
         """The new values of the properties in `defaults` that have changed. One that was dropped gets its default."""
-        return {name: self.get(name, default) for name, default in defaults.items() if self.get(name) != old.get(name)}
+        return {
+            name: self.get(name, default)
+            for name, default in defaults.items()
+            if self.get(name) != old.get(name)
+        }
 
     def missing_from(self, other, path):
         """The items of a list property that `other` lacks."""
@@ -217,7 +238,9 @@ class Resource:
 
     def call(self, operation, /, **parameters):
         """Calls a boto3 method, with the names and types of the parameters converted. None is left out."""
-        request = shapes.convert(parameters, self._input_shape(operation), self.context.logical_id, self.renamed)
+        request = shapes.convert(
+            parameters, self._input_shape(operation), self.context.logical_id, self.renamed
+        )
         return getattr(self.client, operation)(**request)
 
     def send(self, operation, /, **overrides):
@@ -237,7 +260,11 @@ class Resource:
 
     def search(self, operation, expression, /, **parameters):
         """The results of a JMESPath expression on all pages of a list."""
-        return [item for item in self.client.get_paginator(operation).paginate(**parameters).search(expression) if item is not None]
+        return [
+            item
+            for item in self.client.get_paginator(operation).paginate(**parameters).search(expression)
+            if item is not None
+        ]
 
     def find_by_name(self, operation, expression, /, **parameters):
         """Looks the name up in a search() whose results are pairs of name and physical ID."""
@@ -267,6 +294,7 @@ class Resource:
 
     def wait_before_change(self):
         """Waits for is_ready() before the first change of an update method. Cancelling the update ends the wait."""
+
         def may_start():
             is_ready = self.is_ready()
             if not self._is_being_restored:
@@ -292,7 +320,9 @@ class Resource:
         another owner's resource.
         """
         has_generated_name = self.name_property and not self.get(self.name_property)
-        self.state.name = self.generate_name() if has_generated_name else shapes.text(self.get(self.name_property, ''))
+        self.state.name = (
+            self.generate_name() if has_generated_name else shapes.text(self.get(self.name_property, ''))
+        )
         if not has_generated_name and not self.is_found_by_token:
             self._require_unused_name()
 
@@ -315,12 +345,16 @@ class Resource:
         self._confirm()
 
         self.state.attributes |= self.read_attributes()
-        self._warn_without_effect(key for key, value in self.properties.items() if value is not None and key not in self._used)
+        self._warn_without_effect(
+            key for key, value in self.properties.items() if value is not None and key not in self._used
+        )
 
     @classmethod
     def is_replaced_by(cls, path):
         if '*' in cls.replaced_by:
-            return not is_within(path, cls.without_effect) and not any(is_within(path, step.paths) for step in cls._steps())
+            return not is_within(path, cls.without_effect) and not any(
+                is_within(path, step.paths) for step in cls._steps()
+            )
         return is_within(path, (cls.name_property, *cls.replaced_by))
 
     def needs_replacement(self, old):
@@ -339,14 +373,18 @@ class Resource:
         changes = changed_paths(old.properties, self.properties)
         effective = [path for path in changes if not is_within(path, self.without_effect)]
         steps = [step for step in self._steps() if any(is_within(path, step.paths) for path in effective)]
-        if unsupported := [path for path in effective if not any(is_within(path, step.paths) for step in steps)]:
-            raise ResourceError(f'Riparium cannot update {", ".join(unsupported)} of {self.type}. Undo the change, or create a new resource.')
+        if unsupported := [
+            path for path in effective if not any(is_within(path, step.paths) for step in steps)
+        ]:
+            raise ResourceError(
+                f'Riparium cannot update {", ".join(unsupported)} of {self.type}. Undo the change, or create a new resource.'
+            )
 
         for count, step in enumerate(steps, 1):
             try:
                 self._apply(step, old)
             except Exception as error:
-                self._undo(steps[:count - 1 if isinstance(error, NotStarted) else count], old)
+                self._undo(steps[: count - 1 if isinstance(error, NotStarted) else count], old)
                 raise
 
         if steps:
@@ -377,7 +415,9 @@ class Resource:
     def _require_unused_name(self):
         try:
             if existing := self.existing_id():
-                raise ResourceError(f'Resource of type {self.type} with identifier {self.name or existing} already exists.')
+                raise ResourceError(
+                    f'Resource of type {self.type} with identifier {self.name or existing} already exists.'
+                )
         except ClientError as error:
             if not self.rejects_duplicates or 'AccessDenied' not in error.response['Error'].get('Code', ''):
                 raise
@@ -397,8 +437,10 @@ class Resource:
     def _replace(self, old):
         self.state = State(name=old.name)
         if old.name and self.get(self.name_property) == old.name and self.existing_id():
-            raise ResourceError('CloudFormation cannot update a stack when a custom-named resource requires replacing. '
-                                f'Rename {old.name} and update the stack again.')
+            raise ResourceError(
+                'CloudFormation cannot update a stack when a custom-named resource requires replacing. '
+                f'Rename {old.name} and update the stack again.'
+            )
         self.provision()
 
     @classmethod
@@ -418,7 +460,9 @@ class Resource:
             try:
                 old._apply(step, self)
             except Exception as error:
-                self.context.warn(f'Could not restore {", ".join(step.paths)} after the failed update: {error}')
+                self.context.warn(
+                    f'Could not restore {", ".join(step.paths)} after the failed update: {error}'
+                )
 
     def _input_shape(self, operation):
         meta = self.client.meta

@@ -1,4 +1,5 @@
 """Keeps the values of NoEcho parameters and dynamic references from those who may only read or update a stack."""
+
 import hashlib
 import json
 
@@ -13,7 +14,9 @@ DIGEST = 'digest of the properties'  # Stored with the values of a resource's re
 def masked(text):
     """For the error of a service, which may quote the value that it has rejected."""
     current = operation.current.get()
-    values = current.secrets | {parameter['Value'] for parameter in current.parameters.values() if parameter['NoEcho']}
+    values = current.secrets | {
+        parameter['Value'] for parameter in current.parameters.values() if parameter['NoEcho']
+    }
     for value in sorted(values, key=len, reverse=True):
         if len(value) >= MIN_MASKED_LENGTH:
             text = text.replace(value, MASK)
@@ -34,9 +37,13 @@ def forget(stack):
 def resolve_references(original, properties, previous, **options):
     """The engine reuses a secret even if a parameter changes the resource, so a caller who may not read it could redirect it."""
     digest = hashlib.sha256(json.dumps(properties, sort_keys=True, default=str).encode()).hexdigest()
-    resolved, values = original(properties, previous if previous and previous.get(DIGEST) == digest else None, **options)
+    resolved, values = original(
+        properties, previous if previous and previous.get(DIGEST) == digest else None, **options
+    )
 
-    operation.current.get().secrets.update(value for reference, value in values.items() if not reference.startswith('{{resolve:ssm:'))
+    operation.current.get().secrets.update(
+        value for reference, value in values.items() if not reference.startswith('{{resolve:ssm:')
+    )
     return resolved, values and {**values, DIGEST: digest}
 
 

@@ -1,4 +1,5 @@
 """Calls the gateway with the credentials of a caller or a service role. They are only ever in memory. Calls block."""
+
 import json
 import os
 import threading
@@ -9,7 +10,12 @@ from botocore import auth, awsrequest, credentials, httpsession
 from botocore.exceptions import ClientError
 
 # A retry could create a resource twice. A custom resource's function may run for 15 minutes.
-CONFIG = botocore.config.Config(retries={'total_max_attempts': 1}, read_timeout=960, s3={'addressing_style': 'path'}, inject_host_prefix=False)
+CONFIG = botocore.config.Config(
+    retries={'total_max_attempts': 1},
+    read_timeout=960,
+    s3={'addressing_style': 'path'},
+    inject_host_prefix=False,
+)
 
 _factory = botocore.session.Session()  # Shared, because it caches the service models.
 _factory_lock = threading.Lock()
@@ -17,7 +23,9 @@ _factory_lock = threading.Lock()
 
 class Session:
     def __init__(self, keys, region):
-        self._keys = credentials.Credentials(keys['accessKeyId'], keys['secretAccessKey'], keys.get('sessionToken') or None)
+        self._keys = credentials.Credentials(
+            keys['accessKeyId'], keys['secretAccessKey'], keys.get('sessionToken') or None
+        )
         self._region = region
         self._url = os.environ['AWS_ENDPOINT_URL']
         self._clients = {}
@@ -26,8 +34,14 @@ class Session:
         with _factory_lock:
             if service not in self._clients:
                 self._clients[service] = _factory.create_client(
-                    service, self._region, endpoint_url=self._url, config=CONFIG,
-                    aws_access_key_id=self._keys.access_key, aws_secret_access_key=self._keys.secret_key, aws_session_token=self._keys.token)
+                    service,
+                    self._region,
+                    endpoint_url=self._url,
+                    config=CONFIG,
+                    aws_access_key_id=self._keys.access_key,
+                    aws_secret_access_key=self._keys.secret_key,
+                    aws_session_token=self._keys.token,
+                )
             return self._clients[service]
 
     def riparium(self, operation, /, **parameters):
@@ -39,8 +53,13 @@ class Session:
         response = httpsession.URLLib3Session().send(request.prepare())
         result = json.loads(response.content or '{}')
         if response.status_code != 200:
-            error = {'Code': result.get('__type', ''), 'Message': result.get('message') or result.get('Message')}
-            raise ClientError({'Error': error, 'ResponseMetadata': {'HTTPStatusCode': response.status_code}}, operation)
+            error = {
+                'Code': result.get('__type', ''),
+                'Message': result.get('message') or result.get('Message'),
+            }
+            raise ClientError(
+                {'Error': error, 'ResponseMetadata': {'HTTPStatusCode': response.status_code}}, operation
+            )
         return result
 
     def assume(self, role_arn):

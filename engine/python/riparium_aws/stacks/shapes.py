@@ -1,10 +1,15 @@
 """Converts a template's properties to the parameters of an AWS operation, guided by botocore's shapes."""
+
 import json
 
 
 def text(value):
     """A value as CloudFormation passes it for a string. A document, such as a policy, becomes JSON."""
-    return json.dumps(value, default=str, separators=(',', ':')) if isinstance(value, (bool, dict, list)) else str(value)
+    return (
+        json.dumps(value, default=str, separators=(',', ':'))
+        if isinstance(value, (bool, dict, list))
+        else str(value)
+    )
 
 
 def boolean(value):
@@ -15,7 +20,9 @@ def boolean(value):
 
 def tag_map(tags):
     """Tags of either notation, a map or a list of Key and Value, as a map."""
-    pairs = tags.items() if isinstance(tags, dict) else ((tag['Key'], tag.get('Value', '')) for tag in tags or [])
+    pairs = (
+        tags.items() if isinstance(tags, dict) else ((tag['Key'], tag.get('Value', '')) for tag in tags or [])
+    )
     return {text(key): text(value) for key, value in pairs}
 
 
@@ -38,7 +45,10 @@ def convert(value, shape, path, renamed):
         return [convert(item, shape.member, path, renamed) for item in expect(value, list, path)]
 
     if shape.type_name == 'map':
-        return {text(key): convert(item, shape.value, f'{path}.{key}', renamed) for key, item in expect(value, dict, path).items()}
+        return {
+            text(key): convert(item, shape.value, f'{path}.{key}', renamed)
+            for key, item in expect(value, dict, path).items()
+        }
 
     try:
         return SCALARS[shape.type_name](value) if shape.type_name in SCALARS else value
@@ -51,7 +61,9 @@ def convert_structure(value, shape, path, renamed):
     for name, item in expect(value, dict, path).items():
         member = member_named(shape, name) or member_named(shape, renamed.get(name, name))
         if not member:
-            raise ValueError(f'The property {path}.{name} is not known. Expected one of: {", ".join(shape.members)}.')
+            raise ValueError(
+                f'The property {path}.{name} is not known. Expected one of: {", ".join(shape.members)}.'
+            )
         if item is not None:
             members[member] = convert(item, shape.members[member], f'{path}.{name}', renamed)
     return members
@@ -61,7 +73,14 @@ def pair_members(shape):
     """The names of a tag's key and value, or None for any other shape."""
     if shape.type_name != 'structure':
         return None
-    return next((names for names in (('Key', 'Value'), ('TagKey', 'TagValue')) if all(member_named(shape, name) for name in names)), None)
+    return next(
+        (
+            names
+            for names in (('Key', 'Value'), ('TagKey', 'TagValue'))
+            if all(member_named(shape, name) for name in names)
+        ),
+        None,
+    )
 
 
 def expect(value, kind, path):

@@ -3,6 +3,7 @@
 The engine was written for one thread. Ours hold `lock` while they run it, and release it while they call the gateway, because such a
 call may come back to this process. The event loop never takes the lock.
 """
+
 import contextlib
 import hashlib
 import json
@@ -30,14 +31,20 @@ def unlocked():
 
 
 def change_sets_of(stack):
-    return {arn: change_set for arn, change_set in service._change_sets.items() if change_set['StackId'] == stack['StackId']}
+    return {
+        arn: change_set
+        for arn, change_set in service._change_sets.items()
+        if change_set['StackId'] == stack['StackId']
+    }
 
 
 def save(stack):
     """Replaces the file atomically and durably. Raises OSError."""
     events = service._stack_events[stack['StackId']]
     del events[:-KEPT_EVENTS]
-    content = json.dumps({'stack': stack, 'events': events, 'change_sets': change_sets_of(stack)}, default=str)
+    content = json.dumps(
+        {'stack': stack, 'events': events, 'change_sets': change_sets_of(stack)}, default=str
+    )
 
     path = FOLDER / hashlib.sha256(f'{stack["_region"]}/{stack["StackName"]}'.encode()).hexdigest()
     try:
@@ -48,7 +55,9 @@ def save(stack):
             os.fsync(file)
         path.replace(path.with_suffix('.json'))
     except OSError as error:
-        raise OSError(f'The stack could not be saved: {error.strerror}. Free some disk space and try again.') from error
+        raise OSError(
+            f'The stack could not be saved: {error.strerror}. Free some disk space and try again.'
+        ) from error
 
     folder = os.open(FOLDER, os.O_RDONLY)
     try:
@@ -71,7 +80,9 @@ def load():
         try:
             saved = json.loads(path.read_text())
         except ValueError as error:
-            raise OSError(f'The stack in {path} cannot be read: {error}. Restore or remove the file.') from error
+            raise OSError(
+                f'The stack in {path} cannot be read: {error}. Restore or remove the file.'
+            ) from error
 
         stack = saved['stack']
         set_request_region(stack['_region'])

@@ -1,4 +1,5 @@
 """Imports MiniStack's template engine without its resource handlers, which change the services' state with no check of IAM."""
+
 import functools
 import importlib
 import sys
@@ -19,7 +20,9 @@ def _import_package():
         sys.modules[name] = EmptyModule(name)
 
     # These are slow to load, and only serve the import of resources, which is refused.
-    unused = {f'ministack.services.{name}' for name in ('apigateway_v1', 'cognito', 'iot')} - sys.modules.keys()
+    unused = {
+        f'ministack.services.{name}' for name in ('apigateway_v1', 'cognito', 'iot')
+    } - sys.modules.keys()
     sys.modules.update({name: EmptyModule(name) for name in unused})
     try:
         return importlib.import_module(PACKAGE)
@@ -38,9 +41,13 @@ helpers = service.helpers
 
 def overrides(name):
     """Like patching.replaces(), in each of the engine's modules that defines or imports the function."""
+
     def override(function):
-        modules = [module for module in (language, deployment, actions, change_sets, helpers) if name in vars(module)]
+        modules = [
+            module for module in (language, deployment, actions, change_sets, helpers) if name in vars(module)
+        ]
         replacement = functools.partial(function, getattr(modules[0], name))
         for module in modules:
             setattr(module, name, replacement)
+
     return override

@@ -1,10 +1,12 @@
 """AWS::ACMPCA::*. Source: the CloudFormation Template Reference."""
+
 from ..resource import TOKEN_TAG, Resource, configures, updates
 from .cloudformation import Inert
 
 
 class AuthorityResource(Resource):
     """A resource whose physical ID is the ARN of a certificate authority."""
+
     service = 'acm-pca'
     replaced_by = ('*',)
 
@@ -24,18 +26,32 @@ class CertificateAuthority(AuthorityResource):
     def create(self):
         configuration = {key: self[key] for key in ('KeyAlgorithm', 'SigningAlgorithm', 'Subject')}
         tags = self.tags | {TOKEN_TAG: self.state.token}
-        return self.send('create_certificate_authority', CertificateAuthorityConfiguration=configuration, Tags=tags)['CertificateAuthorityArn']
+        return self.send(
+            'create_certificate_authority', CertificateAuthorityConfiguration=configuration, Tags=tags
+        )['CertificateAuthorityArn']
 
     def find(self):
         arns = self.search('list_certificate_authorities', "CertificateAuthorities[?Status != 'DELETED'].Arn")
-        return next((arn for arn in arns if self.state.token in self.search('list_tags', 'Tags[].Value', CertificateAuthorityArn=arn)), None)
+        return next(
+            (
+                arn
+                for arn in arns
+                if self.state.token in self.search('list_tags', 'Tags[].Value', CertificateAuthorityArn=arn)
+            ),
+            None,
+        )
 
     def read_attributes(self):
-        return {'Arn': self.id, 'CertificateSigningRequest': self.call_own('get_certificate_authority_csr')['Csr']}
+        return {
+            'Arn': self.id,
+            'CertificateSigningRequest': self.call_own('get_certificate_authority_csr')['Csr'],
+        }
 
     @updates('RevocationConfiguration')
     def update_revocation(self, old):
-        self.call_own('update_certificate_authority', RevocationConfiguration=self.get('RevocationConfiguration', {}))
+        self.call_own(
+            'update_certificate_authority', RevocationConfiguration=self.get('RevocationConfiguration', {})
+        )
 
     @updates('Tags')
     def update_tags(self, old):
@@ -58,7 +74,9 @@ class Activation(AuthorityResource):
         return self['CertificateAuthorityArn']
 
     def read_attributes(self):
-        return {'CompleteCertificateChain': f'{self["Certificate"].strip()}\n{self.get("CertificateChain", "")}'}
+        return {
+            'CompleteCertificateChain': f'{self["Certificate"].strip()}\n{self.get("CertificateChain", "")}'
+        }
 
     @updates('Certificate', 'CertificateChain')
     def import_certificate(self, old):
@@ -84,7 +102,10 @@ class Certificate(Resource):
         return self.send('issue_certificate')['CertificateArn']
 
     def read_attributes(self):
-        return {'Arn': self.id, 'Certificate': self.send('get_certificate', CertificateArn=self.id)['Certificate']}
+        return {
+            'Arn': self.id,
+            'Certificate': self.send('get_certificate', CertificateArn=self.id)['Certificate'],
+        }
 
     def delete(self):
         """As on AWS, the certificate stays valid."""
@@ -95,5 +116,7 @@ class Permission(Inert):
 
     def create(self):
         self._used.update(self.properties)
-        self.context.warn(f'{self.type} has no effect in Riparium: it only lets Certificate Manager renew certificates.')
+        self.context.warn(
+            f'{self.type} has no effect in Riparium: it only lets Certificate Manager renew certificates.'
+        )
         return super().create()

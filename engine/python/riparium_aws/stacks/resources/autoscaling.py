@@ -1,9 +1,16 @@
 """AWS::ApplicationAutoScaling::*, for the storage of brokers. Source: the CloudFormation Template Reference."""
+
 from ..resource import Resource, updates
 from . import placeholder
 
-TARGET_KEYS = ('ResourceId', 'ScalableDimension', 'ServiceNamespace')  # Joined by "|", they are the target's physical ID.
-NOT_SUSPENDED = dict.fromkeys(('DynamicScalingInSuspended', 'DynamicScalingOutSuspended', 'ScheduledScalingSuspended'), False)
+TARGET_KEYS = (
+    'ResourceId',
+    'ScalableDimension',
+    'ServiceNamespace',
+)  # Joined by "|", they are the target's physical ID.
+NOT_SUSPENDED = dict.fromkeys(
+    ('DynamicScalingInSuspended', 'DynamicScalingOutSuspended', 'ScheduledScalingSuspended'), False
+)
 
 
 class ScalingResource(Resource):
@@ -38,7 +45,11 @@ class ScalableTarget(ScalingResource):
 
     @updates('MinCapacity', 'MaxCapacity', 'RoleARN', 'SuspendedState')
     def update(self, old):
-        self.send('register_scalable_target', SuspendedState=NOT_SUSPENDED | self.get('SuspendedState', {}), Tags=None)
+        self.send(
+            'register_scalable_target',
+            SuspendedState=NOT_SUSPENDED | self.get('SuspendedState', {}),
+            Tags=None,
+        )
 
     @updates('Tags')
     def update_tags(self, old):
@@ -55,13 +66,17 @@ class ScalingPolicy(ScalingResource):
 
     @property
     def target(self):
-        return dict(zip(TARGET_KEYS, self['ScalingTargetId'].split('|'))) if self.get('ScalingTargetId') else {}
+        return (
+            dict(zip(TARGET_KEYS, self['ScalingTargetId'].split('|'))) if self.get('ScalingTargetId') else {}
+        )
 
     def create(self):
         return self.send('put_scaling_policy', **self.target)['PolicyARN']
 
     def find(self):
-        policies = self.send('describe_scaling_policies', PolicyNames=[self.name], **self.target)['ScalingPolicies']
+        policies = self.send('describe_scaling_policies', PolicyNames=[self.name], **self.target)[
+            'ScalingPolicies'
+        ]
         return policies[0]['PolicyARN'] if policies else None
 
     def read_attributes(self):

@@ -1,4 +1,5 @@
 """CloudFormation's own types: nested stacks, custom resources and wait conditions."""
+
 import concurrent.futures
 import contextlib
 import copy
@@ -14,7 +15,12 @@ from ..template_engine import language, service
 
 MAX_NESTING = 10
 INVOCATION_ATTEMPTS = 3  # As for an asynchronous invocation.
-SIGNALLING_PLACEHOLDERS = ('AWS::EC2::Instance', 'AWS::AutoScaling::AutoScalingGroup', 'AWS::CodeBuild::Project', 'AWS::ECS::Service')
+SIGNALLING_PLACEHOLDERS = (
+    'AWS::EC2::Instance',
+    'AWS::AutoScaling::AutoScalingGroup',
+    'AWS::CodeBuild::Project',
+    'AWS::ECS::Service',
+)
 
 
 def poll(context, awaited, condition, seconds):
@@ -79,14 +85,21 @@ class WaitCondition(Inert):
         count, seconds = self.count_and_timeout(current)
         messages = callbacks.listen(self['Handle']) if self.get('Handle') else []
 
-        if count and any(record['ResourceType'] in SIGNALLING_PLACEHOLDERS for record in current.stack['_resources'].values()):
-            self.context.warn('Not waiting for signals, because the placeholders of this stack do not run and cannot send them.')
+        if count and any(
+            record['ResourceType'] in SIGNALLING_PLACEHOLDERS
+            for record in current.stack['_resources'].values()
+        ):
+            self.context.warn(
+                'Not waiting for signals, because the placeholders of this stack do not run and cannot send them.'
+            )
             count = 0
 
         current.signals[self.context.logical_id] = messages
         try:
             if not poll(self.context, 'signals', lambda: len(self.successes(messages)) >= count, seconds):
-                raise ResourceError(f'WaitCondition timed out. Received {len(self.successes(messages))} conditions when expecting {count}')
+                raise ResourceError(
+                    f'WaitCondition timed out. Received {len(self.successes(messages))} conditions when expecting {count}'
+                )
         finally:
             del current.signals[self.context.logical_id]
 
@@ -100,20 +113,32 @@ class WaitCondition(Inert):
             return int(self.get('Count', 1)), int(self['Timeout'])
 
         with store.lock:
-            signal = language._resolve_refs(policy.get('ResourceSignal', {}), {}, current.parameters, current.stack['_conditions'],
-                                            current.template.get('Mappings', {}), self.context.stack_name, self.context.stack_id)
-        return int(signal.get('Count', 1)), service.wait_conditions.validate_resource_signal_timeout(signal.get('Timeout'), name)
+            signal = language._resolve_refs(
+                policy.get('ResourceSignal', {}),
+                {},
+                current.parameters,
+                current.stack['_conditions'],
+                current.template.get('Mappings', {}),
+                self.context.stack_name,
+                self.context.stack_id,
+            )
+        return int(signal.get('Count', 1)), service.wait_conditions.validate_resource_signal_timeout(
+            signal.get('Timeout'), name
+        )
 
     @staticmethod
     def successes(messages):
         for message in messages:
             if message.get('Status') != 'SUCCESS':
-                raise ResourceError(f"WaitCondition received failed message: '{message.get('Reason', '')}' for uniqueId: {message.get('UniqueId')}")
+                raise ResourceError(
+                    f"WaitCondition received failed message: '{message.get('Reason', '')}' for uniqueId: {message.get('UniqueId')}"
+                )
         return {str(message.get('UniqueId')): message.get('Data', '') for message in messages}
 
 
 class NestedStack(Resource):
     """An ordinary stack, deployed through the gateway with the credentials and the capabilities of its parent's operation."""
+
     type = operation.STACK_TYPE
     service = 'cloudformation'
     name_length = 128
@@ -121,12 +146,18 @@ class NestedStack(Resource):
 
     def create(self):
         if self.depth() >= MAX_NESTING:
-            raise ResourceError(f'Stacks are nested more than {MAX_NESTING} levels deep. Check whether a template includes itself.')
+            raise ResourceError(
+                f'Stacks are nested more than {MAX_NESTING} levels deep. Check whether a template includes itself.'
+            )
         return self.deploy('create_stack', self.generate_name())['StackId']
 
     def depth(self):
         with store.lock:
-            parents = {entry['state']['token'][:12].upper(): stack['StackName'] for stack in service._stacks.values() for entry in stack.get('_ledger', ())}
+            parents = {
+                entry['state']['token'][:12].upper(): stack['StackName']
+                for stack in service._stacks.values()
+                for entry in stack.get('_ledger', ())
+            }
 
         depth, name = 0, self.context.stack_name
         while name := parents.pop(name.rpartition('-')[2], None):
@@ -134,10 +165,22 @@ class NestedStack(Resource):
         return depth
 
     def deploy(self, method, name):
-        parameters = [{'ParameterKey': key, 'ParameterValue': ','.join(map(shapes.text, value)) if isinstance(value, list) else value}
-                      for key, value in self.get('Parameters', {}).items()]
+        parameters = [
+            {
+                'ParameterKey': key,
+                'ParameterValue': ','.join(map(shapes.text, value)) if isinstance(value, list) else value,
+            }
+            for key, value in self.get('Parameters', {}).items()
+        ]
         capabilities = sorted({*operation.current.get().stack['Capabilities'], 'CAPABILITY_AUTO_EXPAND'})
-        return self.call(method, StackName=name, TemplateURL=self['TemplateURL'], Parameters=parameters, Capabilities=capabilities, Tags=self.tags)
+        return self.call(
+            method,
+            StackName=name,
+            TemplateURL=self['TemplateURL'],
+            Parameters=parameters,
+            Capabilities=capabilities,
+            Tags=self.tags,
+        )
 
     def describe(self):
         try:
@@ -154,14 +197,19 @@ class NestedStack(Resource):
         operation.current.get().check_abandoned()
         stack = self.describe()
         if stack['StackStatus'] not in statuses and not stack['StackStatus'].endswith('_IN_PROGRESS'):
-            raise ResourceError(f'Embedded stack {self.id} is in {stack["StackStatus"]} state. {stack.get("StackStatusReason", "")}')
+            raise ResourceError(
+                f'Embedded stack {self.id} is in {stack["StackStatus"]} state. {stack.get("StackStatusReason", "")}'
+            )
         return stack['StackStatus'] in statuses
 
     def is_ready(self):
         return self.has_reached('CREATE_COMPLETE', 'UPDATE_COMPLETE')
 
     def read_attributes(self):
-        return {f'Outputs.{output["OutputKey"]}': output['OutputValue'] for output in self.describe().get('Outputs', [])}
+        return {
+            f'Outputs.{output["OutputKey"]}': output['OutputValue']
+            for output in self.describe().get('Outputs', [])
+        }
 
     def change(self, old):
         """Also runs with unchanged properties, because the object at TemplateURL may have changed."""
@@ -196,6 +244,7 @@ class NestedStack(Resource):
 
 class CustomResource(Resource):
     """Also handles Custom::*. See "Custom resource reference" in CloudFormation's user guide."""
+
     type = 'AWS::CloudFormation::CustomResource'
     has_unique_id = True
 
@@ -213,7 +262,11 @@ class CustomResource(Resource):
         if changed_paths(old.properties, self.properties):
             if self['ServiceToken'] != old['ServiceToken']:
                 raise ResourceError('Modifying service token is not allowed.')
-            self.accept(self.request('Update', PhysicalResourceId=old.id, OldResourceProperties=old.event_properties()))
+            self.accept(
+                self.request(
+                    'Update', PhysicalResourceId=old.id, OldResourceProperties=old.event_properties()
+                )
+            )
         else:
             self.state = copy.deepcopy(old.state)
 
@@ -226,25 +279,41 @@ class CustomResource(Resource):
 
     def accept(self, response):
         if response.get('Status') != 'SUCCESS':
-            raise ResourceError(f'Received response status [{response.get("Status")}] from custom resource. Message returned: {response.get("Reason")}')
+            raise ResourceError(
+                f'Received response status [{response.get("Status")}] from custom resource. Message returned: {response.get("Reason")}'
+            )
         if not response.get('PhysicalResourceId'):
             raise ResourceError('The response of the custom resource has no PhysicalResourceId.')
 
         self.state.id = str(response['PhysicalResourceId'])
-        self.state.attributes = service.custom_resource._normalise_resource_properties(dict(response.get('Data') or {}))
+        self.state.attributes = service.custom_resource._normalise_resource_properties(
+            dict(response.get('Data') or {})
+        )
 
     def event_properties(self):
         properties = service.custom_resource._normalise_resource_properties(self.properties)
-        if 'InstallLatestAwsSdk' in properties:  # CDK would load it from /tmp, where other users of this machine can write.
+        if (
+            'InstallLatestAwsSdk' in properties
+        ):  # CDK would load it from /tmp, where other users of this machine can write.
             properties['InstallLatestAwsSdk'] = 'false'
         return properties
 
     def request(self, kind, **more):
         """Returns the provider's response, which may arrive before or after its function returns."""
         url = callbacks.new_url()
-        event = json.dumps({'RequestType': kind, 'RequestId': str(uuid.uuid4()), 'ServiceToken': self['ServiceToken'], 'ResponseURL': url,
-                            'StackId': self.context.stack_id, 'ResourceType': self.type, 'LogicalResourceId': self.context.logical_id,
-                            'ResourceProperties': self.event_properties(), **more})
+        event = json.dumps(
+            {
+                'RequestType': kind,
+                'RequestId': str(uuid.uuid4()),
+                'ServiceToken': self['ServiceToken'],
+                'ResponseURL': url,
+                'StackId': self.context.stack_id,
+                'ResourceType': self.type,
+                'LogicalResourceId': self.context.logical_id,
+                'ResourceProperties': self.event_properties(),
+                **more,
+            }
+        )
         seconds = int(self.get('ServiceTimeout', 3600))
         responses = callbacks.listen(url)
 
@@ -252,7 +321,12 @@ class CustomResource(Resource):
         delivery = executor.submit(self.deliver, event, responses)
         executor.shutdown(wait=False)
         try:
-            poll(self.context, "the function's response", lambda: responses or (delivery.done() and delivery.exception()), seconds)
+            poll(
+                self.context,
+                "the function's response",
+                lambda: responses or (delivery.done() and delivery.exception()),
+                seconds,
+            )
         finally:
             callbacks.close(url)
 
@@ -260,7 +334,9 @@ class CustomResource(Resource):
             return responses[0]
         if delivery.done():
             delivery.result()
-        raise ResourceError(f'The custom resource did not respond within {seconds} seconds. Check the log of {self["ServiceToken"]}.')
+        raise ResourceError(
+            f'The custom resource did not respond within {seconds} seconds. Check the log of {self["ServiceToken"]}.'
+        )
 
     def deliver(self, event, responses):
         """Invokes a function synchronously, so that a crash fails the resource at once and not after an hour."""

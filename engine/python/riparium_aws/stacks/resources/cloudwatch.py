@@ -1,4 +1,5 @@
 """AWS::CloudWatch::*. Source: the CloudFormation Template Reference."""
+
 from ..resource import Resource, updates
 
 
@@ -19,9 +20,28 @@ class Alarm(Resource):
     def read_attributes(self):
         return {'Arn': self.arn('cloudwatch', f'alarm:{self.name}')}
 
-    @updates('ActionsEnabled', 'AlarmActions', 'AlarmDescription', 'ComparisonOperator', 'DatapointsToAlarm', 'Dimensions',
-             'EvaluateLowSampleCountPercentile', 'EvaluationPeriods', 'ExtendedStatistic', 'InsufficientDataActions', 'MetricName', 'Metrics',
-             'Namespace', 'OKActions', 'Period', 'Statistic', 'Threshold', 'ThresholdMetricId', 'TreatMissingData', 'Unit')
+    @updates(
+        'ActionsEnabled',
+        'AlarmActions',
+        'AlarmDescription',
+        'ComparisonOperator',
+        'DatapointsToAlarm',
+        'Dimensions',
+        'EvaluateLowSampleCountPercentile',
+        'EvaluationPeriods',
+        'ExtendedStatistic',
+        'InsufficientDataActions',
+        'MetricName',
+        'Metrics',
+        'Namespace',
+        'OKActions',
+        'Period',
+        'Statistic',
+        'Threshold',
+        'ThresholdMetricId',
+        'TreatMissingData',
+        'Unit',
+    )
     def update(self, old):
         self.create()
 

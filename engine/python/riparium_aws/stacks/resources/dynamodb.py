@@ -1,4 +1,5 @@
 """DynamoDB tables."""
+
 from ..resource import Resource, ResourceError, changed_paths, configures, updates
 
 
@@ -9,8 +10,14 @@ class Table(Resource):
     name_length = 255
     replaced_by = ('KeySchema', 'LocalSecondaryIndexes')
     tags_property = 'Tags'
-    without_effect = ('ContributorInsightsSpecification', 'PointInTimeRecoverySpecification', 'SSESpecification', 'TableClass',
-                      'OnDemandThroughput', 'WarmThroughput')
+    without_effect = (
+        'ContributorInsightsSpecification',
+        'PointInTimeRecoverySpecification',
+        'SSESpecification',
+        'TableClass',
+        'OnDemandThroughput',
+        'WarmThroughput',
+    )
 
     def stream(self):
         view = self.get('StreamSpecification.StreamViewType')
@@ -18,11 +25,18 @@ class Table(Resource):
 
     def indexes(self):
         members = 'IndexName', 'KeySchema', 'Projection', 'ProvisionedThroughput'
-        return {index['IndexName']: {name: index.get(name) for name in members} for index in self.get('GlobalSecondaryIndexes', [])}
+        return {
+            index['IndexName']: {name: index.get(name) for name in members}
+            for index in self.get('GlobalSecondaryIndexes', [])
+        }
 
     def create(self):
-        self.send('create_table', StreamSpecification=self.stream(), GlobalSecondaryIndexes=list(self.indexes().values()) or None,
-                  ResourcePolicy=self.get('ResourcePolicy.PolicyDocument'))
+        self.send(
+            'create_table',
+            StreamSpecification=self.stream(),
+            GlobalSecondaryIndexes=list(self.indexes().values()) or None,
+            ResourcePolicy=self.get('ResourcePolicy.PolicyDocument'),
+        )
         return self.name
 
     def describe(self):
@@ -33,11 +47,20 @@ class Table(Resource):
 
     @updates('BillingMode', 'ProvisionedThroughput')
     def update_capacity(self, _old):
-        self.call('update_table', TableName=self.id, BillingMode=self.get('BillingMode', 'PROVISIONED'), **self.pick('ProvisionedThroughput'))
+        self.call(
+            'update_table',
+            TableName=self.id,
+            BillingMode=self.get('BillingMode', 'PROVISIONED'),
+            **self.pick('ProvisionedThroughput'),
+        )
 
     @updates('DeletionProtectionEnabled')
     def update_protection(self, _old):
-        self.call('update_table', TableName=self.id, DeletionProtectionEnabled=self.flag('DeletionProtectionEnabled'))
+        self.call(
+            'update_table',
+            TableName=self.id,
+            DeletionProtectionEnabled=self.flag('DeletionProtectionEnabled'),
+        )
 
     @updates('StreamSpecification')
     def update_stream(self, old):
@@ -51,18 +74,30 @@ class Table(Resource):
         before, after = old.indexes(), self.indexes()
         changes = [{'Delete': {'IndexName': name}} for name in before if name not in after]
         changes += [{'Create': index} for name, index in after.items() if name not in before]
-        if not changes or any(changed_paths(before[name], after[name]) for name in before.keys() & after.keys()):
-            raise ResourceError('Riparium can only add and remove indexes. Give the changed index or table a new name.')
+        if not changes or any(
+            changed_paths(before[name], after[name]) for name in before.keys() & after.keys()
+        ):
+            raise ResourceError(
+                'Riparium can only add and remove indexes. Give the changed index or table a new name.'
+            )
 
         for change in changes:
-            self.call('update_table', TableName=self.id, AttributeDefinitions=self['AttributeDefinitions'], GlobalSecondaryIndexUpdates=[change])
+            self.call(
+                'update_table',
+                TableName=self.id,
+                AttributeDefinitions=self['AttributeDefinitions'],
+                GlobalSecondaryIndexUpdates=[change],
+            )
 
     @configures('TimeToLiveSpecification')
     def set_time_to_live(self, old):
         if self.flag('TimeToLiveSpecification.Enabled'):
             self.send('update_time_to_live')
         elif old.flag('TimeToLiveSpecification.Enabled'):
-            self.send('update_time_to_live', TimeToLiveSpecification=old['TimeToLiveSpecification'] | {'Enabled': False})
+            self.send(
+                'update_time_to_live',
+                TimeToLiveSpecification=old['TimeToLiveSpecification'] | {'Enabled': False},
+            )
 
     @updates('Tags')
     def update_tags(self, old):
@@ -78,5 +113,6 @@ class Table(Resource):
 
 class GlobalTable(Table):
     """CDK's TableV2 uses this type even for one Region."""
+
     type = 'AWS::DynamoDB::GlobalTable'
     without_effect = (*Table.without_effect, 'Replicas')

@@ -1,4 +1,5 @@
 """VPCs and their parts. Security groups are in security_groups.py."""
+
 from .. import shapes
 from ..resource import TOKEN_TAG, Resource, configures, updates
 
@@ -14,6 +15,7 @@ class Ec2Resource(Resource):
 
 class TaggedResource(Ec2Resource):
     """EC2 generates the ID, so a tag identifies the resource after an interrupted creation."""
+
     tags_property = 'Tags'
     tag_type = ''  # The ResourceType of a tag specification.
     id_attribute = 'Id'
@@ -26,7 +28,9 @@ class TaggedResource(Ec2Resource):
         return self.send(operation, TagSpecifications=self.tag_specifications(), **overrides)
 
     def find(self):
-        tags = self.call('describe_tags', Filters=filters('key', TOKEN_TAG) + filters('value', self.state.token))['Tags']
+        tags = self.call(
+            'describe_tags', Filters=filters('key', TOKEN_TAG) + filters('value', self.state.token)
+        )['Tags']
         return tags[0]['ResourceId'] if tags else None
 
     def read_attributes(self):
@@ -44,13 +48,23 @@ class TaggedResource(Ec2Resource):
 
 
 def default_network_acl(client, vpc):
-    return client.describe_network_acls(Filters=filters('vpc-id', vpc) + filters('default', 'true'))['NetworkAcls'][0]['NetworkAclId']
+    return client.describe_network_acls(Filters=filters('vpc-id', vpc) + filters('default', 'true'))[
+        'NetworkAcls'
+    ][0]['NetworkAclId']
 
 
 def network_acl_association(client, subnet):
     """Returns an empty dictionary if the subnet has none."""
     acls = client.describe_network_acls(Filters=filters('association.subnet-id', subnet))['NetworkAcls']
-    return next((association for acl in acls for association in acl['Associations'] if association['SubnetId'] == subnet), {})
+    return next(
+        (
+            association
+            for acl in acls
+            for association in acl['Associations']
+            if association['SubnetId'] == subnet
+        ),
+        {},
+    )
 
 
 class Vpc(TaggedResource):
@@ -62,14 +76,28 @@ class Vpc(TaggedResource):
 
     @configures('EnableDnsSupport', 'EnableDnsHostnames')
     def set_dns(self, _old):
-        self.call('modify_vpc_attribute', VpcId=self.id, EnableDnsSupport={'Value': self.flag('EnableDnsSupport', True)})
-        self.call('modify_vpc_attribute', VpcId=self.id, EnableDnsHostnames={'Value': self.flag('EnableDnsHostnames')})
+        self.call(
+            'modify_vpc_attribute',
+            VpcId=self.id,
+            EnableDnsSupport={'Value': self.flag('EnableDnsSupport', True)},
+        )
+        self.call(
+            'modify_vpc_attribute',
+            VpcId=self.id,
+            EnableDnsHostnames={'Value': self.flag('EnableDnsHostnames')},
+        )
 
     def read_attributes(self):
-        groups = self.call('describe_security_groups', Filters=filters('vpc-id', self.id) + filters('group-name', 'default'))
-        return {'VpcId': self.id, 'CidrBlock': self['CidrBlock'], 'Ipv6CidrBlocks': [],
-                'DefaultSecurityGroup': groups['SecurityGroups'][0]['GroupId'],
-                'DefaultNetworkAcl': default_network_acl(self.client, self.id)}
+        groups = self.call(
+            'describe_security_groups', Filters=filters('vpc-id', self.id) + filters('group-name', 'default')
+        )
+        return {
+            'VpcId': self.id,
+            'CidrBlock': self['CidrBlock'],
+            'Ipv6CidrBlocks': [],
+            'DefaultSecurityGroup': groups['SecurityGroups'][0]['GroupId'],
+            'DefaultNetworkAcl': default_network_acl(self.client, self.id),
+        }
 
     def delete(self):
         self.call('delete_vpc', VpcId=self.id)
@@ -78,20 +106,35 @@ class Vpc(TaggedResource):
 class Subnet(TaggedResource):
     type = 'AWS::EC2::Subnet'
     tag_type = 'subnet'
-    without_effect = ('AssignIpv6AddressOnCreation', 'EnableDns64', 'Ipv6CidrBlock', 'PrivateDnsNameOptionsOnLaunch')
+    without_effect = (
+        'AssignIpv6AddressOnCreation',
+        'EnableDns64',
+        'Ipv6CidrBlock',
+        'PrivateDnsNameOptionsOnLaunch',
+    )
 
     def create(self):
         subnet = self.send_tagged('create_subnet', CidrBlock=self['CidrBlock'])['Subnet']
-        self.state.attributes = {name: subnet[name] for name in ('SubnetId', 'VpcId', 'CidrBlock', 'AvailabilityZone', 'AvailabilityZoneId')}
+        self.state.attributes = {
+            name: subnet[name]
+            for name in ('SubnetId', 'VpcId', 'CidrBlock', 'AvailabilityZone', 'AvailabilityZoneId')
+        }
         return subnet['SubnetId']
 
     @configures('MapPublicIpOnLaunch')
     def set_public_addresses(self, _old):
-        self.call('modify_subnet_attribute', SubnetId=self.id, MapPublicIpOnLaunch={'Value': self.flag('MapPublicIpOnLaunch')})
+        self.call(
+            'modify_subnet_attribute',
+            SubnetId=self.id,
+            MapPublicIpOnLaunch={'Value': self.flag('MapPublicIpOnLaunch')},
+        )
 
     def read_attributes(self):
         association = network_acl_association(self.client, self.id)
-        return {'NetworkAclAssociationId': association.get('NetworkAclAssociationId', ''), 'Ipv6CidrBlocks': []}
+        return {
+            'NetworkAclAssociationId': association.get('NetworkAclAssociationId', ''),
+            'Ipv6CidrBlocks': [],
+        }
 
     def delete(self):
         self.call('delete_subnet', SubnetId=self.id)
@@ -117,8 +160,11 @@ class GatewayAttachment(Ec2Resource):
         return f'IGW|{self["VpcId"]}'
 
     def find(self):
-        attached = self.search('describe_internet_gateways', 'InternetGateways[].Attachments[].VpcId',
-                               InternetGatewayIds=[self['InternetGatewayId']])
+        attached = self.search(
+            'describe_internet_gateways',
+            'InternetGateways[].Attachments[].VpcId',
+            InternetGatewayIds=[self['InternetGatewayId']],
+        )
         return f'IGW|{self["VpcId"]}' if self['VpcId'] in attached else None
 
     @updates('InternetGatewayId')
@@ -146,7 +192,11 @@ class ElasticIp(TaggedResource):
         return self.state.attributes.get('AllocationId') or super().find()
 
     def find(self):
-        addresses = self.call('describe_addresses', AllocationIds=[allocation])['Addresses'] if (allocation := self.tagged_id()) else []
+        addresses = (
+            self.call('describe_addresses', AllocationIds=[allocation])['Addresses']
+            if (allocation := self.tagged_id())
+            else []
+        )
         return addresses[0]['PublicIp'] if addresses else None
 
     def delete(self):
@@ -181,18 +231,34 @@ class Route(Ec2Resource):
     type = 'AWS::EC2::Route'
 
     def destination(self):
-        return self.get('DestinationIpv6CidrBlock') or self.get('DestinationPrefixListId') or self['DestinationCidrBlock']
+        return (
+            self.get('DestinationIpv6CidrBlock')
+            or self.get('DestinationPrefixListId')
+            or self['DestinationCidrBlock']
+        )
 
     def create(self):
         self.send('create_route')
         return f'{self["RouteTableId"]}|{self.destination()}'
 
     def find(self):
-        routed = self.search('describe_route_tables', 'RouteTables[].Routes[].DestinationCidrBlock', RouteTableIds=[self['RouteTableId']])
+        routed = self.search(
+            'describe_route_tables',
+            'RouteTables[].Routes[].DestinationCidrBlock',
+            RouteTableIds=[self['RouteTableId']],
+        )
         return f'{self["RouteTableId"]}|{self.destination()}' if self.destination() in routed else None
 
-    @updates('GatewayId', 'NatGatewayId', 'InstanceId', 'NetworkInterfaceId', 'TransitGatewayId', 'VpcEndpointId',
-             'VpcPeeringConnectionId', 'EgressOnlyInternetGatewayId')
+    @updates(
+        'GatewayId',
+        'NatGatewayId',
+        'InstanceId',
+        'NetworkInterfaceId',
+        'TransitGatewayId',
+        'VpcEndpointId',
+        'VpcPeeringConnectionId',
+        'EgressOnlyInternetGatewayId',
+    )
     def update_target(self, _old):
         self.send('replace_route')
 
@@ -211,8 +277,17 @@ class RouteTableAssociation(Ec2Resource):
         return self.send('associate_route_table')['AssociationId']
 
     def find(self):
-        associations = self.search('describe_route_tables', 'RouteTables[].Associations[]', RouteTableIds=[self['RouteTableId']])
-        return next((item['RouteTableAssociationId'] for item in associations if item.get('SubnetId') == self['SubnetId']), None)
+        associations = self.search(
+            'describe_route_tables', 'RouteTables[].Associations[]', RouteTableIds=[self['RouteTableId']]
+        )
+        return next(
+            (
+                item['RouteTableAssociationId']
+                for item in associations
+                if item.get('SubnetId') == self['SubnetId']
+            ),
+            None,
+        )
 
     def read_attributes(self):
         return {'Id': self.id}
@@ -224,16 +299,27 @@ class RouteTableAssociation(Ec2Resource):
 class VpcEndpoint(TaggedResource):
     type = 'AWS::EC2::VPCEndpoint'
     tag_type = 'vpc-endpoint'
-    without_effect = ('DnsOptions', 'IpAddressType', 'PolicyDocument', 'PrivateDnsEnabled', 'SecurityGroupIds')
+    without_effect = (
+        'DnsOptions',
+        'IpAddressType',
+        'PolicyDocument',
+        'PrivateDnsEnabled',
+        'SecurityGroupIds',
+    )
 
     def create(self):
         return self.send_tagged('create_vpc_endpoint')['VpcEndpoint']['VpcEndpointId']
 
     @updates('RouteTableIds', 'SubnetIds')
     def update_attachments(self, old):
-        self.call('modify_vpc_endpoint', VpcEndpointId=self.id,
-                  AddRouteTableIds=self.missing_from(old, 'RouteTableIds'), RemoveRouteTableIds=old.missing_from(self, 'RouteTableIds'),
-                  AddSubnetIds=self.missing_from(old, 'SubnetIds'), RemoveSubnetIds=old.missing_from(self, 'SubnetIds'))
+        self.call(
+            'modify_vpc_endpoint',
+            VpcEndpointId=self.id,
+            AddRouteTableIds=self.missing_from(old, 'RouteTableIds'),
+            RemoveRouteTableIds=old.missing_from(self, 'RouteTableIds'),
+            AddSubnetIds=self.missing_from(old, 'SubnetIds'),
+            RemoveSubnetIds=old.missing_from(self, 'SubnetIds'),
+        )
 
     def read_attributes(self):
         return {'Id': self.id, 'DnsEntries': [f'Z0000000000000:{self.id}.invalid'], 'NetworkInterfaceIds': []}
@@ -265,7 +351,11 @@ class NetworkAclEntry(Ec2Resource):
         return self.entry_id()
 
     def find(self):
-        entries = self.search('describe_network_acls', 'NetworkAcls[].Entries[].[RuleNumber, Egress]', NetworkAclIds=[self['NetworkAclId']])
+        entries = self.search(
+            'describe_network_acls',
+            'NetworkAcls[].Entries[].[RuleNumber, Egress]',
+            NetworkAclIds=[self['NetworkAclId']],
+        )
         return self.entry_id() if [int(self['RuleNumber']), self.flag('Egress')] in entries else None
 
     @updates('CidrBlock', 'Icmp', 'Ipv6CidrBlock', 'PortRange', 'Protocol', 'RuleAction')
@@ -289,7 +379,11 @@ class NetworkAclAssociation(Ec2Resource):
 
     def delete(self):
         for vpc in self.search('describe_subnets', 'Subnets[].VpcId', SubnetIds=[self['SubnetId']]):
-            self.call('replace_network_acl_association', AssociationId=self.id, NetworkAclId=default_network_acl(self.client, vpc))
+            self.call(
+                'replace_network_acl_association',
+                AssociationId=self.id,
+                NetworkAclId=default_network_acl(self.client, vpc),
+            )
 
 
 class FlowLog(TaggedResource):
@@ -310,7 +404,9 @@ class PeeringConnection(TaggedResource):
     without_effect = ('PeerRoleArn', 'AssumeRoleRegion')
 
     def create(self):
-        return self.send_tagged('create_vpc_peering_connection')['VpcPeeringConnection']['VpcPeeringConnectionId']
+        return self.send_tagged('create_vpc_peering_connection')['VpcPeeringConnection'][
+            'VpcPeeringConnectionId'
+        ]
 
     @configures('PeerVpcId')
     def accept(self, _old):
@@ -326,10 +422,15 @@ class DhcpOptions(TaggedResource):
     id_attribute = 'DhcpOptionsId'
 
     def create(self):
-        options = {'domain-name': shapes.text(self.get('DomainName', '')).split(), 'domain-name-servers': self.get('DomainNameServers'),
-                   'ntp-servers': self.get('NtpServers')}
+        options = {
+            'domain-name': shapes.text(self.get('DomainName', '')).split(),
+            'domain-name-servers': self.get('DomainNameServers'),
+            'ntp-servers': self.get('NtpServers'),
+        }
         configurations = [{'Key': key, 'Values': values} for key, values in options.items() if values]
-        return self.send_tagged('create_dhcp_options', DhcpConfigurations=configurations)['DhcpOptions']['DhcpOptionsId']
+        return self.send_tagged('create_dhcp_options', DhcpConfigurations=configurations)['DhcpOptions'][
+            'DhcpOptionsId'
+        ]
 
     def delete(self):
         self.call('delete_dhcp_options', DhcpOptionsId=self.id)

@@ -1,9 +1,15 @@
 """AWS::KinesisFirehose::DeliveryStream. Source: the CloudFormation Template Reference."""
+
 from ..resource import Resource, ResourceError, updates
 
 # UpdateDestination keeps a setting that it is not given, so a removed one is sent with its default.
 DESTINATION_DEFAULTS = {
-    'Prefix': '', 'ErrorOutputPrefix': '', 'FileExtension': '', 'CustomTimeZone': 'UTC', 'CompressionFormat': 'UNCOMPRESSED', 'S3BackupMode': 'Disabled',
+    'Prefix': '',
+    'ErrorOutputPrefix': '',
+    'FileExtension': '',
+    'CustomTimeZone': 'UTC',
+    'CompressionFormat': 'UNCOMPRESSED',
+    'S3BackupMode': 'Disabled',
     'BufferingHints': {'SizeInMBs': 5, 'IntervalInSeconds': 300},
     'EncryptionConfiguration': {'NoEncryptionConfig': 'NoEncryption'},
     'CloudWatchLoggingOptions': {'Enabled': False},
@@ -26,8 +32,13 @@ class DeliveryStream(Resource):
     name_property = 'DeliveryStreamName'
     tags_property = 'Tags'
     rejects_duplicates = True
-    replaced_by = ('DeliveryStreamType', 'MSKSourceConfiguration', 'DirectPutSourceConfiguration', 'KinesisStreamSourceConfiguration',
-                   'DatabaseSourceConfiguration')
+    replaced_by = (
+        'DeliveryStreamType',
+        'MSKSourceConfiguration',
+        'DirectPutSourceConfiguration',
+        'KinesisStreamSourceConfiguration',
+        'DatabaseSourceConfiguration',
+    )
 
     @property
     def destination(self):
@@ -36,7 +47,9 @@ class DeliveryStream(Resource):
     def create(self):
         for key in self.properties:
             if key.endswith('DestinationConfiguration') and not key.startswith(('S3', 'ExtendedS3')):
-                raise ResourceError(f'Riparium does not support {key}. Use ExtendedS3DestinationConfiguration.')
+                raise ResourceError(
+                    f'Riparium does not support {key}. Use ExtendedS3DestinationConfiguration.'
+                )
 
         self.send('create_delivery_stream')
         return self.name
@@ -53,12 +66,20 @@ class DeliveryStream(Resource):
     @updates('ExtendedS3DestinationConfiguration', 'S3DestinationConfiguration')
     def update_destination(self, old):
         stream = self.describe()
-        self.send('update_destination', CurrentDeliveryStreamVersionId=stream['VersionId'], DestinationId=stream['Destinations'][0]['DestinationId'],
-                  ExtendedS3DestinationUpdate=destination_update(old.destination, self.destination))
+        self.send(
+            'update_destination',
+            CurrentDeliveryStreamVersionId=stream['VersionId'],
+            DestinationId=stream['Destinations'][0]['DestinationId'],
+            ExtendedS3DestinationUpdate=destination_update(old.destination, self.destination),
+        )
 
     @updates('DeliveryStreamEncryptionConfigurationInput')
     def update_encryption(self, old):
-        self.send('start_delivery_stream_encryption' if self.get('DeliveryStreamEncryptionConfigurationInput') else 'stop_delivery_stream_encryption')
+        self.send(
+            'start_delivery_stream_encryption'
+            if self.get('DeliveryStreamEncryptionConfigurationInput')
+            else 'stop_delivery_stream_encryption'
+        )
 
     @updates('Tags')
     def update_tags(self, old):

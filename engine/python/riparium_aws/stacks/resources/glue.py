@@ -1,4 +1,5 @@
 """The AWS::Glue::* types of the Schema Registry. Source: the CloudFormation Template Reference."""
+
 from ..resource import Resource, ResourceError, configures, updates
 
 
@@ -29,7 +30,9 @@ class Registry(GlueResource):
 
     @updates('Description')
     def update_description(self, old):
-        self.call('update_registry', RegistryId={'RegistryArn': self.id}, Description=self.get('Description', ''))
+        self.call(
+            'update_registry', RegistryId={'RegistryArn': self.id}, Description=self.get('Description', '')
+        )
 
     def delete(self):
         self.call('delete_registry', RegistryId={'RegistryArn': self.id})
@@ -44,12 +47,19 @@ class Schema(GlueResource):
         return self.get('Registry.Name') or self.get('Registry.Arn', '').rpartition('/')[2]
 
     def create(self):
-        schema = self.send('create_schema', SchemaName=self.name, RegistryId={'RegistryName': self.registry} if self.registry else None)
+        schema = self.send(
+            'create_schema',
+            SchemaName=self.name,
+            RegistryId={'RegistryName': self.registry} if self.registry else None,
+        )
         self.state.attributes['InitialSchemaVersionId'] = schema.get('SchemaVersionId', '')
         return schema['SchemaArn']
 
     def describe(self):
-        return self.call('get_schema', SchemaId={'SchemaName': self.name, 'RegistryName': self.registry or 'default-registry'})
+        return self.call(
+            'get_schema',
+            SchemaId={'SchemaName': self.name, 'RegistryName': self.registry or 'default-registry'},
+        )
 
     def find(self):
         return self.describe()['SchemaArn']
@@ -67,8 +77,16 @@ class Schema(GlueResource):
         if self.flag('CheckpointVersion.IsLatest'):
             version = {'LatestVersion': True}
         else:
-            version = {'VersionNumber': self.get('CheckpointVersion.VersionNumber') or self.describe()['SchemaCheckpoint']}
-        self.call('update_schema', SchemaId={'SchemaArn': self.id}, Compatibility=self['Compatibility'], SchemaVersionNumber=version)
+            version = {
+                'VersionNumber': self.get('CheckpointVersion.VersionNumber')
+                or self.describe()['SchemaCheckpoint']
+            }
+        self.call(
+            'update_schema',
+            SchemaId={'SchemaArn': self.id},
+            Compatibility=self['Compatibility'],
+            SchemaVersionNumber=version,
+        )
 
     def delete(self):
         self.call('delete_schema', SchemaId={'SchemaArn': self.id})
@@ -89,7 +107,9 @@ class SchemaVersion(Resource):
     def is_ready(self):
         status = self.call('get_schema_version', SchemaVersionId=self.id)['Status']
         if status == 'FAILURE':
-            raise ResourceError('The definition is not compatible with the earlier versions. Change it, or the Compatibility of the schema.')
+            raise ResourceError(
+                'The definition is not compatible with the earlier versions. Change it, or the Compatibility of the schema.'
+            )
         return status == 'AVAILABLE'
 
     def read_attributes(self):
@@ -98,7 +118,9 @@ class SchemaVersion(Resource):
     def delete(self):
         number = self.call('get_schema_version', SchemaVersionId=self.id)['VersionNumber']
         if number == self.send('get_schema')['SchemaCheckpoint']:
-            self.context.warn(f'Version {number} is the checkpoint of its schema, so it stays until the schema is deleted.')
+            self.context.warn(
+                f'Version {number} is the checkpoint of its schema, so it stays until the schema is deleted.'
+            )
         elif errors := self.send('delete_schema_versions', Versions=number).get('SchemaVersionErrors'):
             raise ResourceError(errors[0]['ErrorDetails']['ErrorMessage'])
 

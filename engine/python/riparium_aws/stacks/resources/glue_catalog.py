@@ -1,4 +1,5 @@
 """Databases and tables of Glue's Data Catalog."""
+
 from ..resource import Resource, updates
 
 

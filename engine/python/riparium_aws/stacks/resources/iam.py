@@ -1,4 +1,5 @@
 """AWS::IAM::*. Source: the CloudFormation Template Reference."""
+
 import typing
 
 from ..resource import Resource, configures, ignoring_not_found, updates
@@ -8,6 +9,7 @@ MAX_POLICY_VERSIONS = 5
 
 class Holder(typing.NamedTuple):
     """A role, user or group. IAM has the same policy operations for each kind."""
+
     kind: str
     name: str
 
@@ -17,7 +19,9 @@ class IamResource(Resource):
 
     def call_on(self, holder, operation, **parameters):
         """`operation` has {} in place of the kind."""
-        return self.call(operation.format(holder.kind.lower()), **{f'{holder.kind}Name': holder.name}, **parameters)
+        return self.call(
+            operation.format(holder.kind.lower()), **{f'{holder.kind}Name': holder.name}, **parameters
+        )
 
     def holders(self):
         return {Holder(kind, name) for kind in ('Role', 'User', 'Group') for name in self.get(f'{kind}s', [])}
@@ -104,7 +108,9 @@ class Principal(Identity):
 
     @updates('Tags')
     def update_tags(self, old):
-        self.retag(old, f'tag_{self.kind.lower()}', f'untag_{self.kind.lower()}', **{self.name_property: self.name})
+        self.retag(
+            old, f'tag_{self.kind.lower()}', f'untag_{self.kind.lower()}', **{self.name_property: self.name}
+        )
 
 
 class Role(Principal):
@@ -119,7 +125,11 @@ class Role(Principal):
 
     @updates('Description', 'MaxSessionDuration')
     def update_settings(self, old):
-        self.send('update_role', Description=self.get('Description', ''), MaxSessionDuration=self.get('MaxSessionDuration', 3600))
+        self.send(
+            'update_role',
+            Description=self.get('Description', ''),
+            MaxSessionDuration=self.get('MaxSessionDuration', 3600),
+        )
 
 
 class User(Principal):
@@ -174,7 +184,9 @@ class Policy(IamResource):
     @configures('PolicyName', 'PolicyDocument', 'Roles', 'Users', 'Groups')
     def put(self, old):
         for holder in self.holders():
-            self.call_on(holder, 'put_{}_policy', PolicyName=self['PolicyName'], PolicyDocument=self['PolicyDocument'])
+            self.call_on(
+                holder, 'put_{}_policy', PolicyName=self['PolicyName'], PolicyDocument=self['PolicyDocument']
+            )
 
         kept = self.holders() if old.get('PolicyName') == self['PolicyName'] else set()
         old.remove_from(old.holders() - kept)
@@ -243,8 +255,21 @@ class ManagedPolicy(IamResource):
 
     def read_attributes(self):
         policy = self.call('get_policy', PolicyArn=self.id)['Policy']
-        values = {key: policy[key] for key in ('PolicyId', 'DefaultVersionId', 'AttachmentCount', 'PermissionsBoundaryUsageCount', 'IsAttachable')}
-        return {'PolicyArn': self.id} | values | {key: policy[key].isoformat() for key in ('CreateDate', 'UpdateDate')}
+        values = {
+            key: policy[key]
+            for key in (
+                'PolicyId',
+                'DefaultVersionId',
+                'AttachmentCount',
+                'PermissionsBoundaryUsageCount',
+                'IsAttachable',
+            )
+        }
+        return (
+            {'PolicyArn': self.id}
+            | values
+            | {key: policy[key].isoformat() for key in ('CreateDate', 'UpdateDate')}
+        )
 
     @updates('PolicyDocument')
     def add_version(self, old):
@@ -269,7 +294,9 @@ class ManagedPolicy(IamResource):
 
     def delete_versions(self, keep):
         """Keeps the default version and the `keep` newest others."""
-        for version in self.search('list_policy_versions', 'Versions[?!IsDefaultVersion].VersionId', PolicyArn=self.id)[keep:]:
+        for version in self.search(
+            'list_policy_versions', 'Versions[?!IsDefaultVersion].VersionId', PolicyArn=self.id
+        )[keep:]:
             self.call('delete_policy_version', PolicyArn=self.id, VersionId=version)
 
 
@@ -309,6 +336,7 @@ class InstanceProfile(IamResource):
 
 class AccessKey(IamResource):
     """A key has neither a name nor tags, so it has no find(). If its creation is interrupted, its secret is lost."""
+
     type = 'AWS::IAM::AccessKey'
     replaced_by = ('UserName', 'Serial')
     has_unique_id = True
@@ -336,7 +364,9 @@ class ServiceLinkedRole(IamResource):
         return self.send('create_service_linked_role')['Role']['RoleName']
 
     def find(self):
-        names = self.search('list_roles', 'Roles[].RoleName', PathPrefix=f'/aws-service-role/{self["AWSServiceName"]}/')
+        names = self.search(
+            'list_roles', 'Roles[].RoleName', PathPrefix=f'/aws-service-role/{self["AWSServiceName"]}/'
+        )
         return next((name for name in names if name.partition('_')[2] == self.get('CustomSuffix', '')), None)
 
     def read_attributes(self):

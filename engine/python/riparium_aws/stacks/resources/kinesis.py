@@ -1,4 +1,5 @@
 """Kinesis data streams."""
+
 from ..resource import Resource, configures
 
 

@@ -1,4 +1,5 @@
 """AWS::KMS::*. Source: the CloudFormation Template Reference."""
+
 from ..resource import TOKEN_TAG, Resource, configures, updates
 
 
@@ -14,7 +15,14 @@ class Key(Resource):
 
     def find(self):
         keys = self.search('list_keys', 'Keys[].KeyId')
-        return next((key for key in keys if self.state.token in self.search('list_resource_tags', 'Tags[].TagValue', KeyId=key)), None)
+        return next(
+            (
+                key
+                for key in keys
+                if self.state.token in self.search('list_resource_tags', 'Tags[].TagValue', KeyId=key)
+            ),
+            None,
+        )
 
     def read_attributes(self):
         return {'Arn': self.arn('kms', f'key/{self.id}'), 'KeyId': self.id}
@@ -26,7 +34,12 @@ class Key(Resource):
     @updates('KeyPolicy', 'BypassPolicyLockoutSafetyCheck')
     def update_policy(self, old):
         root = f'arn:{self.context.partition}:iam::{self.context.account}:root'
-        default = {'Version': '2012-10-17', 'Statement': [{'Effect': 'Allow', 'Principal': {'AWS': root}, 'Action': 'kms:*', 'Resource': '*'}]}
+        default = {
+            'Version': '2012-10-17',
+            'Statement': [
+                {'Effect': 'Allow', 'Principal': {'AWS': root}, 'Action': 'kms:*', 'Resource': '*'}
+            ],
+        }
         self.send('put_key_policy', KeyId=self.id, Policy=self.get('KeyPolicy', default))
 
     @configures('Enabled', 'EnableKeyRotation', 'RotationPeriodInDays')
@@ -65,7 +78,9 @@ class Alias(Resource):
         return self.name
 
     def find(self):
-        return self.find_by_name('list_aliases', 'Aliases[].[AliasName, AliasName]', KeyId=self['TargetKeyId'])
+        return self.find_by_name(
+            'list_aliases', 'Aliases[].[AliasName, AliasName]', KeyId=self['TargetKeyId']
+        )
 
     @updates('TargetKeyId')
     def update_target(self, old):

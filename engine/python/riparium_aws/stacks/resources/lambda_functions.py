@@ -1,4 +1,5 @@
 """Lambda functions and their parts. Mappings are in event_source_mapping.py."""
+
 import io
 import json
 import zipfile
@@ -6,9 +7,19 @@ import zipfile
 from ..resource import Resource, ResourceError, configures, updates
 
 # UpdateFunctionConfiguration keeps a setting that is left out, but a template that drops it means its default.
-FUNCTION_DEFAULTS = {'Description': '', 'Timeout': 3, 'MemorySize': 128, 'Environment': {'Variables': {}}, 'Layers': [], 'KmsKeyArn': '',
-                     'VpcConfig': {'SubnetIds': [], 'SecurityGroupIds': []}, 'DeadLetterConfig': {}, 'LoggingConfig': {},
-                     'TracingConfig': {'Mode': 'PassThrough'}, 'EphemeralStorage': {'Size': 512}}
+FUNCTION_DEFAULTS = {
+    'Description': '',
+    'Timeout': 3,
+    'MemorySize': 128,
+    'Environment': {'Variables': {}},
+    'Layers': [],
+    'KmsKeyArn': '',
+    'VpcConfig': {'SubnetIds': [], 'SecurityGroupIds': []},
+    'DeadLetterConfig': {},
+    'LoggingConfig': {},
+    'TracingConfig': {'Mode': 'PassThrough'},
+    'EphemeralStorage': {'Size': 512},
+}
 
 
 class Function(Resource):
@@ -17,14 +28,22 @@ class Function(Resource):
     name_property = 'FunctionName'
     replaced_by = ('PackageType',)
     tags_property = 'Tags'
-    without_effect = ('CodeSigningConfigArn', 'FileSystemConfigs', 'RecursiveLoop', 'RuntimeManagementConfig', 'SnapStart')
+    without_effect = (
+        'CodeSigningConfigArn',
+        'FileSystemConfigs',
+        'RecursiveLoop',
+        'RuntimeManagementConfig',
+        'SnapStart',
+    )
 
     def __init__(self, context, *arguments, **options):
         super().__init__(context, *arguments, **options)
 
         # These need a local function of the same name, so the name in the refusal must also be that of the next deployment.
         if self.get('Code.ImageUri') or str(self.get('Runtime')).startswith(('java', 'dotnet', 'ruby', 'go')):
-            self.properties.setdefault('FunctionName', f'{context.stack_name}-{context.logical_id}'[-self.name_length:])
+            self.properties.setdefault(
+                'FunctionName', f'{context.stack_name}-{context.logical_id}'[-self.name_length :]
+            )
 
     def code(self):
         if self.get('Code.ZipFile') is None:
@@ -32,7 +51,9 @@ class Function(Resource):
 
         content = io.BytesIO()
         with zipfile.ZipFile(content, 'w') as archive:
-            archive.writestr('index.js' if self['Runtime'].startswith('nodejs') else 'index.py', self['Code.ZipFile'])
+            archive.writestr(
+                'index.js' if self['Runtime'].startswith('nodejs') else 'index.py', self['Code.ZipFile']
+            )
         return {'ZipFile': content.getvalue()}
 
     def create(self):
@@ -48,7 +69,11 @@ class Function(Resource):
 
     @updates('Role', 'Handler', 'Runtime', 'ImageConfig', *FUNCTION_DEFAULTS)
     def update_configuration(self, old):
-        dropped = {name: default for name, default in FUNCTION_DEFAULTS.items() if old.get(name) and not self.get(name)}
+        dropped = {
+            name: default
+            for name, default in FUNCTION_DEFAULTS.items()
+            if old.get(name) and not self.get(name)
+        }
         self.send('update_function_configuration', **dropped)
 
     @updates('Code', 'Architectures')
@@ -57,7 +82,11 @@ class Function(Resource):
 
     @configures('ReservedConcurrentExecutions')
     def set_concurrency(self, _old):
-        self.send('delete_function_concurrency' if self.get('ReservedConcurrentExecutions') is None else 'put_function_concurrency')
+        self.send(
+            'delete_function_concurrency'
+            if self.get('ReservedConcurrentExecutions') is None
+            else 'put_function_concurrency'
+        )
 
     @updates('Tags')
     def update_tags(self, old):
@@ -78,7 +107,9 @@ class Permission(Resource):
 
     def find(self):
         statements = json.loads(self.send('get_policy')['Policy'])['Statement']
-        return next((statement['Sid'] for statement in statements if statement['Sid'] == self.generate_name()), None)
+        return next(
+            (statement['Sid'] for statement in statements if statement['Sid'] == self.generate_name()), None
+        )
 
     def read_attributes(self):
         return {'Id': self.id}
@@ -94,10 +125,14 @@ class Version(Resource):
 
     def create(self):
         # For a function that has not changed, PublishVersion returns the last version.
-        existing = self.search('list_versions_by_function', 'Versions[].Version', FunctionName=self['FunctionName'])
+        existing = self.search(
+            'list_versions_by_function', 'Versions[].Version', FunctionName=self['FunctionName']
+        )
         version = self.send('publish_version')
         if version['Version'] in existing:
-            raise ResourceError(f'The function has not changed since version {version["Version"]}. Change it to publish a new version.')
+            raise ResourceError(
+                f'The function has not changed since version {version["Version"]}. Change it to publish a new version.'
+            )
         return version['FunctionArn']
 
     def read_attributes(self):
@@ -137,7 +172,9 @@ class LayerVersion(Resource):
     has_unique_id = True
 
     def create(self):
-        return self.send('publish_layer_version', LayerName=self.get('LayerName', self.context.logical_id))['LayerVersionArn']
+        return self.send('publish_layer_version', LayerName=self.get('LayerName', self.context.logical_id))[
+            'LayerVersionArn'
+        ]
 
     def read_attributes(self):
         return {'LayerVersionArn': self.id}

@@ -1,4 +1,5 @@
 """AWS::Logs::*. Source: the CloudFormation Template Reference."""
+
 from ..resource import Resource, configures, updates
 
 
@@ -8,14 +9,21 @@ class LogGroup(Resource):
     name_property = 'LogGroupName'
     name_length = 512
     tags_property = 'Tags'
-    without_effect = ('DataProtectionPolicy', 'FieldIndexPolicies', 'ResourcePolicyDocument', 'BearerTokenAuthenticationEnabled')
+    without_effect = (
+        'DataProtectionPolicy',
+        'FieldIndexPolicies',
+        'ResourcePolicyDocument',
+        'BearerTokenAuthenticationEnabled',
+    )
 
     def create(self):
         self.send('create_log_group')
         return self.name
 
     def find(self):
-        return self.find_by_name('describe_log_groups', 'logGroups[].[logGroupName, logGroupName]', logGroupNamePrefix=self.name)
+        return self.find_by_name(
+            'describe_log_groups', 'logGroups[].[logGroupName, logGroupName]', logGroupNamePrefix=self.name
+        )
 
     def read_attributes(self):
         return {'Arn': self.arn('logs', f'log-group:{self.name}:*')}
@@ -30,7 +38,11 @@ class LogGroup(Resource):
 
     @updates('DeletionProtectionEnabled')
     def update_protection(self, old):
-        self.call('put_log_group_deletion_protection', logGroupIdentifier=self.name, deletionProtectionEnabled=self.flag('DeletionProtectionEnabled'))
+        self.call(
+            'put_log_group_deletion_protection',
+            logGroupIdentifier=self.name,
+            deletionProtectionEnabled=self.flag('DeletionProtectionEnabled'),
+        )
 
     @updates('Tags')
     def update_tags(self, old):
@@ -51,8 +63,12 @@ class LogStream(Resource):
         return self.name
 
     def find(self):
-        return self.find_by_name('describe_log_streams', 'logStreams[].[logStreamName, logStreamName]', logGroupName=self['LogGroupName'],
-                                 logStreamNamePrefix=self.name)
+        return self.find_by_name(
+            'describe_log_streams',
+            'logStreams[].[logStreamName, logStreamName]',
+            logGroupName=self['LogGroupName'],
+            logStreamNamePrefix=self.name,
+        )
 
     def delete(self):
         self.send('delete_log_stream')

@@ -1,4 +1,5 @@
 """AWS::MSK::*. Source: the CloudFormation Template Reference."""
+
 import base64
 import json
 
@@ -22,6 +23,7 @@ MAX_TAGS = 50
 
 class MskResource(Resource):
     """A resource of MSK or MSK Connect that has tags, and whose physical ID is its ARN."""
+
     service = 'kafka'
     tags_property = 'Tags'
     rejects_duplicates = True
@@ -64,7 +66,10 @@ class AnyCluster(MskResource):
         return tags | {TOKEN_TAG: self.state.token}
 
     def has_token(self, physical_id):
-        tags = dict(self.search('list_clusters_v2', 'ClusterInfoList[].[ClusterArn, Tags]')).get(physical_id) or {}
+        tags = (
+            dict(self.search('list_clusters_v2', 'ClusterInfoList[].[ClusterArn, Tags]')).get(physical_id)
+            or {}
+        )
         return tags.get(TOKEN_TAG) == self.state.token
 
     def provision(self):
@@ -76,14 +81,18 @@ class AnyCluster(MskResource):
                 self.call('tag_resource', ResourceArn=self.id, Tags=self.tags)
         except ClientError as error:  # The caller does not need these permissions.
             if has_no_room:
-                self.context.warn(f'The tag {list(self.tags)[-1]} was not set, because {TOKEN_TAG} took its place: {error}')
+                self.context.warn(
+                    f'The tag {list(self.tags)[-1]} was not set, because {TOKEN_TAG} took its place: {error}'
+                )
 
     def is_ready(self):
         cluster = self.describe()
         return self.has_reached('ACTIVE', cluster['State'], cluster.get('StateInfo', {}).get('Message'))
 
     def delete(self):
-        self.wait_until(lambda: self.describe()['State'] not in ('UPDATING', 'REBOOTING_BROKER'), 'finish its update')
+        self.wait_until(
+            lambda: self.describe()['State'] not in ('UPDATING', 'REBOOTING_BROKER'), 'finish its update'
+        )
         self.call('delete_cluster', ClusterArn=self.id)
         self.wait_until(self.is_deleted, 'finish deleting')
 
@@ -103,9 +112,15 @@ class ServerlessCluster(AnyCluster):
 
 class Cluster(AnyCluster):
     """MSK keeps a setting that an update leaves out, so each update sends the default of a removed property."""
+
     type = 'AWS::MSK::Cluster'
-    replaced_by = ('BrokerNodeGroupInfo.BrokerAZDistribution', 'BrokerNodeGroupInfo.ClientSubnets', 'BrokerNodeGroupInfo.SecurityGroups',
-                   'EncryptionInfo.EncryptionAtRest', 'EncryptionInfo.EncryptionInTransit.InCluster')
+    replaced_by = (
+        'BrokerNodeGroupInfo.BrokerAZDistribution',
+        'BrokerNodeGroupInfo.ClientSubnets',
+        'BrokerNodeGroupInfo.SecurityGroups',
+        'EncryptionInfo.EncryptionAtRest',
+        'EncryptionInfo.EncryptionInTransit.InCluster',
+    )
     without_effect = ('ZookeeperAccess', 'CurrentVersion')
 
     @property
@@ -114,7 +129,11 @@ class Cluster(AnyCluster):
         return {'BrokerLogs': {}} | self.get('LoggingInfo', {})
 
     def create(self):
-        return self.send('create_cluster', Tags=self.creation_tags(), LoggingInfo=self.logging_info if self.get('LoggingInfo') else None)['ClusterArn']
+        return self.send(
+            'create_cluster',
+            Tags=self.creation_tags(),
+            LoggingInfo=self.logging_info if self.get('LoggingInfo') else None,
+        )['ClusterArn']
 
     def describe(self):
         return self.call('describe_cluster', ClusterArn=self.id)['ClusterInfo']
@@ -124,20 +143,39 @@ class Cluster(AnyCluster):
 
     @updates('EnhancedMonitoring', 'OpenMonitoring', 'LoggingInfo')
     def update_monitoring(self, old):
-        exporters = {name: {'EnabledInBroker': self.flag(f'OpenMonitoring.Prometheus.{name}.EnabledInBroker')} for name in ('JmxExporter', 'NodeExporter')}
-        self.run('update_monitoring', EnhancedMonitoring=self.get('EnhancedMonitoring', 'DEFAULT'), OpenMonitoring={'Prometheus': exporters},
-                 LoggingInfo=self.logging_info)
+        exporters = {
+            name: {'EnabledInBroker': self.flag(f'OpenMonitoring.Prometheus.{name}.EnabledInBroker')}
+            for name in ('JmxExporter', 'NodeExporter')
+        }
+        self.run(
+            'update_monitoring',
+            EnhancedMonitoring=self.get('EnhancedMonitoring', 'DEFAULT'),
+            OpenMonitoring={'Prometheus': exporters},
+            LoggingInfo=self.logging_info,
+        )
 
     @updates('ClientAuthentication', 'EncryptionInfo.EncryptionInTransit.ClientBroker')
     def update_security(self, old):
         authorities = self.get('ClientAuthentication.Tls.CertificateAuthorityArnList', [])
-        tls = {'Enabled': self.flag('ClientAuthentication.Tls.Enabled', bool(authorities)), 'CertificateAuthorityArnList': authorities}
+        tls = {
+            'Enabled': self.flag('ClientAuthentication.Tls.Enabled', bool(authorities)),
+            'CertificateAuthorityArnList': authorities,
+        }
         sasl = self.sasl_mechanisms('ClientAuthentication')
         has_authentication = any(method['Enabled'] for method in (tls, *sasl.values()))
-        unauthenticated = {'Enabled': self.flag('ClientAuthentication.Unauthenticated.Enabled', not has_authentication)}
+        unauthenticated = {
+            'Enabled': self.flag('ClientAuthentication.Unauthenticated.Enabled', not has_authentication)
+        }
 
-        self.run('update_security', ClientAuthentication={'Sasl': sasl, 'Tls': tls, 'Unauthenticated': unauthenticated},
-                 EncryptionInfo={'EncryptionInTransit': {'ClientBroker': self.get('EncryptionInfo.EncryptionInTransit.ClientBroker', 'TLS')}})
+        self.run(
+            'update_security',
+            ClientAuthentication={'Sasl': sasl, 'Tls': tls, 'Unauthenticated': unauthenticated},
+            EncryptionInfo={
+                'EncryptionInTransit': {
+                    'ClientBroker': self.get('EncryptionInfo.EncryptionInTransit.ClientBroker', 'TLS')
+                }
+            },
+        )
 
     @updates('BrokerNodeGroupInfo.InstanceType')
     def update_broker_type(self, old):
@@ -148,20 +186,34 @@ class Cluster(AnyCluster):
         current = self.describe()['CurrentBrokerSoftwareInfo']
         configuration = self.get('ConfigurationInfo')
         if old.get('ConfigurationInfo') and not configuration and current.get('ConfigurationArn'):
-            raise ResourceError('MSK cannot remove the configuration of a cluster. Set ConfigurationInfo to another configuration.')
+            raise ResourceError(
+                'MSK cannot remove the configuration of a cluster. Set ConfigurationInfo to another configuration.'
+            )
 
         if self['KafkaVersion'] not in (current['KafkaVersion'], old['KafkaVersion']):
-            self.run('update_cluster_kafka_version', TargetKafkaVersion=self['KafkaVersion'], ConfigurationInfo=configuration)
+            self.run(
+                'update_cluster_kafka_version',
+                TargetKafkaVersion=self['KafkaVersion'],
+                ConfigurationInfo=configuration,
+            )
         elif configuration:
             self.run('update_cluster_configuration', ConfigurationInfo=configuration)
 
     @updates(CONNECTIVITY)
     def update_connectivity(self, old):
         private = f'{CONNECTIVITY}.VpcConnectivity.ClientAuthentication'
-        authentication = {'Sasl': self.sasl_mechanisms(private), 'Tls': {'Enabled': self.flag(f'{private}.Tls.Enabled')}}
-        self.run('update_connectivity', ConnectivityInfo={'PublicAccess': {'Type': self.get(f'{CONNECTIVITY}.PublicAccess.Type', 'DISABLED')},
-                                                          'VpcConnectivity': {'ClientAuthentication': authentication},
-                                                          'NetworkType': self.get(f'{CONNECTIVITY}.NetworkType', 'IPV4')})
+        authentication = {
+            'Sasl': self.sasl_mechanisms(private),
+            'Tls': {'Enabled': self.flag(f'{private}.Tls.Enabled')},
+        }
+        self.run(
+            'update_connectivity',
+            ConnectivityInfo={
+                'PublicAccess': {'Type': self.get(f'{CONNECTIVITY}.PublicAccess.Type', 'DISABLED')},
+                'VpcConnectivity': {'ClientAuthentication': authentication},
+                'NetworkType': self.get(f'{CONNECTIVITY}.NetworkType', 'IPV4'),
+            },
+        )
 
     @updates('Rebalancing')
     def update_rebalancing(self, old):
@@ -174,9 +226,15 @@ class Cluster(AnyCluster):
     @updates(VOLUME, 'StorageMode')
     def update_storage(self, old):
         """Sends only what changed, because auto scaling may have grown the volumes."""
-        changed = lambda path, default: self.get(path, default) if changed_paths(old.get(path), self.get(path)) else None
-        self.run('update_storage', VolumeSizeGB=changed(f'{VOLUME}.VolumeSize', None), StorageMode=changed('StorageMode', 'LOCAL'),
-                 ProvisionedThroughput=changed(f'{VOLUME}.ProvisionedThroughput', {'Enabled': False}))
+        changed = lambda path, default: (
+            self.get(path, default) if changed_paths(old.get(path), self.get(path)) else None
+        )
+        self.run(
+            'update_storage',
+            VolumeSizeGB=changed(f'{VOLUME}.VolumeSize', None),
+            StorageMode=changed('StorageMode', 'LOCAL'),
+            ProvisionedThroughput=changed(f'{VOLUME}.ProvisionedThroughput', {'Enabled': False}),
+        )
 
     def sasl_mechanisms(self, path):
         return {name: {'Enabled': self.flag(f'{path}.Sasl.{name}.Enabled')} for name in ('Iam', 'Scram')}
@@ -185,7 +243,9 @@ class Cluster(AnyCluster):
         """Starts a cluster operation and waits for its result."""
         self.wait_before_change()
         try:
-            arn = self.call(operation, ClusterArn=self.id, CurrentVersion=self.describe()['CurrentVersion'], **parameters)['ClusterOperationArn']
+            arn = self.call(
+                operation, ClusterArn=self.id, CurrentVersion=self.describe()['CurrentVersion'], **parameters
+            )['ClusterOperationArn']
         except ClientError as error:
             if 'does not include any updates' in str(error):
                 return
@@ -193,7 +253,9 @@ class Cluster(AnyCluster):
 
         def is_complete():
             info = self.call('describe_cluster_operation', ClusterOperationArn=arn)['ClusterOperationInfo']
-            return self.has_reached('UPDATE_COMPLETE', info['OperationState'], info.get('ErrorInfo', {}).get('ErrorString'))
+            return self.has_reached(
+                'UPDATE_COMPLETE', info['OperationState'], info.get('ErrorInfo', {}).get('ErrorString')
+            )
 
         self.wait_until(is_complete, 'finish its update')
 
@@ -216,8 +278,12 @@ class Configuration(Resource):
 
     def read_attributes(self):
         latest = self.call('describe_configuration', Arn=self.id)['LatestRevision']
-        return {'Arn': self.id, 'LatestRevision.Revision': latest['Revision'], 'LatestRevision.Description': latest.get('Description', ''),
-                'LatestRevision.CreationTime': latest['CreationTime'].isoformat()}
+        return {
+            'Arn': self.id,
+            'LatestRevision.Revision': latest['Revision'],
+            'LatestRevision.Description': latest.get('Description', ''),
+            'LatestRevision.CreationTime': latest['CreationTime'].isoformat(),
+        }
 
     @updates('ServerProperties', 'Description')
     def add_revision(self, old):
@@ -257,9 +323,11 @@ class BatchScramSecret(Resource):
 
     def run(self, operation, secrets):
         for start in range(0, len(secrets), SECRETS_PER_CALL):
-            response = self.send(operation, SecretArnList=sorted(secrets)[start:start + SECRETS_PER_CALL])
+            response = self.send(operation, SecretArnList=sorted(secrets)[start : start + SECRETS_PER_CALL])
             if failures := response.get('UnprocessedScramSecrets'):
-                raise ResourceError(' '.join(f'{failure["SecretArn"]}: {failure["ErrorMessage"]}' for failure in failures))
+                raise ResourceError(
+                    ' '.join(f'{failure["SecretArn"]}: {failure["ErrorMessage"]}' for failure in failures)
+                )
 
 
 class ClusterPolicy(Resource):
@@ -292,11 +360,20 @@ class VpcConnection(MskResource):
     is_found_by_token = True
 
     def create(self):
-        return self.send('create_vpc_connection', Tags=self.tags | {TOKEN_TAG: self.state.token})['VpcConnectionArn']
+        return self.send('create_vpc_connection', Tags=self.tags | {TOKEN_TAG: self.state.token})[
+            'VpcConnectionArn'
+        ]
 
     def find(self):
         arns = self.search('list_vpc_connections', 'VpcConnections[].VpcConnectionArn')
-        return next((arn for arn in arns if self.state.token in self.call('list_tags_for_resource', ResourceArn=arn)['Tags'].values()), None)
+        return next(
+            (
+                arn
+                for arn in arns
+                if self.state.token in self.call('list_tags_for_resource', ResourceArn=arn)['Tags'].values()
+            ),
+            None,
+        )
 
     def describe(self):
         return self.call('describe_vpc_connection', Arn=self.id)
@@ -313,10 +390,19 @@ class Replicator(MskResource):
 
     # The members of a ReplicationInfo that can be updated, with their defaults.
     UPDATABLE = {
-        'TopicReplication': {'TopicsToReplicate': [], 'TopicsToExclude': [], 'CopyTopicConfigurations': True, 'CopyAccessControlListsForTopics': True,
-                             'DetectAndCopyNewTopics': True},
-        'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': [], 'ConsumerGroupsToExclude': [], 'SynchroniseConsumerGroupOffsets': True,
-                                     'DetectAndCopyNewConsumerGroups': True},
+        'TopicReplication': {
+            'TopicsToReplicate': [],
+            'TopicsToExclude': [],
+            'CopyTopicConfigurations': True,
+            'CopyAccessControlListsForTopics': True,
+            'DetectAndCopyNewTopics': True,
+        },
+        'ConsumerGroupReplication': {
+            'ConsumerGroupsToReplicate': [],
+            'ConsumerGroupsToExclude': [],
+            'SynchroniseConsumerGroupOffsets': True,
+            'DetectAndCopyNewConsumerGroups': True,
+        },
     }
 
     @property
@@ -336,20 +422,28 @@ class Replicator(MskResource):
 
     def is_ready(self):
         replicator = self.describe()
-        return self.has_reached('RUNNING', replicator['ReplicatorState'], replicator.get('StateInfo', {}).get('Message'))
+        return self.has_reached(
+            'RUNNING', replicator['ReplicatorState'], replicator.get('StateInfo', {}).get('Message')
+        )
 
     def read_attributes(self):
         return {'ReplicatorArn': self.id, 'CurrentVersion': self.describe()['CurrentVersion']}
 
     def needs_replacement(self, old):
         updatable = {f'{part}.{key}' for part, defaults in self.UPDATABLE.items() for key in defaults}
-        return super().needs_replacement(old) or not updatable.issuperset(changed_paths(old.replication, self.replication))
+        return super().needs_replacement(old) or not updatable.issuperset(
+            changed_paths(old.replication, self.replication)
+        )
 
     @updates('ReplicationInfoList')
     def update_replication(self, old):
-        clusters = {key: self.replication.get(key) for key in ('SourceKafkaClusterArn', 'TargetKafkaClusterArn')}
-        settings = {part: {key: self.replication.get(part, {}).get(key, default) for key, default in defaults.items()}
-                    for part, defaults in self.UPDATABLE.items()}
+        clusters = {
+            key: self.replication.get(key) for key in ('SourceKafkaClusterArn', 'TargetKafkaClusterArn')
+        }
+        settings = {
+            part: {key: self.replication.get(part, {}).get(key, default) for key, default in defaults.items()}
+            for part, defaults in self.UPDATABLE.items()
+        }
         self.call('update_replication_info', **self.read_attributes(), **clusters, **settings)
 
     def delete(self):
@@ -375,7 +469,9 @@ class Topic(Resource):
     @updates('Configs')
     def update_configs(self, old):
         if removed := ', '.join(sorted(old.config_names() - self.config_names())):
-            self.context.warn(f'UpdateTopic cannot reset a config, so the topic {self.name} keeps its value of {removed}. Set the value in Configs.')
+            self.context.warn(
+                f'UpdateTopic cannot reset a config, so the topic {self.name} keeps its value of {removed}. Set the value in Configs.'
+            )
         if self.get('Configs'):
             self.send('update_topic', PartitionCount=None)
 

@@ -1,4 +1,5 @@
 """AWS::KafkaConnect::*. Source: the CloudFormation Template Reference."""
+
 from ..resource import ResourceError, updates
 from .msk import MskResource
 
@@ -23,12 +24,18 @@ class CustomPlugin(ConnectResource):
 
     def is_ready(self):
         plugin = self.describe()
-        return self.has_reached('ACTIVE', plugin['customPluginState'], plugin.get('stateDescription', {}).get('message'))
+        return self.has_reached(
+            'ACTIVE', plugin['customPluginState'], plugin.get('stateDescription', {}).get('message')
+        )
 
     def read_attributes(self):
         latest = self.describe()['latestRevision']
-        return {'CustomPluginArn': self.id, 'Revision': latest['revision'], 'FileDescription.FileMd5': latest['fileDescription']['fileMd5'],
-                'FileDescription.FileSize': latest['fileDescription']['fileSize']}
+        return {
+            'CustomPluginArn': self.id,
+            'Revision': latest['revision'],
+            'FileDescription.FileMd5': latest['fileDescription']['fileMd5'],
+            'FileDescription.FileSize': latest['fileDescription']['fileSize'],
+        }
 
     def delete(self):
         self.call('delete_custom_plugin', customPluginArn=self.id)
@@ -42,7 +49,9 @@ class WorkerConfiguration(ConnectResource):
         return self.send('create_worker_configuration')['workerConfigurationArn']
 
     def find(self):
-        return self.find_by_name('list_worker_configurations', 'workerConfigurations[].[name, workerConfigurationArn]')
+        return self.find_by_name(
+            'list_worker_configurations', 'workerConfigurations[].[name, workerConfigurationArn]'
+        )
 
     def describe(self):
         return self.call('describe_worker_configuration', workerConfigurationArn=self.id)
@@ -75,7 +84,9 @@ class Connector(ConnectResource):
     def is_ready(self):
         connector = self.describe()
         state = connector['connectorState']
-        return state == 'PAUSED' or self.has_reached('RUNNING', state, connector.get('stateDescription', {}).get('message'))
+        return state == 'PAUSED' or self.has_reached(
+            'RUNNING', state, connector.get('stateDescription', {}).get('message')
+        )
 
     def read_attributes(self):
         return {'ConnectorArn': self.id}
@@ -94,10 +105,20 @@ class Connector(ConnectResource):
 
     def run(self, **change):
         """Waits for the operation, because a connector is also RUNNING after MSK Connect has rolled the change back."""
-        arn = self.call('update_connector', connectorArn=self.id, currentVersion=self.describe()['currentVersion'], **change)['connectorOperationArn']
+        arn = self.call(
+            'update_connector',
+            connectorArn=self.id,
+            currentVersion=self.describe()['currentVersion'],
+            **change,
+        )['connectorOperationArn']
         describe = lambda: self.call('describe_connector_operation', connectorOperationArn=arn)
-        self.wait_until(lambda: describe()['connectorOperationState'].endswith(('COMPLETE', 'FAILED')), 'finish its update')
+        self.wait_until(
+            lambda: describe()['connectorOperationState'].endswith(('COMPLETE', 'FAILED')),
+            'finish its update',
+        )
 
         operation = describe()
         if operation['connectorOperationState'] != 'UPDATE_COMPLETE':
-            raise ResourceError(f'The update of {self.name} failed. {operation.get("errorInfo", {}).get("message", "")}')
+            raise ResourceError(
+                f'The update of {self.name} failed. {operation.get("errorInfo", {}).get("message", "")}'
+            )

@@ -2,6 +2,7 @@
 
 Host names end with .invalid (RFC 6761) and addresses are in TEST-NET-1 (RFC 5737), so no output leads to a real host.
 """
+
 import re
 
 from .. import shapes
@@ -10,15 +11,34 @@ from ..resource import Ownership, Resource, configures, updates
 MARKER = 'Riparium.Placeholder'  # The attribute from which attribute() derives the others.
 
 # By type without "AWS::". Ref of any other type returns a generated name.
-ID_PREFIXES = {'EC2::Instance': 'i', 'EC2::LaunchTemplate': 'lt', 'EC2::NetworkInterface': 'eni', 'EC2::PrefixList': 'pl',
-               'EC2::TransitGateway': 'tgw', 'EC2::Volume': 'vol', 'EC2::VPNGateway': 'vgw', 'EFS::FileSystem': 'fs'}
+ID_PREFIXES = {
+    'EC2::Instance': 'i',
+    'EC2::LaunchTemplate': 'lt',
+    'EC2::NetworkInterface': 'eni',
+    'EC2::PrefixList': 'pl',
+    'EC2::TransitGateway': 'tgw',
+    'EC2::Volume': 'vol',
+    'EC2::VPNGateway': 'vgw',
+    'EFS::FileSystem': 'fs',
+}
 NAME_PROPERTIES = {'EC2::KeyPair': 'KeyName', 'ECS::Cluster': 'ClusterName', 'Events::EventBus': 'Name'}
-REF_IS_ARN = re.compile('ElasticLoadBalancingV2::|StepFunctions::|CertificateManager::|ECS::(Service|TaskDefinition)|AppSync::GraphQLApi|OIDC')
+REF_IS_ARN = re.compile(
+    'ElasticLoadBalancingV2::|StepFunctions::|CertificateManager::|ECS::(Service|TaskDefinition)|AppSync::GraphQLApi|OIDC'
+)
 
 # CDK's own custom resources that only manage a placeholder, and the types that they count as. Their providers are not invoked.
 CDK_CUSTOM_TYPES = {
-    **{f'Custom::AWSCDK-EKS-{kind}': f'AWS::EKS::{kind}'
-       for kind in ('Cluster', 'FargateProfile', 'HelmChart', 'KubernetesObjectValue', 'KubernetesPatch', 'KubernetesResource')},
+    **{
+        f'Custom::AWSCDK-EKS-{kind}': f'AWS::EKS::{kind}'
+        for kind in (
+            'Cluster',
+            'FargateProfile',
+            'HelmChart',
+            'KubernetesObjectValue',
+            'KubernetesPatch',
+            'KubernetesResource',
+        )
+    },
     'Custom::AWSCDKOpenIdConnectProvider': 'AWS::IAM::OIDCProvider',
     'Custom::CloudwatchLogResourcePolicy': 'AWS::Logs::ResourcePolicy',
     'Custom::DescribeCognitoUserPoolClient': 'AWS::Cognito::UserPoolClient',
@@ -27,15 +47,17 @@ CDK_CUSTOM_TYPES = {
 }
 
 # The first pattern that matches the end of an attribute's name gives its value.
-ATTRIBUTE_FORMATS = (('(?i:arn)', '{arn}'),
-                     ('Ip|IP|IpAddress', '192.0.2.1'),
-                     ('Port', '443'),
-                     ('(?i:url)|ApiEndpoint', 'https://{host}/'),
-                     ('(?i:uri)', '{host}/{id}'),
-                     ('(?i:dns|dnsname|domainname|hostname|endpoint)|Address', '{host}'),
-                     ('AvailabilityZone', '{region}a'),
-                     ('Version|Number', '1'),
-                     ('', '{id}'))
+ATTRIBUTE_FORMATS = (
+    ('(?i:arn)', '{arn}'),
+    ('Ip|IP|IpAddress', '192.0.2.1'),
+    ('Port', '443'),
+    ('(?i:url)|ApiEndpoint', 'https://{host}/'),
+    ('(?i:uri)', '{host}/{id}'),
+    ('(?i:dns|dnsname|domainname|hostname|endpoint)|Address', '{host}'),
+    ('AvailabilityZone', '{region}a'),
+    ('Version|Number', '1'),
+    ('', '{id}'),
+)
 LIST_ATTRIBUTE = re.compile('(.*(?:Id|Arn|Ip|Address|Group|Server|Zone|Name))e?s')
 
 
@@ -49,18 +71,26 @@ def attribute(attributes, name):
         return None
     if plural := LIST_ATTRIBUTE.fullmatch(name):
         return [attribute(attributes, plural[1])]
-    return next(text for pattern, text in ATTRIBUTE_FORMATS if re.search(f'(?:{pattern})$', name)).format(**attributes[MARKER])
+    return next(text for pattern, text in ATTRIBUTE_FORMATS if re.search(f'(?:{pattern})$', name)).format(
+        **attributes[MARKER]
+    )
 
 
 def register(resource, physical_id):
     """Adds to the gateway's list, reports it, and returns the ID. It fails unless the account allows placeholders."""
     context = resource.context
-    context.warn(context.riparium('CreatePlaceholder', type=resource.type, id=physical_id, stack=context.stack_name)['message'])
+    context.warn(
+        context.riparium('CreatePlaceholder', type=resource.type, id=physical_id, stack=context.stack_name)[
+            'message'
+        ]
+    )
     return physical_id
 
 
 def unregister(resource, physical_id):
-    resource.context.riparium('DeletePlaceholder', type=resource.type, id=physical_id, stack=resource.context.stack_name)
+    resource.context.riparium(
+        'DeletePlaceholder', type=resource.type, id=physical_id, stack=resource.context.stack_name
+    )
 
 
 class Placeholder(Resource):
@@ -88,7 +118,9 @@ class Placeholder(Resource):
         return register(self, self.physical_id())
 
     def recover(self):
-        self.state.id = self.physical_id()  # Deleting a placeholder that this stack has not listed does nothing.
+        self.state.id = (
+            self.physical_id()
+        )  # Deleting a placeholder that this stack has not listed does nothing.
         return Ownership.OWN
 
     @updates('*')
@@ -97,9 +129,20 @@ class Placeholder(Resource):
 
     def read_attributes(self):
         kind = self.type.rpartition('::')[2]
-        given = {name: shapes.text(value) for name, value in self.pick('Name', kind + 'Name', 'AvailabilityZone').items() if name != 'DomainName'}
+        given = {
+            name: shapes.text(value)
+            for name, value in self.pick('Name', kind + 'Name', 'AvailabilityZone').items()
+            if name != 'DomainName'
+        }
         host = f'{self.state.token[:12]}.placeholder.invalid'
-        return given | {MARKER: {'id': self.short_id(), 'arn': self.own_arn(), 'host': host, 'region': self.context.region}}
+        return given | {
+            MARKER: {
+                'id': self.short_id(),
+                'arn': self.own_arn(),
+                'host': host,
+                'region': self.context.region,
+            }
+        }
 
     def delete(self):
         unregister(self, self.id)
@@ -107,6 +150,7 @@ class Placeholder(Resource):
 
 class Repository(Placeholder):
     """`cdk bootstrap` adds a repository that only image assets use. It needs no option, because looking an image up needs it anyway."""
+
     type = 'AWS::ECR::Repository'
     name_property = 'RepositoryName'
 
@@ -121,7 +165,9 @@ class Repository(Placeholder):
         if not self.is_for_cdk_assets():
             return super().report()
 
-        self.context.warn(f'The repository {self.name} was not created, because Riparium has no ECR. With --placeholders, CDK skips its images.')
+        self.context.warn(
+            f'The repository {self.name} was not created, because Riparium has no ECR. With --placeholders, CDK skips its images.'
+        )
         return self.name
 
     def delete(self):
@@ -131,6 +177,7 @@ class Repository(Placeholder):
 
 class EksCluster(Placeholder):
     """Has a real security group, as on AWS, because the rules that let pods reach the brokers name it."""
+
     service = 'ec2'
 
     def group_name(self):
@@ -145,7 +192,12 @@ class EksCluster(Placeholder):
             return
 
         vpc = self.call('describe_subnets', SubnetIds=self.subnets())['Subnets'][0]['VpcId']
-        group = self.call('create_security_group', GroupName=self.group_name(), Description=f'EKS cluster {self.id}', VpcId=vpc)
+        group = self.call(
+            'create_security_group',
+            GroupName=self.group_name(),
+            Description=f'EKS cluster {self.id}',
+            VpcId=vpc,
+        )
         self.state.attributes['ClusterSecurityGroupId'] = group['GroupId']
 
     def delete(self):

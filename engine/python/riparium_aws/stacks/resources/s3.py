@@ -1,4 +1,5 @@
 """Buckets and their policies."""
+
 from botocore import xform_name
 
 from ..resource import Ownership, Resource, configures, updates
@@ -10,12 +11,26 @@ class Bucket(Resource):
     name_property = 'BucketName'
     name_length = 63
     tags_property = 'Tags'
-    renamed = {'ServerSideEncryptionByDefault': 'ApplyServerSideEncryptionByDefault', 'S3Key': 'Key', 'Rules': 'FilterRules',
-               'Function': 'LambdaFunctionArn', 'Queue': 'QueueArn', 'Topic': 'TopicArn',
-               'LambdaConfigurations': 'LambdaFunctionConfigurations'}
-    without_effect = ('AccelerateConfiguration', 'AnalyticsConfigurations', 'CorsConfiguration', 'IntelligentTieringConfigurations',
-                      'InventoryConfigurations', 'LifecycleConfiguration', 'LoggingConfiguration', 'MetricsConfigurations',
-                      'WebsiteConfiguration')
+    renamed = {
+        'ServerSideEncryptionByDefault': 'ApplyServerSideEncryptionByDefault',
+        'S3Key': 'Key',
+        'Rules': 'FilterRules',
+        'Function': 'LambdaFunctionArn',
+        'Queue': 'QueueArn',
+        'Topic': 'TopicArn',
+        'LambdaConfigurations': 'LambdaFunctionConfigurations',
+    }
+    without_effect = (
+        'AccelerateConfiguration',
+        'AnalyticsConfigurations',
+        'CorsConfiguration',
+        'IntelligentTieringConfigurations',
+        'InventoryConfigurations',
+        'LifecycleConfiguration',
+        'LoggingConfiguration',
+        'MetricsConfigurations',
+        'WebsiteConfiguration',
+    )
 
     def generate_name(self):
         return super().generate_name().lower()
@@ -41,7 +56,11 @@ class Bucket(Resource):
 
     @configures('VersioningConfiguration')
     def set_versioning(self, _old):
-        self.call('put_bucket_versioning', Bucket=self.id, VersioningConfiguration=self.get('VersioningConfiguration', {'Status': 'Suspended'}))
+        self.call(
+            'put_bucket_versioning',
+            Bucket=self.id,
+            VersioningConfiguration=self.get('VersioningConfiguration', {'Status': 'Suspended'}),
+        )
 
     @configures('BucketEncryption')
     def set_encryption(self, _old):
@@ -50,7 +69,9 @@ class Bucket(Resource):
 
     @configures('PublicAccessBlockConfiguration')
     def set_public_access_block(self, _old):
-        self.put_or_delete('public_access_block', PublicAccessBlockConfiguration=self.get('PublicAccessBlockConfiguration'))
+        self.put_or_delete(
+            'public_access_block', PublicAccessBlockConfiguration=self.get('PublicAccessBlockConfiguration')
+        )
 
     @configures('OwnershipControls')
     def set_ownership(self, _old):
@@ -63,21 +84,29 @@ class Bucket(Resource):
     @configures('NotificationConfiguration')
     def set_notifications(self, _old):
         def with_event_list(target):
-            return {name: value for name, value in target.items() if name != 'Event'} | {'Events': [target['Event']]}
+            return {name: value for name, value in target.items() if name != 'Event'} | {
+                'Events': [target['Event']]
+            }
 
-        configuration = {kind: [with_event_list(target) for target in self.get(f'NotificationConfiguration.{kind}', [])]
-                         for kind in ('LambdaConfigurations', 'QueueConfigurations', 'TopicConfigurations')}
+        configuration = {
+            kind: [with_event_list(target) for target in self.get(f'NotificationConfiguration.{kind}', [])]
+            for kind in ('LambdaConfigurations', 'QueueConfigurations', 'TopicConfigurations')
+        }
         if self.flag('NotificationConfiguration.EventBridgeConfiguration.EventBridgeEnabled'):
             configuration['EventBridgeConfiguration'] = {}
-        self.call('put_bucket_notification_configuration', Bucket=self.id, NotificationConfiguration=configuration)
+        self.call(
+            'put_bucket_notification_configuration', Bucket=self.id, NotificationConfiguration=configuration
+        )
 
     def read_attributes(self):
         region = self.context.region
-        return {'Arn': f'arn:{self.context.partition}:s3:::{self.id}',
-                'DomainName': f'{self.id}.s3.amazonaws.com',
-                'RegionalDomainName': f'{self.id}.s3.{region}.amazonaws.com',
-                'DualStackDomainName': f'{self.id}.s3.dualstack.{region}.amazonaws.com',
-                'WebsiteURL': f'http://{self.id}.s3-website.invalid'}
+        return {
+            'Arn': f'arn:{self.context.partition}:s3:::{self.id}',
+            'DomainName': f'{self.id}.s3.amazonaws.com',
+            'RegionalDomainName': f'{self.id}.s3.{region}.amazonaws.com',
+            'DualStackDomainName': f'{self.id}.s3.dualstack.{region}.amazonaws.com',
+            'WebsiteURL': f'http://{self.id}.s3-website.invalid',
+        }
 
     def delete(self):
         self.call('delete_bucket', Bucket=self.id)
@@ -107,6 +136,7 @@ class BucketPolicy(Resource):
 
 class AutoDeleteObjects(Resource):
     """Stands in for CDK's provider, whose role has its rights only from the bucket's policy. The gateway does not evaluate that."""
+
     type = 'Custom::S3AutoDeleteObjects'
     service = 's3'
     replaced_by = ('BucketName',)
@@ -121,9 +151,15 @@ class AutoDeleteObjects(Resource):
 
     def delete(self):
         # CDK removes the tag when the option is turned off, and the objects must then stay.
-        if {'Key': 'aws-cdk:auto-delete-objects', 'Value': 'true'} not in self.client.get_bucket_tagging(Bucket=self.id)['TagSet']:
+        if {'Key': 'aws-cdk:auto-delete-objects', 'Value': 'true'} not in self.client.get_bucket_tagging(
+            Bucket=self.id
+        )['TagSet']:
             return
 
-        versions = self.search('list_object_versions', '[Versions, DeleteMarkers][].{Key: Key, VersionId: VersionId}', Bucket=self.id)
+        versions = self.search(
+            'list_object_versions',
+            '[Versions, DeleteMarkers][].{Key: Key, VersionId: VersionId}',
+            Bucket=self.id,
+        )
         for first in range(0, len(versions), 1000):
-            self.client.delete_objects(Bucket=self.id, Delete={'Objects': versions[first:first + 1000]})
+            self.client.delete_objects(Bucket=self.id, Delete={'Objects': versions[first : first + 1000]})

@@ -1,4 +1,5 @@
 """AWS::SecretsManager::*. Source: the CloudFormation Template Reference."""
+
 import json
 
 from .. import shapes
@@ -29,7 +30,12 @@ class Secret(Resource):
 
     @updates('Description', 'KmsKeyId')
     def update_settings(self, old):
-        self.call('update_secret', SecretId=self.id, Description=self.get('Description', ''), KmsKeyId=self.get('KmsKeyId', ''))
+        self.call(
+            'update_secret',
+            SecretId=self.id,
+            Description=self.get('Description', ''),
+            KmsKeyId=self.get('KmsKeyId', ''),
+        )
 
     @updates('Tags')
     def update_tags(self, old):

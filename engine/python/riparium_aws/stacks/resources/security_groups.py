@@ -1,13 +1,19 @@
 """Security groups, with inline and separate rules."""
+
 from ..resource import configures, ignoring_not_found, updates
 from .ec2 import TaggedResource
 
 ALL_TRAFFIC = {'IpProtocol': '-1', 'CidrIp': '0.0.0.0/0'}  # The outbound rule of a new group.
 
 # For each property that names a rule's peer: the list in an IpPermission, and the member of its items.
-PEERS = {'CidrIp': ('IpRanges', 'CidrIp'), 'CidrIpv6': ('Ipv6Ranges', 'CidrIpv6'),
-         'SourcePrefixListId': ('PrefixListIds', 'PrefixListId'), 'DestinationPrefixListId': ('PrefixListIds', 'PrefixListId'),
-         'SourceSecurityGroupId': ('UserIdGroupPairs', 'GroupId'), 'DestinationSecurityGroupId': ('UserIdGroupPairs', 'GroupId')}
+PEERS = {
+    'CidrIp': ('IpRanges', 'CidrIp'),
+    'CidrIpv6': ('Ipv6Ranges', 'CidrIpv6'),
+    'SourcePrefixListId': ('PrefixListIds', 'PrefixListId'),
+    'DestinationPrefixListId': ('PrefixListIds', 'PrefixListId'),
+    'SourceSecurityGroupId': ('UserIdGroupPairs', 'GroupId'),
+    'DestinationSecurityGroupId': ('UserIdGroupPairs', 'GroupId'),
+}
 
 
 def group_reference(value):
@@ -39,7 +45,9 @@ class SecurityGroup(TaggedResource):
 
     def rules(self, name):
         rules = self.get(name, [])
-        return [rules] if isinstance(rules, dict) else rules  # CloudFormation accepts one rule without a list.
+        return (
+            [rules] if isinstance(rules, dict) else rules
+        )  # CloudFormation accepts one rule without a list.
 
     @configures('SecurityGroupIngress')
     def set_ingress(self, old):
@@ -47,16 +55,28 @@ class SecurityGroup(TaggedResource):
 
     @configures('SecurityGroupEgress')
     def set_egress(self, old):
-        self.replace_rules('egress', old.rules('SecurityGroupEgress') or [ALL_TRAFFIC], self.rules('SecurityGroupEgress') or [ALL_TRAFFIC])
+        self.replace_rules(
+            'egress',
+            old.rules('SecurityGroupEgress') or [ALL_TRAFFIC],
+            self.rules('SecurityGroupEgress') or [ALL_TRAFFIC],
+        )
 
     def replace_rules(self, direction, before, after):
         for rule in before:
             if rule not in after:
                 with ignoring_not_found():
-                    self.call(f'revoke_security_group_{direction}', GroupId=self.id, IpPermissions=[permission_of(rule)])
+                    self.call(
+                        f'revoke_security_group_{direction}',
+                        GroupId=self.id,
+                        IpPermissions=[permission_of(rule)],
+                    )
 
         if after:  # The emulator accepts a rule that exists.
-            self.call(f'authorize_security_group_{direction}', GroupId=self.id, IpPermissions=[permission_of(rule) for rule in after])
+            self.call(
+                f'authorize_security_group_{direction}',
+                GroupId=self.id,
+                IpPermissions=[permission_of(rule) for rule in after],
+            )
 
     def read_attributes(self):
         group = self.call('describe_security_groups', GroupIds=[self.id])['SecurityGroups'][0]
@@ -75,21 +95,38 @@ class Rule(TaggedResource):
         return group_reference(self.get('GroupName') or self['GroupId'])
 
     def create(self):
-        response = self.call(f'authorize_security_group_{self.direction}', **self.group(), IpPermissions=[permission_of(self)],
-                             TagSpecifications=self.tag_specifications())
+        response = self.call(
+            f'authorize_security_group_{self.direction}',
+            **self.group(),
+            IpPermissions=[permission_of(self)],
+            TagSpecifications=self.tag_specifications(),
+        )
         return response['SecurityGroupRules'][0]['SecurityGroupRuleId']
 
     @updates('Description')
     def update_description(self, _old):
-        stored = self.call('describe_security_group_rules', SecurityGroupRuleIds=[self.id])['SecurityGroupRules'][0]
-        rule = {name: stored.get(name) for name in ('IpProtocol', 'FromPort', 'ToPort', 'CidrIpv4', 'CidrIpv6', 'PrefixListId')}
-        rule.update(ReferencedGroupId=stored.get('ReferencedGroupInfo', {}).get('GroupId'), Description=self.get('Description'))
-        self.call('modify_security_group_rules', GroupId=stored['GroupId'],
-                  SecurityGroupRules=[{'SecurityGroupRuleId': self.id, 'SecurityGroupRule': rule}])
+        stored = self.call('describe_security_group_rules', SecurityGroupRuleIds=[self.id])[
+            'SecurityGroupRules'
+        ][0]
+        rule = {
+            name: stored.get(name)
+            for name in ('IpProtocol', 'FromPort', 'ToPort', 'CidrIpv4', 'CidrIpv6', 'PrefixListId')
+        }
+        rule.update(
+            ReferencedGroupId=stored.get('ReferencedGroupInfo', {}).get('GroupId'),
+            Description=self.get('Description'),
+        )
+        self.call(
+            'modify_security_group_rules',
+            GroupId=stored['GroupId'],
+            SecurityGroupRules=[{'SecurityGroupRuleId': self.id, 'SecurityGroupRule': rule}],
+        )
 
     def delete(self):
         if self.find():  # An equal rule that existed before did not get the tag, and stays.
-            self.call(f'revoke_security_group_{self.direction}', **self.group(), SecurityGroupRuleIds=[self.id])
+            self.call(
+                f'revoke_security_group_{self.direction}', **self.group(), SecurityGroupRuleIds=[self.id]
+            )
 
 
 class IngressRule(Rule):

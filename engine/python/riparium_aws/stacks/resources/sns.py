@@ -1,10 +1,16 @@
 """SNS topics, their subscriptions and their policies."""
+
 from ..resource import Ownership, Resource, configures, ignoring_not_found, updates
 from . import placeholder
 
 TOPIC_DEFAULTS = {'DisplayName': '', 'ContentBasedDeduplication': False}
-SUBSCRIPTION_DEFAULTS = {'FilterPolicy': {}, 'FilterPolicyScope': 'MessageAttributes', 'RawMessageDelivery': False, 'RedrivePolicy': '',
-                         'DeliveryPolicy': ''}
+SUBSCRIPTION_DEFAULTS = {
+    'FilterPolicy': {},
+    'FilterPolicyScope': 'MessageAttributes',
+    'RawMessageDelivery': False,
+    'RedrivePolicy': '',
+    'DeliveryPolicy': '',
+}
 PLACEHOLDER_PROTOCOLS = ('email', 'email-json', 'sms')
 
 
@@ -20,10 +26,14 @@ class Topic(Resource):
         return super().generate_name() + ('.fifo' if self.flag('FifoTopic') else '')
 
     def create(self):
-        return self.send('create_topic', Name=self.name, Attributes=self.pick('FifoTopic', *TOPIC_DEFAULTS))['TopicArn']
+        return self.send('create_topic', Name=self.name, Attributes=self.pick('FifoTopic', *TOPIC_DEFAULTS))[
+            'TopicArn'
+        ]
 
     def find(self):
-        return self.call('get_topic_attributes', TopicArn=self.arn('sns', self.name))['Attributes']['TopicArn']
+        return self.call('get_topic_attributes', TopicArn=self.arn('sns', self.name))['Attributes'][
+            'TopicArn'
+        ]
 
     def subscription(self, properties):
         return Subscription(self.context, {**properties, 'TopicArn': self.id})
@@ -87,7 +97,12 @@ class Subscription(Resource):
     def update_attributes(self, old):
         if not self.placeholder_id():
             for name, value in self.changed_values(old, SUBSCRIPTION_DEFAULTS).items():
-                self.call('set_subscription_attributes', SubscriptionArn=self.id, AttributeName=name, AttributeValue=value)
+                self.call(
+                    'set_subscription_attributes',
+                    SubscriptionArn=self.id,
+                    AttributeName=name,
+                    AttributeValue=value,
+                )
 
     def read_attributes(self):
         return {'Arn': self.id}
@@ -110,15 +125,30 @@ class TopicPolicy(Resource):
     @configures('Topics', 'PolicyDocument')
     def attach(self, old):
         for topic in self['Topics']:
-            self.call('set_topic_attributes', TopicArn=topic, AttributeName='Policy', AttributeValue=self['PolicyDocument'])
+            self.call(
+                'set_topic_attributes',
+                TopicArn=topic,
+                AttributeName='Policy',
+                AttributeValue=self['PolicyDocument'],
+            )
         self.detach(old.missing_from(self, 'Topics'))
 
     def detach(self, topics):
         for topic in topics:
-            default = {'Effect': 'Allow', 'Principal': {'AWS': '*'}, 'Action': ['SNS:Publish', 'SNS:Subscribe'], 'Resource': topic,
-                       'Condition': {'StringEquals': {'AWS:SourceOwner': self.context.account}}}
+            default = {
+                'Effect': 'Allow',
+                'Principal': {'AWS': '*'},
+                'Action': ['SNS:Publish', 'SNS:Subscribe'],
+                'Resource': topic,
+                'Condition': {'StringEquals': {'AWS:SourceOwner': self.context.account}},
+            }
             with ignoring_not_found():
-                self.call('set_topic_attributes', TopicArn=topic, AttributeName='Policy', AttributeValue={'Statement': [default]})
+                self.call(
+                    'set_topic_attributes',
+                    TopicArn=topic,
+                    AttributeName='Policy',
+                    AttributeValue={'Statement': [default]},
+                )
 
     def delete(self):
         self.detach(self.get('Topics', []))

@@ -1,9 +1,19 @@
 """Queues and their policies."""
+
 from ..resource import Resource, configures, ignoring_not_found, updates
 
-QUEUE_DEFAULTS = {'DelaySeconds': 0, 'MaximumMessageSize': 1048576, 'MessageRetentionPeriod': 345600, 'VisibilityTimeout': 30,
-                  'ReceiveMessageWaitTimeSeconds': 0, 'RedrivePolicy': '', 'RedriveAllowPolicy': '', 'ContentBasedDeduplication': False,
-                  'DeduplicationScope': 'queue', 'FifoThroughputLimit': 'perQueue'}
+QUEUE_DEFAULTS = {
+    'DelaySeconds': 0,
+    'MaximumMessageSize': 1048576,
+    'MessageRetentionPeriod': 345600,
+    'VisibilityTimeout': 30,
+    'ReceiveMessageWaitTimeSeconds': 0,
+    'RedrivePolicy': '',
+    'RedriveAllowPolicy': '',
+    'ContentBasedDeduplication': False,
+    'DeduplicationScope': 'queue',
+    'FifoThroughputLimit': 'perQueue',
+}
 
 
 class Queue(Resource):
@@ -26,7 +36,9 @@ class Queue(Resource):
 
     @updates(*QUEUE_DEFAULTS)
     def update_attributes(self, old):
-        self.call('set_queue_attributes', QueueUrl=self.id, Attributes=self.changed_values(old, QUEUE_DEFAULTS))
+        self.call(
+            'set_queue_attributes', QueueUrl=self.id, Attributes=self.changed_values(old, QUEUE_DEFAULTS)
+        )
 
     @updates('Tags')
     def update_tags(self, old):

@@ -1,4 +1,5 @@
 """Parameters of Systems Manager."""
+
 from ..resource import Resource, updates
 
 
@@ -25,7 +26,13 @@ class Parameter(Resource):
 
     @updates('Tags')
     def update_tags(self, old):
-        self.retag(old, 'add_tags_to_resource', 'remove_tags_from_resource', ResourceType='Parameter', ResourceId=self.id)
+        self.retag(
+            old,
+            'add_tags_to_resource',
+            'remove_tags_from_resource',
+            ResourceType='Parameter',
+            ResourceId=self.id,
+        )
 
     def read_attributes(self):
         return {'Arn': self.arn('ssm', 'parameter/' + self.id.lstrip('/')), **self.pick('Type', 'Value')}
