@@ -4,24 +4,29 @@ import configparser
 import http.client
 import json
 import urllib.parse
+from collections.abc import Mapping
+
+from riparium_aws.json_types import Json, JsonObject
 
 
 class GatewayError(Exception):
-    def __init__(self, code, message):
+    def __init__(self, code: str, message: str) -> None:
         super().__init__(message)
         self.code = code
 
 
 class Gateway:
-    """Calls Riparium's AWS endpoint. The calls block, so the event loop must make none that is forwarded to the emulator."""
+    """The calls block, so the event loop must make none that is forwarded to the emulator."""
 
-    def __init__(self, url, credentials_file):
+    def __init__(self, url: str, credentials_file: str) -> None:
         self.url = url
         parser = configparser.ConfigParser(interpolation=None)
         parser.read(credentials_file)
         self.root = {name.upper(): value for name, value in parser['default'].items()}
 
-    def call(self, keys, service, region, target, **parameters):
+    def call(
+        self, keys: Mapping[str, str], service: str, region: str, target: str, **parameters: Json
+    ) -> JsonObject:
         from botocore import auth, awsrequest, credentials
 
         body = json.dumps(parameters).encode()
@@ -45,8 +50,8 @@ class Gateway:
             raise GatewayError(result.get('__type', ''), result.get('message') or result.get('Message'))
         return result
 
-    def session(self, config):
-        """Returns the `arn`, `expiresInSeconds` and `environment` of a new session of a function's execution role."""
+    def session(self, config: JsonObject) -> JsonObject:
+        """Returns the `arn`, `expiresInSeconds` and `environment` of a new session of a function's role."""
         return self.call(
             self.root,
             'riparium',
@@ -57,5 +62,5 @@ class Gateway:
         )
 
 
-def region_of(config):
+def region_of(config: JsonObject) -> str:
     return config['FunctionArn'].split(':')[3]
