@@ -1,9 +1,12 @@
-"""The base class of resource handlers, and the life cycle that they share. Every method may block, so it runs on a worker thread.
+"""The base class of resource handlers, and the life cycle that they share. Every method may block, so it runs
+on a worker thread.
 
-A handler is a subclass of Resource in resources/. It declares its names and replacement rules, implements create(), find() and
-delete(), and marks a method with @updates or @configures for each property that can change in place. The stack calls provision(),
-change(), recover() and remove().
+A handler is a subclass of Resource in resources/. It declares its names and replacement rules, implements
+create(), find() and delete(), and marks a method with @updates or @configures for each property that can
+change in place. The stack calls provision(), change(), recover() and remove().
 """
+
+from __future__ import annotations
 
 import contextlib
 import copy
@@ -13,12 +16,16 @@ import re
 import time
 import typing
 import uuid
+from collections.abc import Callable, Iterable, Iterator
 
+from botocore.client import BaseClient
 from botocore.exceptions import ClientError, EndpointConnectionError, HTTPClientError
+from botocore.model import Shape
 
+from ..json_types import Json, JsonObject
 from . import shapes
 
-HANDLERS = {}  # The subclasses of Resource, by CloudFormation type.
+HANDLERS: dict[str, type[Resource]] = {}  # The subclasses of Resource, by CloudFormation type.
 NOT_FOUND = re.compile('NotFound|NoSuch|NonExistent|DoesNotExist|^404$')
 WAIT_SECONDS = 3600
 QUIET_SECONDS = 10  # A longer wait is explained in a stack event.
@@ -43,13 +50,14 @@ class Ownership(enum.Enum):
 class Context:
     """What a stack provides to one of its resources during one operation."""
 
-    client: (
-        typing.Callable
-    )  # Returns the boto3 client of a service, which calls the gateway with the operation's credentials.
-    riparium: typing.Callable  # Calls an operation that only Riparium has, with the same credentials.
-    save: typing.Callable  # Stores a State durably before it returns. None means that nothing was created.
-    warn: typing.Callable  # Shows a text to the user.
-    check_cancelled: typing.Callable  # Raises if the update was cancelled, or the stack is being deleted.
+    # Returns the boto3 client of a service, which calls the gateway with the operation's credentials.
+    client: Callable[[str], BaseClient]
+    # Calls an operation that only Riparium has, with the same credentials.
+    riparium: Callable[..., JsonObject]
+    # Stores a State durably before it returns. None means that nothing was created.
+    save: Callable[[State | None], None]
+    warn: Callable[[str], None]  # Shows a text to the user.
+    check_cancelled: Callable[[], None]  # Raises if the update was cancelled, or the stack is being deleted.
     stack_name: str
     stack_id: str
     logical_id: str
@@ -64,31 +72,43 @@ class State:
 
     id: str = ''  # The physical ID, which Ref returns. Empty while the outcome of create() is unknown.
     name: str = ''  # From the template, or generated.
-    token: str = dataclasses.field(
-        default_factory=lambda: uuid.uuid4().hex
-    )  # Identifies this creation, as a client token or a tag.
+    # Identifies this creation, as a client token or a tag.
+    token: str = dataclasses.field(default_factory=lambda: uuid.uuid4().hex)
     is_unconfirmed: bool = False  # It has an ID, but the outcome of its attachment or deletion is unknown.
-    attributes: dict = dataclasses.field(default_factory=dict)  # For Fn::GetAtt.
+    attributes: JsonObject = dataclasses.field(default_factory=dict)  # For Fn::GetAtt.
 
 
-def updates(*paths, at_creation=False):
-    """Marks method(self, old), which applies a change of these properties. `old` is the Resource as it was. A path may have dots."""
+class Step(typing.Protocol):
+    """A method that is marked with @updates or @configures."""
 
-    def mark(method):
-        method.paths = paths
-        method.at_creation = at_creation
+    paths: tuple[str, ...]
+    at_creation: bool
+
+    def __call__(self, resource: Resource, old: Resource, /) -> None: ...
+
+
+Method = typing.TypeVar('Method', bound=Callable[..., None])
+
+
+def updates(*paths: str, at_creation: bool = False) -> Callable[[Method], Method]:
+    """Marks method(self, old), which applies a change of these properties. `old` is the Resource as it was. A
+    path may have dots."""
+
+    def mark(method: Method) -> Method:
+        vars(method).update(paths=paths, at_creation=at_creation)
         return method
 
     return mark
 
 
-def configures(*paths):
-    """Like @updates, but the method also runs after create() if one of the properties is set. `old` then has no properties."""
+def configures(*paths: str) -> Callable[[Method], Method]:
+    """Like @updates, but the method also runs after create() if one of the properties is set. `old` then has
+    no properties."""
     return updates(*paths, at_creation=True)
 
 
 @contextlib.contextmanager
-def ignoring_not_found():
+def ignoring_not_found() -> Iterator[None]:
     try:
         yield
     except ClientError as error:
@@ -96,8 +116,9 @@ def ignoring_not_found():
             raise
 
 
-def changed_paths(old, new, path=''):
-    """The dotted paths of the values that differ. A list is one value. 3 equals "3", and an empty list equals none."""
+def changed_paths(old: Json, new: Json, path: str = '') -> list[str]:
+    """The dotted paths of the values that differ. A list is one value. 3 equals "3", and an empty list equals
+    none."""
     if all(value is None or isinstance(value, dict) for value in (old, new)):
         old, new = old or {}, new or {}
         return [
@@ -113,7 +134,7 @@ def changed_paths(old, new, path=''):
     return [path] if None in (old, new) or shapes.text(old) != shapes.text(new) else []
 
 
-def is_within(path, parents):
+def is_within(path: str, parents: Iterable[str]) -> bool:
     return any(parent in ('*', path) or path.startswith(parent + '.') for parent in parents)
 
 
@@ -122,22 +143,29 @@ class Resource:
     service = ''  # boto3's name.
     name_property = ''  # A name is generated if the template has none. A change replaces the resource.
     name_length = 64
-    replaced_by = ()  # The schema's createOnlyProperties, as dotted paths. '*' is every property without an @updates method.
-    renamed = {}  # The API's name for a property at any depth, where more than the case differs.
-    without_effect = ()  # Properties that are accepted with a warning, and never sent.
+    # The schema's createOnlyProperties, as dotted paths. '*' is every property without an @updates method.
+    replaced_by: tuple[str, ...] = ()
+    # The API's name for a property at any depth, where more than the case differs.
+    renamed: dict[str, str] = {}
+    without_effect: tuple[str, ...] = ()  # Properties that are accepted with a warning, and never sent.
     tags_property = ''  # Set for a type that has tags. It then also gets the stack's tags.
     is_found_by_token = False  # find() looks for state.token, so no other resource can be in the way.
-    rejects_duplicates = (
-        False  # create() fails for a name in use, so the caller may lack find()'s permission.
-    )
+    # create() fails for a name in use, so the caller may lack find()'s permission.
+    rejects_duplicates = False
     has_unique_id = False  # No later resource can get the same physical ID.
     is_attachment = False  # create() makes no call. The @configures methods add something to other resources.
 
-    def __init_subclass__(cls):
+    def __init_subclass__(cls) -> None:
         if vars(cls).get('type'):
             HANDLERS[cls.type] = cls
 
-    def __init__(self, context, properties, state=None, stack_tags=None):
+    def __init__(
+        self,
+        context: Context,
+        properties: JsonObject | None,
+        state: State | None = None,
+        stack_tags: Json = None,
+    ) -> None:
         self.context = context
         self.properties = dict(properties or {})
         self.state = copy.deepcopy(state) or State()
@@ -151,31 +179,34 @@ class Resource:
 
     # What a handler implements.
 
-    def create(self):
-        """Makes the one call that creates the resource, and returns the physical ID. Further calls belong in @configures methods."""
+    def create(self) -> str:
+        """Makes the one call that creates the resource, and returns the physical ID. Further calls belong in
+        @configures methods."""
         raise NotImplementedError
 
-    def find(self):
-        """The physical ID of the resource with this name, token or properties. If there is none: None, or the API's not-found error."""
+    def find(self) -> str | None:
+        """The physical ID of the resource with this name, token or properties. If there is none: None, or the
+        API's not-found error."""
         return None
 
-    def has_token(self, physical_id):
+    def has_token(self, physical_id: str) -> bool:
         """Whether this resource carries state.token, which proves that the stack has created it."""
         return self.is_found_by_token or self.state.token[:12] in f'{self.name} {physical_id}'.lower()
 
-    def is_ready(self):
-        """Polled after create() and after each update method. Raises ResourceError if the resource has failed."""
+    def is_ready(self) -> bool:
+        """Polled after create() and after each update method. Raises ResourceError if the resource has
+        failed."""
         return True
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         """The values of Fn::GetAtt. They are added to those that create() has put in state.attributes."""
         return {}
 
-    def delete(self):
+    def delete(self) -> None:
         """Must also work if only create() has run. A not-found error counts as success."""
         raise NotImplementedError
 
-    def generate_name(self):
+    def generate_name(self) -> str:
         suffix = self.state.token[:12].upper()
         room = self.name_length - len(suffix) - 2
         stack = self.context.stack_name[: max(room // 2, room - len(self.context.logical_id))]
@@ -184,66 +215,68 @@ class Resource:
     # What a handler uses.
 
     @property
-    def id(self):
+    def id(self) -> str:
         return self.state.id
 
     @property
-    def name(self):
+    def name(self) -> str:
         return self.state.name
 
     @property
-    def client(self):
+    def client(self) -> BaseClient:
         return self.context.client(self.service)
 
     @property
-    def tags(self):
+    def tags(self) -> dict[str, str]:
         return self.get(self.tags_property, {})
 
-    def arn(self, service, resource):
+    def arn(self, service: str, resource: str) -> str:
         return (
             f'arn:{self.context.partition}:{service}:{self.context.region}:{self.context.account}:{resource}'
         )
 
-    def get(self, path, default=None):
-        """A property by its dotted path. One that is neither read nor sent during creation causes a warning."""
+    def get(self, path: str, default: Json = None) -> Json:
+        """A property by its dotted path. One that is neither read nor sent during creation causes a
+        warning."""
         self._used.add(path.partition('.')[0])
-        value = self.properties
+        value: Json = self.properties
         for key in path.split('.'):
             value = value.get(key) if isinstance(value, dict) else None
         return default if value is None else value
 
-    def __getitem__(self, path):
+    def __getitem__(self, path: str) -> Json:
         if self.get(path) is None:
             raise ResourceError(f'{self.type} requires the property {path}.')
         return self.get(path)
 
-    def flag(self, path, default=False):
+    def flag(self, path: str, default: bool = False) -> bool:
         return shapes.boolean(self.get(path, default))
 
-    def pick(self, *names):
+    def pick(self, *names: str) -> JsonObject:
         """Those of these properties that are set."""
         return {name: self.get(name) for name in names if self.get(name) is not None}
 
-    def changed_values(self, old, defaults):
-        """The new values of the properties in `defaults` that have changed. One that was dropped gets its default."""
+    def changed_values(self, old: Resource, defaults: JsonObject) -> JsonObject:
+        """The new values of the properties in `defaults` that have changed. One that was dropped gets its
+        default."""
         return {
             name: self.get(name, default)
             for name, default in defaults.items()
             if self.get(name) != old.get(name)
         }
 
-    def missing_from(self, other, path):
+    def missing_from(self, other: Resource, path: str) -> list[Json]:
         """The items of a list property that `other` lacks."""
         return [item for item in self.get(path, []) if item not in other.get(path, [])]
 
-    def call(self, operation, /, **parameters):
+    def call(self, operation: str, /, **parameters: Json) -> JsonObject:
         """Calls a boto3 method, with the names and types of the parameters converted. None is left out."""
         request = shapes.convert(
             parameters, self._input_shape(operation), self.context.logical_id, self.renamed
         )
         return getattr(self.client, operation)(**request)
 
-    def send(self, operation, /, **overrides):
+    def send(self, operation: str, /, **overrides: Json) -> JsonObject:
         """Like call(), and adds the name and every property that the operation has a parameter for."""
         shape = self._input_shape(operation)
         properties = self.properties | ({self.name_property: self.name} if self.name_property else {})
@@ -258,7 +291,7 @@ class Resource:
         parameters |= {shapes.member_named(shape, key) or key: value for key, value in overrides.items()}
         return self.call(operation, **parameters)
 
-    def search(self, operation, expression, /, **parameters):
+    def search(self, operation: str, expression: str, /, **parameters: Json) -> list[Json]:
         """The results of a JMESPath expression on all pages of a list."""
         return [
             item
@@ -266,18 +299,29 @@ class Resource:
             if item is not None
         ]
 
-    def find_by_name(self, operation, expression, /, **parameters):
+    def find_by_name(self, operation: str, expression: str, /, **parameters: Json) -> str | None:
         """Looks the name up in a search() whose results are pairs of name and physical ID."""
         return dict(self.search(operation, expression, **parameters)).get(self.name)
 
-    def retag(self, old, tag='tag_resource', untag='untag_resource', keys='TagKeys', tags='Tags', **target):
-        """Applies a change of tags. `keys` and `tags` name the operations' parameters, and `target` identifies the resource."""
+    def retag(
+        self,
+        old: Resource,
+        tag: str = 'tag_resource',
+        untag: str = 'untag_resource',
+        keys: str = 'TagKeys',
+        tags: str = 'Tags',
+        **target: Json,
+    ) -> None:
+        """Applies a change of tags. `keys` and `tags` name the operations' parameters, and `target`
+        identifies the resource."""
         if removed := [key for key in old.tags if key not in self.tags]:
             self.call(untag, **target, **{keys: removed})
         if self.tags:
             self.call(tag, **target, **{tags: self.tags})
 
-    def wait_until(self, condition, goal, quiet_seconds=QUIET_SECONDS):
+    def wait_until(
+        self, condition: Callable[[], object], goal: str, quiet_seconds: float = QUIET_SECONDS
+    ) -> None:
         """`goal` completes the sentence "It did not ...", such as "become ready"."""
         start = time.monotonic()
         self.wait_reason = ''
@@ -292,10 +336,11 @@ class Resource:
                 self.context.warn(f'Waiting for {self.name or self.id} to {goal}. {reported}'.strip())
             time.sleep(min(0.05 + elapsed / 10, 2))
 
-    def wait_before_change(self):
-        """Waits for is_ready() before the first change of an update method. Cancelling the update ends the wait."""
+    def wait_before_change(self) -> None:
+        """Waits for is_ready() before the first change of an update method. Cancelling the update ends the
+        wait."""
 
-        def may_start():
+        def may_start() -> bool:
             is_ready = self.is_ready()
             if not self._is_being_restored:
                 self.context.check_cancelled()
@@ -306,18 +351,24 @@ class Resource:
         except ResourceError as error:
             raise NotStarted(str(error)) from None
 
-    def existing_id(self):
+    def created_id(self) -> str:
+        """For a create() whose response lacks the physical ID."""
+        if physical_id := self.find():
+            return physical_id
+        raise ResourceError(f'The new resource of type {self.type} was not found.')
+
+    def existing_id(self) -> str | None:
         with ignoring_not_found():
             return self.find()
         return None
 
     # What the stack calls.
 
-    def provision(self):
+    def provision(self) -> None:
         """Creates the resource. After an exception, the last saved state says what is left to remove().
 
-        The intent is saved only when find() has shown that nothing is in the way. So an API that overwrites never takes over
-        another owner's resource.
+        The intent is saved only when find() has shown that nothing is in the way. So an API that overwrites
+        never takes over another owner's resource.
         """
         has_generated_name = self.name_property and not self.get(self.name_property)
         self.state.name = (
@@ -350,18 +401,19 @@ class Resource:
         )
 
     @classmethod
-    def is_replaced_by(cls, path):
+    def is_replaced_by(cls, path: str) -> bool:
         if '*' in cls.replaced_by:
             return not is_within(path, cls.without_effect) and not any(
                 is_within(path, step.paths) for step in cls._steps()
             )
         return is_within(path, (cls.name_property, *cls.replaced_by))
 
-    def needs_replacement(self, old):
+    def needs_replacement(self, old: Resource) -> bool:
         return any(map(self.is_replaced_by, changed_paths(old.properties, self.properties)))
 
-    def change(self, old):
-        """Updates `old` to these properties. Returns True if that created a new resource: the stack then removes `old` in its cleanup.
+    def change(self, old: Resource) -> bool:
+        """Updates `old` to these properties. Returns True if that created a new resource: the stack then
+        removes `old` in its cleanup.
 
         A failed update in place is undone before its error is raised.
         """
@@ -377,7 +429,8 @@ class Resource:
             path for path in effective if not any(is_within(path, step.paths) for step in steps)
         ]:
             raise ResourceError(
-                f'Riparium cannot update {", ".join(unsupported)} of {self.type}. Undo the change, or create a new resource.'
+                f'Riparium cannot update {", ".join(unsupported)} of {self.type}. Undo the change, or '
+                'create a new resource.'
             )
 
         for count, step in enumerate(steps, 1):
@@ -392,8 +445,9 @@ class Resource:
         self._warn_without_effect(path for path in changes if path not in effective)
         return False
 
-    def recover(self):
-        """Returns the Ownership after a creation or deletion whose outcome is unknown. If it is OWN, the state has the ID."""
+    def recover(self) -> Ownership:
+        """Returns the Ownership after a creation or deletion whose outcome is unknown. If it is OWN, the
+        state has the ID."""
         if self.id and (self.has_unique_id or (self.has_token(self.id) and not self.is_attachment)):
             return Ownership.OWN
         if type(self).find is Resource.find:
@@ -408,11 +462,11 @@ class Resource:
         self.state.id = found
         return Ownership.OWN
 
-    def remove(self):
+    def remove(self) -> None:
         with ignoring_not_found():
             self.delete()
 
-    def _require_unused_name(self):
+    def _require_unused_name(self) -> None:
         try:
             if existing := self.existing_id():
                 raise ResourceError(
@@ -422,19 +476,19 @@ class Resource:
             if not self.rejects_duplicates or 'AccessDenied' not in error.response['Error'].get('Code', ''):
                 raise
 
-    def _configure(self):
+    def _configure(self) -> None:
         self.wait_until(self.is_ready, 'become ready')
         blank = type(self)(self.context, {}, self.state)
         for step in self._steps():
             if step.at_creation and any(self.get(path) is not None for path in step.paths):
                 self._apply(step, blank)
 
-    def _confirm(self):
+    def _confirm(self) -> None:
         if self.state.is_unconfirmed:
             self.state.is_unconfirmed = False
             self.context.save(self.state)
 
-    def _replace(self, old):
+    def _replace(self, old: Resource) -> None:
         self.state = State(name=old.name)
         if old.name and self.get(self.name_property) == old.name and self.existing_id():
             raise ResourceError(
@@ -444,17 +498,17 @@ class Resource:
         self.provision()
 
     @classmethod
-    def _steps(cls):
+    def _steps(cls) -> list[Step]:
         """The update methods, in the order of their definition."""
         members = {name: member for base in reversed(cls.__mro__) for name, member in vars(base).items()}
         return [member for member in members.values() if hasattr(member, 'at_creation')]
 
-    def _apply(self, step, old):
+    def _apply(self, step: Step, old: Resource) -> None:
         step(self, old)
         if step.paths != (self.tags_property,):  # Tags change at once, in any state.
             self.wait_until(self.is_ready, 'become ready')
 
-    def _undo(self, steps, old):
+    def _undo(self, steps: list[Step], old: Resource) -> None:
         old._is_being_restored = True
         for step in reversed(steps):
             try:
@@ -464,16 +518,16 @@ class Resource:
                     f'Could not restore {", ".join(step.paths)} after the failed update: {error}'
                 )
 
-    def _input_shape(self, operation):
+    def _input_shape(self, operation: str) -> Shape:
         meta = self.client.meta
         return meta.service_model.operation_model(meta.method_to_api_mapping[operation]).input_shape
 
-    def _warn_without_effect(self, paths):
+    def _warn_without_effect(self, paths: Iterable[str]) -> None:
         if names := ', '.join(paths):
             self.context.warn(f'These properties of {self.type} have no effect in Riparium: {names}.')
 
 
-def is_outcome_unknown(error):
+def is_outcome_unknown(error: Exception) -> bool:
     """Whether a call that failed with this error may have been carried out."""
     if isinstance(error, ClientError):
         return error.response.get('ResponseMetadata', {}).get('HTTPStatusCode') in (500, 502, 503, 504)

@@ -1,4 +1,5 @@
-"""The resource handlers, in one module for each AWS service. Importing this package fills resource.HANDLERS."""
+"""The resource handlers, in one module for each AWS service. Importing this package fills
+resource.HANDLERS."""
 
 import importlib
 import pkgutil

@@ -1,16 +1,20 @@
 """CloudFormation's own types: nested stacks, custom resources and wait conditions."""
 
+from __future__ import annotations
+
 import concurrent.futures
 import contextlib
 import copy
 import json
 import time
 import uuid
+from collections.abc import Callable
 
 from botocore.exceptions import ClientError
 
+from ...json_types import Json, JsonObject
 from .. import callbacks, operation, shapes, store
-from ..resource import QUIET_SECONDS, Ownership, Resource, ResourceError, changed_paths
+from ..resource import QUIET_SECONDS, Context, Ownership, Resource, ResourceError, changed_paths
 from ..template_engine import language, service
 
 MAX_NESTING = 10
@@ -23,7 +27,7 @@ SIGNALLING_PLACEHOLDERS = (
 )
 
 
-def poll(context, awaited, condition, seconds):
+def poll(context: Context, awaited: str, condition: Callable[[], object], seconds: float) -> bool:
     """Returns False after the timeout. Deleting the stack or cancelling its update ends the wait."""
     start = time.monotonic()
     is_reported = False
@@ -43,24 +47,24 @@ def poll(context, awaited, condition, seconds):
 class Inert(Resource):
     """Exists only in its stack."""
 
-    def create(self):
+    def create(self) -> str:
         return self.state.token
 
-    def recover(self):
+    def recover(self) -> Ownership:
         return Ownership.ABSENT
 
-    def change(self, old):
+    def change(self, old: Resource) -> bool:
         self.state = old.state
         return False
 
-    def delete(self):
+    def delete(self) -> None:
         pass
 
 
 class CdkMetadata(Inert):
     type = 'AWS::CDK::Metadata'
 
-    def create(self):
+    def create(self) -> str:
         self._used.update(self.properties)
         return super().create()
 
@@ -68,19 +72,19 @@ class CdkMetadata(Inert):
 class WaitConditionHandle(Inert):
     type = 'AWS::CloudFormation::WaitConditionHandle'
 
-    def create(self):
+    def create(self) -> str:
         url = callbacks.new_url()
         callbacks.listen(url)
         return url
 
-    def delete(self):
+    def delete(self) -> None:
         callbacks.close(self.id)
 
 
 class WaitCondition(Inert):
     type = 'AWS::CloudFormation::WaitCondition'
 
-    def create(self):
+    def create(self) -> str:
         current = operation.current.get()
         count, seconds = self.count_and_timeout(current)
         messages = callbacks.listen(self['Handle']) if self.get('Handle') else []
@@ -90,7 +94,8 @@ class WaitCondition(Inert):
             for record in current.stack['_resources'].values()
         ):
             self.context.warn(
-                'Not waiting for signals, because the placeholders of this stack do not run and cannot send them.'
+                'Not waiting for signals, because the placeholders of this stack do not run and cannot '
+                'send them.'
             )
             count = 0
 
@@ -98,7 +103,8 @@ class WaitCondition(Inert):
         try:
             if not poll(self.context, 'signals', lambda: len(self.successes(messages)) >= count, seconds):
                 raise ResourceError(
-                    f'WaitCondition timed out. Received {len(self.successes(messages))} conditions when expecting {count}'
+                    f'WaitCondition timed out. Received {len(self.successes(messages))} conditions when '
+                    f'expecting {count}'
                 )
         finally:
             del current.signals[self.context.logical_id]
@@ -106,7 +112,7 @@ class WaitCondition(Inert):
         self.state.attributes['Data'] = json.dumps(self.successes(messages))
         return super().create()
 
-    def count_and_timeout(self, current):
+    def count_and_timeout(self, current: operation.Operation) -> tuple[int, int]:
         name = self.context.logical_id
         policy = current.template['Resources'][name].get('CreationPolicy')
         if policy is None:
@@ -127,31 +133,34 @@ class WaitCondition(Inert):
         )
 
     @staticmethod
-    def successes(messages):
+    def successes(messages: list[JsonObject]) -> JsonObject:
         for message in messages:
             if message.get('Status') != 'SUCCESS':
                 raise ResourceError(
-                    f"WaitCondition received failed message: '{message.get('Reason', '')}' for uniqueId: {message.get('UniqueId')}"
+                    f"WaitCondition received failed message: '{message.get('Reason', '')}' "
+                    f'for uniqueId: {message.get("UniqueId")}'
                 )
         return {str(message.get('UniqueId')): message.get('Data', '') for message in messages}
 
 
 class NestedStack(Resource):
-    """An ordinary stack, deployed through the gateway with the credentials and the capabilities of its parent's operation."""
+    """An ordinary stack, deployed through the gateway with the credentials and the capabilities of its
+    parent's operation."""
 
     type = operation.STACK_TYPE
     service = 'cloudformation'
     name_length = 128
     tags_property = 'Tags'
 
-    def create(self):
+    def create(self) -> str:
         if self.depth() >= MAX_NESTING:
             raise ResourceError(
-                f'Stacks are nested more than {MAX_NESTING} levels deep. Check whether a template includes itself.'
+                f'Stacks are nested more than {MAX_NESTING} levels deep. Check whether a template includes '
+                'itself.'
             )
         return self.deploy('create_stack', self.generate_name())['StackId']
 
-    def depth(self):
+    def depth(self) -> int:
         with store.lock:
             parents = {
                 entry['state']['token'][:12].upper(): stack['StackName']
@@ -164,7 +173,7 @@ class NestedStack(Resource):
             depth += 1
         return depth
 
-    def deploy(self, method, name):
+    def deploy(self, method: str, name: str) -> JsonObject:
         parameters = [
             {
                 'ParameterKey': key,
@@ -182,7 +191,7 @@ class NestedStack(Resource):
             Tags=self.tags,
         )
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         try:
             return self.client.describe_stacks(StackName=self.id or self.generate_name())['Stacks'][0]
         except ClientError as error:
@@ -190,28 +199,29 @@ class NestedStack(Resource):
                 raise
             return {'StackStatus': 'DELETE_COMPLETE'}
 
-    def find(self):
+    def find(self) -> str | None:
         return self.describe().get('StackId')
 
-    def has_reached(self, *statuses):
+    def has_reached(self, *statuses: str) -> bool:
         operation.current.get().check_abandoned()
         stack = self.describe()
         if stack['StackStatus'] not in statuses and not stack['StackStatus'].endswith('_IN_PROGRESS'):
             raise ResourceError(
-                f'Embedded stack {self.id} is in {stack["StackStatus"]} state. {stack.get("StackStatusReason", "")}'
+                f'Embedded stack {self.id} is in {stack["StackStatus"]} state. '
+                f'{stack.get("StackStatusReason", "")}'
             )
         return stack['StackStatus'] in statuses
 
-    def is_ready(self):
+    def is_ready(self) -> bool:
         return self.has_reached('CREATE_COMPLETE', 'UPDATE_COMPLETE')
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {
             f'Outputs.{output["OutputKey"]}': output['OutputValue']
             for output in self.describe().get('Outputs', [])
         }
 
-    def change(self, old):
+    def change(self, old: Resource) -> bool:
         """Also runs with unchanged properties, because the object at TemplateURL may have changed."""
         self.state = old.state
         if self.describe()['StackStatus'] == 'UPDATE_FAILED':
@@ -228,7 +238,7 @@ class NestedStack(Resource):
         self.state.attributes = self.read_attributes()
         return False
 
-    def wait_for_update(self):
+    def wait_for_update(self) -> None:
         """Passes a cancellation on to the nested stack."""
         current = operation.current.get()
         self.wait_until(lambda: self.is_ready() or current.is_cancelled, 'finish its update')
@@ -237,7 +247,7 @@ class NestedStack(Resource):
                 self.client.cancel_update_stack(StackName=self.id)
             self.wait_until(self.is_ready, 'roll back')
 
-    def delete(self):
+    def delete(self) -> None:
         self.client.delete_stack(StackName=self.id)
         self.wait_until(lambda: self.has_reached('DELETE_COMPLETE'), 'finish its deletion')
 
@@ -248,7 +258,7 @@ class CustomResource(Resource):
     type = 'AWS::CloudFormation::CustomResource'
     has_unique_id = True
 
-    def provision(self):
+    def provision(self) -> None:
         self.context.save(self.state)
         response = self.request('Create')
 
@@ -257,7 +267,8 @@ class CustomResource(Resource):
         self.context.save(self.state)
         self.accept(response)
 
-    def change(self, old):
+    def change(self, old: Resource) -> bool:
+        assert isinstance(old, CustomResource)
         self.state.id = old.id
         if changed_paths(old.properties, self.properties):
             if self['ServiceToken'] != old['ServiceToken']:
@@ -274,13 +285,14 @@ class CustomResource(Resource):
             self.context.save(self.state)
         return self.id != old.id
 
-    def remove(self):
+    def remove(self) -> None:
         self.accept(self.request('Delete', PhysicalResourceId=self.id))
 
-    def accept(self, response):
+    def accept(self, response: JsonObject) -> None:
         if response.get('Status') != 'SUCCESS':
             raise ResourceError(
-                f'Received response status [{response.get("Status")}] from custom resource. Message returned: {response.get("Reason")}'
+                f'Received response status [{response.get("Status")}] from custom resource. Message '
+                f'returned: {response.get("Reason")}'
             )
         if not response.get('PhysicalResourceId'):
             raise ResourceError('The response of the custom resource has no PhysicalResourceId.')
@@ -290,7 +302,7 @@ class CustomResource(Resource):
             dict(response.get('Data') or {})
         )
 
-    def event_properties(self):
+    def event_properties(self) -> JsonObject:
         properties = service.custom_resource._normalise_resource_properties(self.properties)
         if (
             'InstallLatestAwsSdk' in properties
@@ -298,7 +310,7 @@ class CustomResource(Resource):
             properties['InstallLatestAwsSdk'] = 'false'
         return properties
 
-    def request(self, kind, **more):
+    def request(self, kind: str, **more: Json) -> JsonObject:
         """Returns the provider's response, which may arrive before or after its function returns."""
         url = callbacks.new_url()
         event = json.dumps(
@@ -335,11 +347,13 @@ class CustomResource(Resource):
         if delivery.done():
             delivery.result()
         raise ResourceError(
-            f'The custom resource did not respond within {seconds} seconds. Check the log of {self["ServiceToken"]}.'
+            f'The custom resource did not respond within {seconds} seconds. Check the log of '
+            f'{self["ServiceToken"]}.'
         )
 
-    def deliver(self, event, responses):
-        """Invokes a function synchronously, so that a crash fails the resource at once and not after an hour."""
+    def deliver(self, event: str, responses: list[JsonObject]) -> None:
+        """Invokes a function synchronously, so that a crash fails the resource at once and not after an
+        hour."""
         provider = self['ServiceToken']
         if provider.startswith(f'arn:{self.context.partition}:sns:'):
             self.context.client('sns').publish(TopicArn=provider, Message=event)

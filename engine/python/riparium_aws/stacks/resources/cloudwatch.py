@@ -1,5 +1,6 @@
 """AWS::CloudWatch::*. Source: the CloudFormation Template Reference."""
 
+from ...json_types import JsonObject
 from ..resource import Resource, updates
 
 
@@ -10,14 +11,14 @@ class Alarm(Resource):
     name_length = 255
     tags_property = 'Tags'
 
-    def create(self):
+    def create(self) -> str:
         self.send('put_metric_alarm')
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.name if self.call('describe_alarms', AlarmNames=[self.name])['MetricAlarms'] else None
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Arn': self.arn('cloudwatch', f'alarm:{self.name}')}
 
     @updates(
@@ -42,14 +43,14 @@ class Alarm(Resource):
         'TreatMissingData',
         'Unit',
     )
-    def update(self, old):
+    def update(self, old: Resource) -> None:
         self.create()
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, ResourceARN=self.read_attributes()['Arn'])
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_alarms', AlarmNames=[self.name])
 
 
@@ -60,16 +61,16 @@ class Dashboard(Resource):
     name_length = 255
     without_effect = ('Tags',)
 
-    def create(self):
+    def create(self) -> str:
         self.send('put_dashboard')
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.send('get_dashboard')['DashboardName']
 
     @updates('DashboardBody')
-    def update(self, old):
+    def update(self, old: Resource) -> None:
         self.create()
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_dashboards', DashboardNames=[self.name])

@@ -1,5 +1,8 @@
 """DynamoDB tables."""
 
+from __future__ import annotations
+
+from ...json_types import JsonObject
 from ..resource import Resource, ResourceError, changed_paths, configures, updates
 
 
@@ -10,7 +13,7 @@ class Table(Resource):
     name_length = 255
     replaced_by = ('KeySchema', 'LocalSecondaryIndexes')
     tags_property = 'Tags'
-    without_effect = (
+    without_effect: tuple[str, ...] = (
         'ContributorInsightsSpecification',
         'PointInTimeRecoverySpecification',
         'SSESpecification',
@@ -19,18 +22,18 @@ class Table(Resource):
         'WarmThroughput',
     )
 
-    def stream(self):
+    def stream(self) -> JsonObject | None:
         view = self.get('StreamSpecification.StreamViewType')
         return view and {'StreamEnabled': True, 'StreamViewType': view}
 
-    def indexes(self):
+    def indexes(self) -> JsonObject:
         members = 'IndexName', 'KeySchema', 'Projection', 'ProvisionedThroughput'
         return {
             index['IndexName']: {name: index.get(name) for name in members}
             for index in self.get('GlobalSecondaryIndexes', [])
         }
 
-    def create(self):
+    def create(self) -> str:
         self.send(
             'create_table',
             StreamSpecification=self.stream(),
@@ -39,14 +42,14 @@ class Table(Resource):
         )
         return self.name
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         return self.call('describe_table', TableName=self.name)['Table']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.describe()['TableName']
 
     @updates('BillingMode', 'ProvisionedThroughput')
-    def update_capacity(self, _old):
+    def update_capacity(self, _old: Resource) -> None:
         self.call(
             'update_table',
             TableName=self.id,
@@ -55,7 +58,7 @@ class Table(Resource):
         )
 
     @updates('DeletionProtectionEnabled')
-    def update_protection(self, _old):
+    def update_protection(self, _old: Resource) -> None:
         self.call(
             'update_table',
             TableName=self.id,
@@ -63,14 +66,14 @@ class Table(Resource):
         )
 
     @updates('StreamSpecification')
-    def update_stream(self, old):
+    def update_stream(self, old: Table) -> None:
         if old.stream():
             self.call('update_table', TableName=self.id, StreamSpecification={'StreamEnabled': False})
         if self.stream():
             self.call('update_table', TableName=self.id, StreamSpecification=self.stream())
 
     @updates('GlobalSecondaryIndexes', 'AttributeDefinitions')
-    def update_indexes(self, old):
+    def update_indexes(self, old: Table) -> None:
         before, after = old.indexes(), self.indexes()
         changes = [{'Delete': {'IndexName': name}} for name in before if name not in after]
         changes += [{'Create': index} for name, index in after.items() if name not in before]
@@ -90,7 +93,7 @@ class Table(Resource):
             )
 
     @configures('TimeToLiveSpecification')
-    def set_time_to_live(self, old):
+    def set_time_to_live(self, old: Resource) -> None:
         if self.flag('TimeToLiveSpecification.Enabled'):
             self.send('update_time_to_live')
         elif old.flag('TimeToLiveSpecification.Enabled'):
@@ -100,14 +103,14 @@ class Table(Resource):
             )
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, ResourceArn=self.state.attributes['Arn'])
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         table = self.describe()
         return {'Arn': table['TableArn']} | ({'StreamArn': table['LatestStreamArn']} if self.stream() else {})
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_table', TableName=self.id)
 
 

@@ -1,5 +1,7 @@
-"""AWS::Lambda::EventSourceMapping, for Kafka and for the emulator's sources. Source: the CloudFormation Template Reference."""
+"""AWS::Lambda::EventSourceMapping, for Kafka and for the emulator's sources. Source: the CloudFormation
+Template Reference."""
 
+from ...json_types import JsonObject
 from ..resource import Resource, updates
 
 # UpdateEventSourceMapping keeps a setting that it is not given, so a removed one is sent with its default.
@@ -40,7 +42,7 @@ class EventSourceMapping(Resource):
     has_unique_id = True
 
     @property
-    def source(self):
+    def source(self) -> JsonObject:
         servers = self.get('SelfManagedEventSource.Endpoints.KafkaBootstrapServers')
         return {
             'EventSourceArn': self.get('EventSourceArn'),
@@ -50,10 +52,10 @@ class EventSourceMapping(Resource):
             else None,
         }
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_event_source_mapping', **self.source)['UUID']
 
-    def find(self):
+    def find(self) -> str | None:
         mappings = self.search(
             'list_event_source_mappings', 'EventSourceMappings', FunctionName=self['FunctionName']
         )
@@ -66,15 +68,17 @@ class EventSourceMapping(Resource):
             None,
         )
 
-    def is_ready(self):
+    def is_ready(self) -> bool:
         return self.call('get_event_source_mapping', UUID=self.id)['State'] in ('Enabled', 'Disabled')
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Id': self.id, 'EventSourceMappingArn': self.arn('lambda', f'event-source-mapping:{self.id}')}
 
     @updates('FunctionName', *DEFAULTS, *(f'{config}.SchemaRegistryConfig' for config in KAFKA_CONFIGS))
-    def update(self, old):
-        is_removed = lambda path: old.get(path) is not None and self.get(path) is None
+    def update(self, old: Resource) -> None:
+        def is_removed(path: str) -> bool:
+            return old.get(path) is not None and self.get(path) is None
+
         defaults = SQS_DEFAULTS if ':sqs:' in self.get('EventSourceArn', '') else DEFAULTS
         resets = {key: value for key, value in defaults.items() if is_removed(key)}
         resets |= {
@@ -86,8 +90,8 @@ class EventSourceMapping(Resource):
         self.send('update_event_source_mapping', UUID=self.id, **resets)
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, Resource=self.read_attributes()['EventSourceMappingArn'])
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_event_source_mapping', UUID=self.id)

@@ -1,9 +1,12 @@
 """AWS::KinesisFirehose::DeliveryStream. Source: the CloudFormation Template Reference."""
 
+from __future__ import annotations
+
+from ...json_types import Json, JsonObject
 from ..resource import Resource, ResourceError, updates
 
 # UpdateDestination keeps a setting that it is not given, so a removed one is sent with its default.
-DESTINATION_DEFAULTS = {
+DESTINATION_DEFAULTS: JsonObject = {
     'Prefix': '',
     'ErrorOutputPrefix': '',
     'FileExtension': '',
@@ -19,7 +22,7 @@ DESTINATION_DEFAULTS = {
 }
 
 
-def destination_update(old, new):
+def destination_update(old: JsonObject, new: JsonObject) -> JsonObject:
     update = {key: DESTINATION_DEFAULTS.get(key) for key in old} | new
     if backup := update.pop('S3BackupConfiguration', None):
         update['S3BackupUpdate'] = destination_update(old.get('S3BackupConfiguration', {}), backup)
@@ -41,10 +44,10 @@ class DeliveryStream(Resource):
     )
 
     @property
-    def destination(self):
+    def destination(self) -> Json:
         return self.get('S3DestinationConfiguration') or self['ExtendedS3DestinationConfiguration']
 
-    def create(self):
+    def create(self) -> str:
         for key in self.properties:
             if key.endswith('DestinationConfiguration') and not key.startswith(('S3', 'ExtendedS3')):
                 raise ResourceError(
@@ -54,17 +57,17 @@ class DeliveryStream(Resource):
         self.send('create_delivery_stream')
         return self.name
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         return self.send('describe_delivery_stream')['DeliveryStreamDescription']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.describe()['DeliveryStreamName']
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Arn': self.arn('firehose', f'deliverystream/{self.name}')}
 
     @updates('ExtendedS3DestinationConfiguration', 'S3DestinationConfiguration')
-    def update_destination(self, old):
+    def update_destination(self, old: DeliveryStream) -> None:
         stream = self.describe()
         self.send(
             'update_destination',
@@ -74,7 +77,7 @@ class DeliveryStream(Resource):
         )
 
     @updates('DeliveryStreamEncryptionConfigurationInput')
-    def update_encryption(self, old):
+    def update_encryption(self, old: Resource) -> None:
         self.send(
             'start_delivery_stream_encryption'
             if self.get('DeliveryStreamEncryptionConfigurationInput')
@@ -82,8 +85,8 @@ class DeliveryStream(Resource):
         )
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, 'tag_delivery_stream', 'untag_delivery_stream', DeliveryStreamName=self.name)
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_delivery_stream')

@@ -6,7 +6,7 @@ from ..resource import Resource, updates
 class CatalogResource(Resource):
     service = 'glue'
 
-    def generate_name(self):
+    def generate_name(self) -> str:
         return super().generate_name().lower()
 
 
@@ -15,21 +15,21 @@ class Database(CatalogResource):
     name_property = 'DatabaseInput.Name'
     replaced_by = ('DatabaseName',)
 
-    def generate_name(self):
+    def generate_name(self) -> str:
         return self.get('DatabaseName') or super().generate_name()
 
-    def create(self):
+    def create(self) -> str:
         self.send('create_database', DatabaseInput=self['DatabaseInput'] | {'Name': self.name})
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.send('get_database', Name=self.name)['Database']['Name']
 
     @updates('DatabaseInput')
-    def update(self, _old):
+    def update(self, _old: Resource) -> None:
         self.send('update_database', Name=self.id, DatabaseInput=self['DatabaseInput'] | {'Name': self.id})
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_database', Name=self.id)
 
 
@@ -39,16 +39,16 @@ class Table(CatalogResource):
     replaced_by = ('DatabaseName', 'CatalogId')
     without_effect = ('OpenTableFormatInput',)
 
-    def create(self):
+    def create(self) -> str:
         self.send('create_table', TableInput=self['TableInput'] | {'Name': self.name})
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.send('get_table', Name=self.name)['Table']['Name']
 
     @updates('TableInput')
-    def update(self, _old):
+    def update(self, _old: Resource) -> None:
         self.send('update_table', TableInput=self['TableInput'] | {'Name': self.id})
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_table', Name=self.id)

@@ -4,9 +4,11 @@ import io
 import json
 import zipfile
 
-from ..resource import Resource, ResourceError, configures, updates
+from ...json_types import Json, JsonObject
+from ..resource import Context, Resource, ResourceError, configures, updates
 
-# UpdateFunctionConfiguration keeps a setting that is left out, but a template that drops it means its default.
+# UpdateFunctionConfiguration keeps a setting that is left out, but a template that drops it means its
+# default.
 FUNCTION_DEFAULTS = {
     'Description': '',
     'Timeout': 3,
@@ -36,16 +38,17 @@ class Function(Resource):
         'SnapStart',
     )
 
-    def __init__(self, context, *arguments, **options):
+    def __init__(self, context: Context, *arguments: Json, **options: Json) -> None:
         super().__init__(context, *arguments, **options)
 
-        # These need a local function of the same name, so the name in the refusal must also be that of the next deployment.
+        # These need a local function of the same name, so the name in the refusal must also be that of the
+        # next deployment.
         if self.get('Code.ImageUri') or str(self.get('Runtime')).startswith(('java', 'dotnet', 'ruby', 'go')):
             self.properties.setdefault(
                 'FunctionName', f'{context.stack_name}-{context.logical_id}'[-self.name_length :]
             )
 
-    def code(self):
+    def code(self) -> JsonObject:
         if self.get('Code.ZipFile') is None:
             return self['Code']
 
@@ -56,19 +59,19 @@ class Function(Resource):
             )
         return {'ZipFile': content.getvalue()}
 
-    def create(self):
+    def create(self) -> str:
         self.state.attributes['Arn'] = self.send('create_function', Code=self.code())['FunctionArn']
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.call('get_function', FunctionName=self.name)['Configuration']['FunctionName']
 
-    def is_ready(self):
+    def is_ready(self) -> bool:
         configuration = self.call('get_function', FunctionName=self.id)['Configuration']
         return configuration['State'] != 'Pending' and configuration.get('LastUpdateStatus') != 'InProgress'
 
     @updates('Role', 'Handler', 'Runtime', 'ImageConfig', *FUNCTION_DEFAULTS)
-    def update_configuration(self, old):
+    def update_configuration(self, old: Resource) -> None:
         dropped = {
             name: default
             for name, default in FUNCTION_DEFAULTS.items()
@@ -77,11 +80,11 @@ class Function(Resource):
         self.send('update_function_configuration', **dropped)
 
     @updates('Code', 'Architectures')
-    def update_code(self, _old):
+    def update_code(self, _old: Resource) -> None:
         self.send('update_function_code', **self.code())
 
     @configures('ReservedConcurrentExecutions')
-    def set_concurrency(self, _old):
+    def set_concurrency(self, _old: Resource) -> None:
         self.send(
             'delete_function_concurrency'
             if self.get('ReservedConcurrentExecutions') is None
@@ -89,10 +92,10 @@ class Function(Resource):
         )
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, Resource=self.state.attributes['Arn'])
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_function', FunctionName=self.id)
 
 
@@ -101,20 +104,20 @@ class Permission(Resource):
     service = 'lambda'
     replaced_by = ('*',)
 
-    def create(self):
+    def create(self) -> str:
         self.send('add_permission', StatementId=self.generate_name())
         return self.generate_name()
 
-    def find(self):
+    def find(self) -> str | None:
         statements = json.loads(self.send('get_policy')['Policy'])['Statement']
         return next(
             (statement['Sid'] for statement in statements if statement['Sid'] == self.generate_name()), None
         )
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Id': self.id}
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('remove_permission', StatementId=self.id)
 
 
@@ -123,7 +126,7 @@ class Version(Resource):
     service = 'lambda'
     replaced_by = ('*',)
 
-    def create(self):
+    def create(self) -> str:
         # For a function that has not changed, PublishVersion returns the last version.
         existing = self.search(
             'list_versions_by_function', 'Versions[].Version', FunctionName=self['FunctionName']
@@ -131,14 +134,15 @@ class Version(Resource):
         version = self.send('publish_version')
         if version['Version'] in existing:
             raise ResourceError(
-                f'The function has not changed since version {version["Version"]}. Change it to publish a new version.'
+                f'The function has not changed since version {version["Version"]}. Change it to publish a '
+                'new version.'
             )
         return version['FunctionArn']
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'FunctionArn': self.id, 'Version': self.id.rpartition(':')[2]}
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_function', Qualifier=self.id.rpartition(':')[2])
 
 
@@ -148,20 +152,20 @@ class Alias(Resource):
     replaced_by = ('FunctionName', 'Name')
     without_effect = ('ProvisionedConcurrencyConfig', 'RoutingConfig')
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_alias')['AliasArn']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.send('get_alias')['AliasArn']
 
     @updates('FunctionVersion', 'Description')
-    def update(self, _old):
+    def update(self, _old: Resource) -> None:
         self.send('update_alias', Description=self.get('Description', ''))
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'AliasArn': self.id}
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_alias')
 
 
@@ -171,15 +175,15 @@ class LayerVersion(Resource):
     replaced_by = ('*',)
     has_unique_id = True
 
-    def create(self):
+    def create(self) -> str:
         return self.send('publish_layer_version', LayerName=self.get('LayerName', self.context.logical_id))[
             'LayerVersionArn'
         ]
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'LayerVersionArn': self.id}
 
-    def delete(self):
+    def delete(self) -> None:
         *_, name, number = self.id.split(':')
         self.call('delete_layer_version', LayerName=name, VersionNumber=number)
 
@@ -189,17 +193,17 @@ class EventInvokeConfig(Resource):
     service = 'lambda'
     replaced_by = ('FunctionName', 'Qualifier')
 
-    def create(self):
+    def create(self) -> str:
         self.send('put_function_event_invoke_config')
         return f'{self["FunctionName"]}|{self["Qualifier"]}'
 
-    def find(self):
+    def find(self) -> str | None:
         self.send('get_function_event_invoke_config')
         return f'{self["FunctionName"]}|{self["Qualifier"]}'
 
     @updates('DestinationConfig', 'MaximumEventAgeInSeconds', 'MaximumRetryAttempts')
-    def update(self, _old):
+    def update(self, _old: Resource) -> None:
         self.create()
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_function_event_invoke_config')

@@ -1,5 +1,6 @@
 """AWS::Logs::*. Source: the CloudFormation Template Reference."""
 
+from ...json_types import JsonObject
 from ..resource import Resource, configures, updates
 
 
@@ -16,28 +17,28 @@ class LogGroup(Resource):
         'BearerTokenAuthenticationEnabled',
     )
 
-    def create(self):
+    def create(self) -> str:
         self.send('create_log_group')
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.find_by_name(
             'describe_log_groups', 'logGroups[].[logGroupName, logGroupName]', logGroupNamePrefix=self.name
         )
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Arn': self.arn('logs', f'log-group:{self.name}:*')}
 
     @configures('RetentionInDays')
-    def set_retention(self, old):
+    def set_retention(self, old: Resource) -> None:
         self.send('put_retention_policy' if self.get('RetentionInDays') else 'delete_retention_policy')
 
     @updates('KmsKeyId')
-    def update_key(self, old):
+    def update_key(self, old: Resource) -> None:
         self.send('associate_kms_key' if self.get('KmsKeyId') else 'disassociate_kms_key')
 
     @updates('DeletionProtectionEnabled')
-    def update_protection(self, old):
+    def update_protection(self, old: Resource) -> None:
         self.call(
             'put_log_group_deletion_protection',
             logGroupIdentifier=self.name,
@@ -45,10 +46,10 @@ class LogGroup(Resource):
         )
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, resourceArn=self.arn('logs', f'log-group:{self.name}'))
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_log_group')
 
 
@@ -58,11 +59,11 @@ class LogStream(Resource):
     name_property = 'LogStreamName'
     replaced_by = ('*',)
 
-    def create(self):
+    def create(self) -> str:
         self.send('create_log_stream')
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.find_by_name(
             'describe_log_streams',
             'logStreams[].[logStreamName, logStreamName]',
@@ -70,5 +71,5 @@ class LogStream(Resource):
             logStreamNamePrefix=self.name,
         )
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_log_stream')

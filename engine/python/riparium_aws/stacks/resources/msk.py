@@ -1,10 +1,13 @@
 """AWS::MSK::*. Source: the CloudFormation Template Reference."""
 
+from __future__ import annotations
+
 import base64
 import json
 
 from botocore.exceptions import ClientError
 
+from ...json_types import Json, JsonObject
 from ..resource import (
     TOKEN_TAG,
     Resource,
@@ -29,24 +32,24 @@ class MskResource(Resource):
     rejects_duplicates = True
     has_unique_id = True
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         raise NotImplementedError
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Arn': self.id}
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, ResourceArn=self.id)
 
-    def has_reached(self, wanted, state, reason):
+    def has_reached(self, wanted: str, state: str, reason: str) -> bool:
         if state.endswith('FAILED') or state == 'DELETING':
             raise ResourceError(f'{self.name} is in the state {state}. {reason or ""}'.strip())
 
         self.wait_reason = f'Its state is {state}. {reason or ""}'
         return state == wanted
 
-    def is_deleted(self):
+    def is_deleted(self) -> bool:
         with ignoring_not_found():
             return not self.describe()
         return True
@@ -55,24 +58,24 @@ class MskResource(Resource):
 class AnyCluster(MskResource):
     name_property = 'ClusterName'
 
-    def find(self):
+    def find(self) -> str | None:
         return self.find_by_name('list_clusters_v2', 'ClusterInfoList[].[ClusterName, ClusterArn]')
 
-    def creation_tags(self):
+    def creation_tags(self) -> dict[str, str]:
         """The token takes the place of the last tag if there is no room for it."""
         tags = dict(self.tags)
         if len(tags) == MAX_TAGS:
             tags.popitem()
         return tags | {TOKEN_TAG: self.state.token}
 
-    def has_token(self, physical_id):
+    def has_token(self, physical_id: str) -> bool:
         tags = (
             dict(self.search('list_clusters_v2', 'ClusterInfoList[].[ClusterArn, Tags]')).get(physical_id)
             or {}
         )
         return tags.get(TOKEN_TAG) == self.state.token
 
-    def provision(self):
+    def provision(self) -> None:
         super().provision()
         has_no_room = len(self.tags) == MAX_TAGS
         try:
@@ -85,11 +88,11 @@ class AnyCluster(MskResource):
                     f'The tag {list(self.tags)[-1]} was not set, because {TOKEN_TAG} took its place: {error}'
                 )
 
-    def is_ready(self):
+    def is_ready(self) -> bool:
         cluster = self.describe()
         return self.has_reached('ACTIVE', cluster['State'], cluster.get('StateInfo', {}).get('Message'))
 
-    def delete(self):
+    def delete(self) -> None:
         self.wait_until(
             lambda: self.describe()['State'] not in ('UPDATING', 'REBOOTING_BROKER'), 'finish its update'
         )
@@ -102,16 +105,17 @@ class ServerlessCluster(AnyCluster):
     replaced_by = ('*',)
     renamed = {'SecurityGroups': 'SecurityGroupIds'}
 
-    def create(self):
+    def create(self) -> str:
         serverless = {key: self[key] for key in ('VpcConfigs', 'ClientAuthentication')}
         return self.send('create_cluster_v2', Serverless=serverless, Tags=self.creation_tags())['ClusterArn']
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         return self.call('describe_cluster_v2', ClusterArn=self.id)['ClusterInfo']
 
 
 class Cluster(AnyCluster):
-    """MSK keeps a setting that an update leaves out, so each update sends the default of a removed property."""
+    """MSK keeps a setting that an update leaves out, so each update sends the default of a removed
+    property."""
 
     type = 'AWS::MSK::Cluster'
     replaced_by = (
@@ -124,25 +128,25 @@ class Cluster(AnyCluster):
     without_effect = ('ZookeeperAccess', 'CurrentVersion')
 
     @property
-    def logging_info(self):
+    def logging_info(self) -> JsonObject:
         """BrokerLogs is optional only in templates."""
         return {'BrokerLogs': {}} | self.get('LoggingInfo', {})
 
-    def create(self):
+    def create(self) -> str:
         return self.send(
             'create_cluster',
             Tags=self.creation_tags(),
             LoggingInfo=self.logging_info if self.get('LoggingInfo') else None,
         )['ClusterArn']
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         return self.call('describe_cluster', ClusterArn=self.id)['ClusterInfo']
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Arn': self.id, 'CurrentVersion': self.describe()['CurrentVersion']}
 
     @updates('EnhancedMonitoring', 'OpenMonitoring', 'LoggingInfo')
-    def update_monitoring(self, old):
+    def update_monitoring(self, old: Resource) -> None:
         exporters = {
             name: {'EnabledInBroker': self.flag(f'OpenMonitoring.Prometheus.{name}.EnabledInBroker')}
             for name in ('JmxExporter', 'NodeExporter')
@@ -155,7 +159,7 @@ class Cluster(AnyCluster):
         )
 
     @updates('ClientAuthentication', 'EncryptionInfo.EncryptionInTransit.ClientBroker')
-    def update_security(self, old):
+    def update_security(self, old: Resource) -> None:
         authorities = self.get('ClientAuthentication.Tls.CertificateAuthorityArnList', [])
         tls = {
             'Enabled': self.flag('ClientAuthentication.Tls.Enabled', bool(authorities)),
@@ -178,16 +182,17 @@ class Cluster(AnyCluster):
         )
 
     @updates('BrokerNodeGroupInfo.InstanceType')
-    def update_broker_type(self, old):
+    def update_broker_type(self, old: Resource) -> None:
         self.run('update_broker_type', TargetInstanceType=self['BrokerNodeGroupInfo.InstanceType'])
 
     @updates('KafkaVersion', 'ConfigurationInfo')
-    def update_software(self, old):
+    def update_software(self, old: Resource) -> None:
         current = self.describe()['CurrentBrokerSoftwareInfo']
         configuration = self.get('ConfigurationInfo')
         if old.get('ConfigurationInfo') and not configuration and current.get('ConfigurationArn'):
             raise ResourceError(
-                'MSK cannot remove the configuration of a cluster. Set ConfigurationInfo to another configuration.'
+                'MSK cannot remove the configuration of a cluster. Set ConfigurationInfo to another '
+                'configuration.'
             )
 
         if self['KafkaVersion'] not in (current['KafkaVersion'], old['KafkaVersion']):
@@ -200,7 +205,7 @@ class Cluster(AnyCluster):
             self.run('update_cluster_configuration', ConfigurationInfo=configuration)
 
     @updates(CONNECTIVITY)
-    def update_connectivity(self, old):
+    def update_connectivity(self, old: Resource) -> None:
         private = f'{CONNECTIVITY}.VpcConnectivity.ClientAuthentication'
         authentication = {
             'Sasl': self.sasl_mechanisms(private),
@@ -216,19 +221,20 @@ class Cluster(AnyCluster):
         )
 
     @updates('Rebalancing')
-    def update_rebalancing(self, old):
+    def update_rebalancing(self, old: Resource) -> None:
         self.run('update_rebalancing', Rebalancing=self.get('Rebalancing', {'Status': 'ACTIVE'}))
 
     @updates('NumberOfBrokerNodes')
-    def update_broker_count(self, old):
+    def update_broker_count(self, old: Resource) -> None:
         self.run('update_broker_count', TargetNumberOfBrokerNodes=self['NumberOfBrokerNodes'])
 
     @updates(VOLUME, 'StorageMode')
-    def update_storage(self, old):
+    def update_storage(self, old: Resource) -> None:
         """Sends only what changed, because auto scaling may have grown the volumes."""
-        changed = lambda path, default: (
-            self.get(path, default) if changed_paths(old.get(path), self.get(path)) else None
-        )
+
+        def changed(path: str, default: Json) -> Json:
+            return self.get(path, default) if changed_paths(old.get(path), self.get(path)) else None
+
         self.run(
             'update_storage',
             VolumeSizeGB=changed(f'{VOLUME}.VolumeSize', None),
@@ -236,10 +242,10 @@ class Cluster(AnyCluster):
             ProvisionedThroughput=changed(f'{VOLUME}.ProvisionedThroughput', {'Enabled': False}),
         )
 
-    def sasl_mechanisms(self, path):
+    def sasl_mechanisms(self, path: str) -> JsonObject:
         return {name: {'Enabled': self.flag(f'{path}.Sasl.{name}.Enabled')} for name in ('Iam', 'Scram')}
 
-    def run(self, operation, **parameters):
+    def run(self, operation: str, **parameters: Json) -> None:
         """Starts a cluster operation and waits for its result."""
         self.wait_before_change()
         try:
@@ -251,7 +257,7 @@ class Cluster(AnyCluster):
                 return
             raise
 
-        def is_complete():
+        def is_complete() -> bool:
             info = self.call('describe_cluster_operation', ClusterOperationArn=arn)['ClusterOperationInfo']
             return self.has_reached(
                 'UPDATE_COMPLETE', info['OperationState'], info.get('ErrorInfo', {}).get('ErrorString')
@@ -270,13 +276,13 @@ class Configuration(Resource):
     without_effect = ('LatestRevision',)
     has_unique_id = True
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_configuration')['Arn']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.find_by_name('list_configurations', 'Configurations[].[Name, Arn]')
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         latest = self.call('describe_configuration', Arn=self.id)['LatestRevision']
         return {
             'Arn': self.id,
@@ -286,10 +292,10 @@ class Configuration(Resource):
         }
 
     @updates('ServerProperties', 'Description')
-    def add_revision(self, old):
+    def add_revision(self, old: Resource) -> None:
         self.send('update_configuration', Arn=self.id)
 
-    def delete(self):
+    def delete(self) -> None:
         try:
             self.call('delete_configuration', Arn=self.id)
         except ClientError as error:
@@ -303,25 +309,25 @@ class BatchScramSecret(Resource):
     replaced_by = ('ClusterArn',)
     is_attachment = True
 
-    def create(self):
+    def create(self) -> str:
         return self['ClusterArn']
 
-    def find(self):
+    def find(self) -> str | None:
         return self['ClusterArn'] if self.associated() & set(self.get('SecretArnList', [])) else None
 
     @configures('SecretArnList')
-    def associate(self, old):
+    def associate(self, old: Resource) -> None:
         associated = self.associated()
         self.run('batch_disassociate_scram_secret', associated & set(old.missing_from(self, 'SecretArnList')))
         self.run('batch_associate_scram_secret', set(self.get('SecretArnList', [])) - associated)
 
-    def delete(self):
+    def delete(self) -> None:
         self.run('batch_disassociate_scram_secret', self.associated() & set(self.get('SecretArnList', [])))
 
-    def associated(self):
+    def associated(self) -> set[str]:
         return set(self.search('list_scram_secrets', 'SecretArnList', ClusterArn=self['ClusterArn']))
 
-    def run(self, operation, secrets):
+    def run(self, operation: str, secrets: set[str]) -> None:
         for start in range(0, len(secrets), SECRETS_PER_CALL):
             response = self.send(operation, SecretArnList=sorted(secrets)[start : start + SECRETS_PER_CALL])
             if failures := response.get('UnprocessedScramSecrets'):
@@ -335,22 +341,22 @@ class ClusterPolicy(Resource):
     service = 'kafka'
     replaced_by = ('ClusterArn',)
 
-    def create(self):
+    def create(self) -> str:
         self.send('put_cluster_policy')
         return self['ClusterArn']
 
-    def find(self):
+    def find(self) -> str | None:
         self.send('get_cluster_policy')
         return self['ClusterArn']
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'CurrentVersion': self.send('get_cluster_policy')['CurrentVersion']}
 
     @updates('Policy')
-    def update(self, old):
+    def update(self, old: Resource) -> None:
         self.send('put_cluster_policy', **self.read_attributes())
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_cluster_policy')
 
 
@@ -359,12 +365,12 @@ class VpcConnection(MskResource):
     replaced_by = ('*',)
     is_found_by_token = True
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_vpc_connection', Tags=self.tags | {TOKEN_TAG: self.state.token})[
             'VpcConnectionArn'
         ]
 
-    def find(self):
+    def find(self) -> str | None:
         arns = self.search('list_vpc_connections', 'VpcConnections[].VpcConnectionArn')
         return next(
             (
@@ -375,10 +381,10 @@ class VpcConnection(MskResource):
             None,
         )
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         return self.call('describe_vpc_connection', Arn=self.id)
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_vpc_connection', Arn=self.id)
 
 
@@ -406,37 +412,38 @@ class Replicator(MskResource):
     }
 
     @property
-    def replication(self):
+    def replication(self) -> JsonObject:
         if len(self['ReplicationInfoList']) != 1:
             raise ResourceError('ReplicationInfoList must have exactly one entry.')
         return self['ReplicationInfoList'][0]
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_replicator')['ReplicatorArn']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.find_by_name('list_replicators', 'Replicators[].[ReplicatorName, ReplicatorArn]')
 
-    def describe(self):
+    def describe(self) -> JsonObject:
         return self.call('describe_replicator', ReplicatorArn=self.id)
 
-    def is_ready(self):
+    def is_ready(self) -> bool:
         replicator = self.describe()
         return self.has_reached(
             'RUNNING', replicator['ReplicatorState'], replicator.get('StateInfo', {}).get('Message')
         )
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'ReplicatorArn': self.id, 'CurrentVersion': self.describe()['CurrentVersion']}
 
-    def needs_replacement(self, old):
+    def needs_replacement(self, old: Resource) -> bool:
+        assert isinstance(old, Replicator)
         updatable = {f'{part}.{key}' for part, defaults in self.UPDATABLE.items() for key in defaults}
         return super().needs_replacement(old) or not updatable.issuperset(
             changed_paths(old.replication, self.replication)
         )
 
     @updates('ReplicationInfoList')
-    def update_replication(self, old):
+    def update_replication(self, old: Resource) -> None:
         clusters = {
             key: self.replication.get(key) for key in ('SourceKafkaClusterArn', 'TargetKafkaClusterArn')
         }
@@ -446,7 +453,7 @@ class Replicator(MskResource):
         }
         self.call('update_replication_info', **self.read_attributes(), **clusters, **settings)
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_replicator', ReplicatorArn=self.id)
         self.wait_until(self.is_deleted, 'finish deleting')
 
@@ -457,33 +464,34 @@ class Topic(Resource):
     name_property = 'TopicName'
     replaced_by = ('ClusterArn', 'ReplicationFactor')
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_topic')['TopicArn']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.send('describe_topic')['TopicArn']
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'TopicArn': self.id}
 
     @updates('Configs')
-    def update_configs(self, old):
+    def update_configs(self, old: Topic) -> None:
         if removed := ', '.join(sorted(old.config_names() - self.config_names())):
             self.context.warn(
-                f'UpdateTopic cannot reset a config, so the topic {self.name} keeps its value of {removed}. Set the value in Configs.'
+                f'UpdateTopic cannot reset a config, so the topic {self.name} keeps its value of {removed}. '
+                'Set the value in Configs.'
             )
         if self.get('Configs'):
             self.send('update_topic', PartitionCount=None)
 
     @updates('PartitionCount')
-    def add_partitions(self, old):
+    def add_partitions(self, old: Resource) -> None:
         if self.send('describe_topic')['PartitionCount'] != int(self['PartitionCount']):
             self.send('update_topic', Configs=None)
 
-    def delete(self):
+    def delete(self) -> None:
         self.send('delete_topic')
 
-    def config_names(self):
+    def config_names(self) -> set[str]:
         text = base64.b64decode(self.get('Configs', '')).decode()
         if text.lstrip().startswith('{'):
             return set(json.loads(text))

@@ -1,10 +1,13 @@
-"""The one handler of resources that cannot run here. The gateway decides which types may be placeholders, and lists them.
+"""The one handler of resources that cannot run here. The gateway decides which types may be placeholders, and
+lists them.
 
-Host names end with .invalid (RFC 6761) and addresses are in TEST-NET-1 (RFC 5737), so no output leads to a real host.
+Host names end with .invalid (RFC 6761) and addresses are in TEST-NET-1 (RFC 5737), so no output leads to a
+real host.
 """
 
 import re
 
+from ...json_types import Json, JsonObject
 from .. import shapes
 from ..resource import Ownership, Resource, configures, updates
 
@@ -26,7 +29,8 @@ REF_IS_ARN = re.compile(
     'ElasticLoadBalancingV2::|StepFunctions::|CertificateManager::|ECS::(Service|TaskDefinition)|AppSync::GraphQLApi|OIDC'
 )
 
-# CDK's own custom resources that only manage a placeholder, and the types that they count as. Their providers are not invoked.
+# CDK's own custom resources that only manage a placeholder, and the types that they count as. Their providers
+# are not invoked.
 CDK_CUSTOM_TYPES = {
     **{
         f'Custom::AWSCDK-EKS-{kind}': f'AWS::EKS::{kind}'
@@ -61,11 +65,11 @@ ATTRIBUTE_FORMATS = (
 LIST_ATTRIBUTE = re.compile('(.*(?:Id|Arn|Ip|Address|Group|Server|Zone|Name))e?s')
 
 
-def listed_type(resource_type):
+def listed_type(resource_type: str) -> str:
     return CDK_CUSTOM_TYPES.get(resource_type, resource_type)
 
 
-def attribute(attributes, name):
+def attribute(attributes: JsonObject, name: str) -> Json:
     """The value of any attribute of a placeholder. None if `attributes` are those of a real resource."""
     if MARKER not in attributes:
         return None
@@ -76,8 +80,9 @@ def attribute(attributes, name):
     )
 
 
-def register(resource, physical_id):
-    """Adds to the gateway's list, reports it, and returns the ID. It fails unless the account allows placeholders."""
+def register(resource: Resource, physical_id: str) -> str:
+    """Adds to the gateway's list, reports it, and returns the ID. It fails unless the account allows
+    placeholders."""
     context = resource.context
     context.warn(
         context.riparium('CreatePlaceholder', type=resource.type, id=physical_id, stack=context.stack_name)[
@@ -87,47 +92,46 @@ def register(resource, physical_id):
     return physical_id
 
 
-def unregister(resource, physical_id):
+def unregister(resource: Resource, physical_id: str) -> None:
     resource.context.riparium(
         'DeletePlaceholder', type=resource.type, id=physical_id, stack=resource.context.stack_name
     )
 
 
 class Placeholder(Resource):
-    def short_id(self):
+    def short_id(self) -> str:
         prefix = ID_PREFIXES.get(self.type.removeprefix('AWS::'))
         return f'{prefix}-{self.state.token[:17]}' if prefix else self.name or self.generate_name()
 
-    def generate_name(self):
+    def generate_name(self) -> str:
         return super().generate_name().lower()
 
-    def own_arn(self):
+    def own_arn(self) -> str:
         _, service, kind = self.type.lower().split('::')
         return self.arn(service.removesuffix('v2'), f'{kind}/{self.short_id()}')
 
-    def physical_id(self):
+    def physical_id(self) -> str:
         if self.type == 'AWS::SecretsManager::SecretTargetAttachment':
             return self['SecretId']  # CDK reads the secret through the attachment.
         return self.own_arn() if REF_IS_ARN.search(self.type) else self.short_id()
 
-    def create(self):
+    def create(self) -> str:
         self._used.update(self.properties)  # The report says that none has an effect.
         return self.report()
 
-    def report(self):
+    def report(self) -> str:
         return register(self, self.physical_id())
 
-    def recover(self):
-        self.state.id = (
-            self.physical_id()
-        )  # Deleting a placeholder that this stack has not listed does nothing.
+    def recover(self) -> Ownership:
+        # Deleting a placeholder that this stack has not listed does nothing.
+        self.state.id = self.physical_id()
         return Ownership.OWN
 
     @updates('*')
-    def update(self, _old):
+    def update(self, _old: Resource) -> None:
         """Nothing runs, so only the attributes change."""
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         kind = self.type.rpartition('::')[2]
         given = {
             name: shapes.text(value)
@@ -144,33 +148,36 @@ class Placeholder(Resource):
             }
         }
 
-    def delete(self):
+    def delete(self) -> None:
         unregister(self, self.id)
 
 
 class Repository(Placeholder):
-    """`cdk bootstrap` adds a repository that only image assets use. It needs no option, because looking an image up needs it anyway."""
+    """`cdk bootstrap` adds a repository that only image assets use. It needs no option, because looking an
+    image up needs it anyway."""
 
     type = 'AWS::ECR::Repository'
     name_property = 'RepositoryName'
 
-    def is_for_cdk_assets(self):
+    def is_for_cdk_assets(self) -> bool:
         return self.context.logical_id == 'ContainerAssetsRepository'
 
-    def own_arn(self):
-        """CDK's publishing role may look images up at this ARN, and the gateway authorizes an ECR call for all repositories."""
+    def own_arn(self) -> str:
+        """CDK's publishing role may look images up at this ARN, and the gateway authorizes an ECR call for
+        all repositories."""
         return self.arn('ecr', '*') if self.is_for_cdk_assets() else super().own_arn()
 
-    def report(self):
+    def report(self) -> str:
         if not self.is_for_cdk_assets():
             return super().report()
 
         self.context.warn(
-            f'The repository {self.name} was not created, because Riparium has no ECR. With --placeholders, CDK skips its images.'
+            f'The repository {self.name} was not created, because Riparium has no ECR. With --placeholders, '
+            'CDK skips its images.'
         )
         return self.name
 
-    def delete(self):
+    def delete(self) -> None:
         if not self.is_for_cdk_assets():
             super().delete()
 
@@ -180,14 +187,14 @@ class EksCluster(Placeholder):
 
     service = 'ec2'
 
-    def group_name(self):
+    def group_name(self) -> str:
         return f'eks-cluster-sg-{self.state.token}'
 
-    def subnets(self):
+    def subnets(self) -> list[str]:
         return self.get('Config.resourcesVpcConfig.subnetIds') or self['ResourcesVpcConfig.SubnetIds']
 
     @configures('Config', 'ResourcesVpcConfig')
-    def create_group(self, _old):
+    def create_group(self, _old: Resource) -> None:
         if 'ClusterSecurityGroupId' in self.state.attributes:
             return
 
@@ -200,19 +207,20 @@ class EksCluster(Placeholder):
         )
         self.state.attributes['ClusterSecurityGroupId'] = group['GroupId']
 
-    def delete(self):
+    def delete(self) -> None:
         filters = [{'Name': 'group-name', 'Values': [self.group_name()]}]
         for group in self.search('describe_security_groups', 'SecurityGroups[].GroupId', Filters=filters):
             self.call('delete_security_group', GroupId=group)
         super().delete()
 
 
-def handler_for(resource_type):
+def handler_for(resource_type: str) -> type[Resource]:
     """A subclass of Placeholder that is not added to HANDLERS."""
     resource_type = listed_type(resource_type)
 
-    class Handler(EksCluster if resource_type == 'AWS::EKS::Cluster' else Placeholder):
-        name_property = NAME_PROPERTIES.get(resource_type.removeprefix('AWS::'), '')
+    base = EksCluster if resource_type == 'AWS::EKS::Cluster' else Placeholder
+    name_property = NAME_PROPERTIES.get(resource_type.removeprefix('AWS::'), '')
 
-    Handler.type = resource_type
-    return Handler
+    handler: type[Resource] = type('Handler', (base,), {'name_property': name_property})
+    handler.type = resource_type
+    return handler

@@ -2,6 +2,7 @@
 
 import json
 
+from ...json_types import JsonObject
 from .. import shapes
 from ..resource import Resource, ResourceError, updates
 
@@ -15,21 +16,21 @@ class Secret(Resource):
     without_effect = ('ReplicaRegions', 'Type')
     has_unique_id = True
 
-    def generate_name(self):
+    def generate_name(self) -> str:
         """CDK takes the name from the ARN, and expects exactly one hyphen in it."""
         return f'{self.context.logical_id}-{self.state.token[:12]}'
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_secret', SecretString=self.new_value())['ARN']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.call('describe_secret', SecretId=self.name)['ARN']
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Id': self.id}
 
     @updates('Description', 'KmsKeyId')
-    def update_settings(self, old):
+    def update_settings(self, old: Resource) -> None:
         self.call(
             'update_secret',
             SecretId=self.id,
@@ -38,18 +39,18 @@ class Secret(Resource):
         )
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, SecretId=self.id)
 
     @updates('SecretString', 'GenerateSecretString')
-    def update_value(self, old):
+    def update_value(self, old: Resource) -> None:
         if (value := self.new_value()) is not None:
             self.call('update_secret', SecretId=self.id, SecretString=value)
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_secret', SecretId=self.id, ForceDeleteWithoutRecovery=True)
 
-    def new_value(self):
+    def new_value(self) -> str | None:
         if self.get('GenerateSecretString') is None:
             return shapes.text(self.get('SecretString', '')) or None
         if self.get('SecretString'):
@@ -72,19 +73,19 @@ class ResourcePolicy(Resource):
     service = 'secretsmanager'
     replaced_by = ('SecretId',)
 
-    def create(self):
+    def create(self) -> str:
         return self.send('put_resource_policy')['ARN']
 
-    def find(self):
+    def find(self) -> str | None:
         response = self.send('get_resource_policy')
         return response['ARN'] if response.get('ResourcePolicy') else None
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Id': self.id}
 
     @updates('ResourcePolicy', 'BlockPublicPolicy')
-    def update(self, old):
+    def update(self, old: Resource) -> None:
         self.create()
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_resource_policy', SecretId=self.id)

@@ -1,6 +1,9 @@
 """Security groups, with inline and separate rules."""
 
-from ..resource import configures, ignoring_not_found, updates
+from __future__ import annotations
+
+from ...json_types import Json, JsonObject
+from ..resource import Resource, configures, ignoring_not_found, updates
 from .ec2 import TaggedResource
 
 ALL_TRAFFIC = {'IpProtocol': '-1', 'CidrIp': '0.0.0.0/0'}  # The outbound rule of a new group.
@@ -16,12 +19,13 @@ PEERS = {
 }
 
 
-def group_reference(value):
-    """On AWS, Ref returns the name of a group without a VpcId. Here it is always the ID, so a name property can hold either."""
+def group_reference(value: Json) -> JsonObject:
+    """On AWS, Ref returns the name of a group without a VpcId. Here it is always the ID, so a name property
+    can hold either."""
     return {'GroupId' if value.startswith('sg-') else 'GroupName': value}
 
 
-def permission_of(rule):
+def permission_of(rule: JsonObject | Resource) -> JsonObject:
     """`rule` is an inline rule or a Resource."""
     permission = {name: rule.get(name) for name in ('IpProtocol', 'FromPort', 'ToPort')}
     description = {'Description': rule.get('Description')}
@@ -40,28 +44,27 @@ class SecurityGroup(TaggedResource):
     name_property = 'GroupName'
     name_length = 255
 
-    def create(self):
+    def create(self) -> str:
         return self.send_tagged('create_security_group', Description=self['GroupDescription'])['GroupId']
 
-    def rules(self, name):
+    def rules(self, name: str) -> list[JsonObject]:
         rules = self.get(name, [])
-        return (
-            [rules] if isinstance(rules, dict) else rules
-        )  # CloudFormation accepts one rule without a list.
+        # CloudFormation accepts one rule without a list.
+        return [rules] if isinstance(rules, dict) else rules
 
     @configures('SecurityGroupIngress')
-    def set_ingress(self, old):
+    def set_ingress(self, old: SecurityGroup) -> None:
         self.replace_rules('ingress', old.rules('SecurityGroupIngress'), self.rules('SecurityGroupIngress'))
 
     @configures('SecurityGroupEgress')
-    def set_egress(self, old):
+    def set_egress(self, old: SecurityGroup) -> None:
         self.replace_rules(
             'egress',
             old.rules('SecurityGroupEgress') or [ALL_TRAFFIC],
             self.rules('SecurityGroupEgress') or [ALL_TRAFFIC],
         )
 
-    def replace_rules(self, direction, before, after):
+    def replace_rules(self, direction: str, before: list[JsonObject], after: list[JsonObject]) -> None:
         for rule in before:
             if rule not in after:
                 with ignoring_not_found():
@@ -78,11 +81,11 @@ class SecurityGroup(TaggedResource):
                 IpPermissions=[permission_of(rule) for rule in after],
             )
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         group = self.call('describe_security_groups', GroupIds=[self.id])['SecurityGroups'][0]
         return {'Id': self.id, 'GroupId': self.id, 'VpcId': group['VpcId']}
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_security_group', GroupId=self.id)
 
 
@@ -91,10 +94,10 @@ class Rule(TaggedResource):
     tags_property = ''
     direction = ''
 
-    def group(self):
+    def group(self) -> JsonObject:
         return group_reference(self.get('GroupName') or self['GroupId'])
 
-    def create(self):
+    def create(self) -> str:
         response = self.call(
             f'authorize_security_group_{self.direction}',
             **self.group(),
@@ -104,7 +107,7 @@ class Rule(TaggedResource):
         return response['SecurityGroupRules'][0]['SecurityGroupRuleId']
 
     @updates('Description')
-    def update_description(self, _old):
+    def update_description(self, _old: Resource) -> None:
         stored = self.call('describe_security_group_rules', SecurityGroupRuleIds=[self.id])[
             'SecurityGroupRules'
         ][0]
@@ -122,7 +125,7 @@ class Rule(TaggedResource):
             SecurityGroupRules=[{'SecurityGroupRuleId': self.id, 'SecurityGroupRule': rule}],
         )
 
-    def delete(self):
+    def delete(self) -> None:
         if self.find():  # An equal rule that existed before did not get the tag, and stays.
             self.call(
                 f'revoke_security_group_{self.direction}', **self.group(), SecurityGroupRuleIds=[self.id]

@@ -1,5 +1,8 @@
 """Queues and their policies."""
 
+from collections.abc import Iterable
+
+from ...json_types import JsonObject
 from ..resource import Resource, configures, ignoring_not_found, updates
 
 QUEUE_DEFAULTS = {
@@ -25,29 +28,29 @@ class Queue(Resource):
     tags_property = 'Tags'
     without_effect = ('KmsMasterKeyId', 'KmsDataKeyReusePeriodSeconds', 'SqsManagedSseEnabled')
 
-    def generate_name(self):
+    def generate_name(self) -> str:
         return super().generate_name() + ('.fifo' if self.flag('FifoQueue') else '')
 
-    def create(self):
+    def create(self) -> str:
         return self.send('create_queue', Attributes=self.pick('FifoQueue', *QUEUE_DEFAULTS))['QueueUrl']
 
-    def find(self):
+    def find(self) -> str | None:
         return self.send('get_queue_url')['QueueUrl']
 
     @updates(*QUEUE_DEFAULTS)
-    def update_attributes(self, old):
+    def update_attributes(self, old: Resource) -> None:
         self.call(
             'set_queue_attributes', QueueUrl=self.id, Attributes=self.changed_values(old, QUEUE_DEFAULTS)
         )
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(old, 'tag_queue', 'untag_queue', QueueUrl=self.id)
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Arn': self.arn('sqs', self.name), 'QueueName': self.name, 'QueueUrl': self.id}
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_queue', QueueUrl=self.id)
 
 
@@ -56,19 +59,19 @@ class QueuePolicy(Resource):
     service = 'sqs'
     is_attachment = True
 
-    def create(self):
+    def create(self) -> str:
         return self.generate_name()
 
     @configures('Queues', 'PolicyDocument')
-    def attach(self, old):
+    def attach(self, old: Resource) -> None:
         for queue in self['Queues']:
             self.call('set_queue_attributes', QueueUrl=queue, Attributes={'Policy': self['PolicyDocument']})
         self.detach(old.missing_from(self, 'Queues'))
 
-    def detach(self, queues):
+    def detach(self, queues: Iterable[str]) -> None:
         for queue in queues:
             with ignoring_not_found():
                 self.call('set_queue_attributes', QueueUrl=queue, Attributes={'Policy': ''})
 
-    def delete(self):
+    def delete(self) -> None:
         self.detach(self.get('Queues', []))

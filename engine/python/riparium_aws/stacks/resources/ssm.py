@@ -1,5 +1,6 @@
 """Parameters of Systems Manager."""
 
+from ...json_types import JsonObject
 from ..resource import Resource, updates
 
 
@@ -10,22 +11,22 @@ class Parameter(Resource):
     tags_property = 'Tags'
     without_effect = ('Policies',)
 
-    def generate_name(self):
+    def generate_name(self) -> str:
         return 'CFN-' + super().generate_name()  # A stack's name may begin with "aws", which is reserved.
 
-    def create(self):
+    def create(self) -> str:
         self.send('put_parameter')
         return self.name
 
-    def find(self):
+    def find(self) -> str | None:
         return self.name if self.call('get_parameters', Names=[self.name])['Parameters'] else None
 
     @updates('Value', 'Type', 'Description', 'AllowedPattern', 'DataType', 'Tier')
-    def update(self, _old):
+    def update(self, _old: Resource) -> None:
         self.send('put_parameter', Overwrite=True, Tags=None, Description=self.get('Description', ''))
 
     @updates('Tags')
-    def update_tags(self, old):
+    def update_tags(self, old: Resource) -> None:
         self.retag(
             old,
             'add_tags_to_resource',
@@ -34,8 +35,8 @@ class Parameter(Resource):
             ResourceId=self.id,
         )
 
-    def read_attributes(self):
+    def read_attributes(self) -> JsonObject:
         return {'Arn': self.arn('ssm', 'parameter/' + self.id.lstrip('/')), **self.pick('Type', 'Value')}
 
-    def delete(self):
+    def delete(self) -> None:
         self.call('delete_parameter', Name=self.id)
