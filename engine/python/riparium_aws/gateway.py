@@ -20,6 +20,8 @@ class Gateway:
 
     def __init__(self, url: str, credentials_file: str) -> None:
         self.url = url
+        self.unanswered_calls = 0
+
         parser = configparser.ConfigParser(interpolation=None)
         parser.read(credentials_file)
         self.root = {name.upper(): value for name, value in parser['default'].items()}
@@ -43,6 +45,9 @@ class Gateway:
             connection.request('POST', '/', body, dict(request.headers))
             response = connection.getresponse()
             result = json.loads(response.read() or '{}')
+        except (OSError, http.client.HTTPException):
+            self.unanswered_calls += 1
+            raise
         finally:
             connection.close()
 
@@ -60,6 +65,25 @@ class Gateway:
             functionName=config['FunctionName'],
             roleArn=config.get('Role') or '',
         )
+
+    def denial(self, source: str, actions: list[str], resource: str, policy: str, **members: str) -> str:
+        """Returns why one resource may not use another, or an empty string. A denial becomes a warning.
+
+        With `roleArn`, the source is a function. Otherwise its service acts.
+        """
+        _, _, service, region, *_ = source.split(':')
+        return self.call(
+            self.root,
+            'riparium',
+            region or resource.split(':')[3],  # A bucket's ARN has none.
+            'Riparium.CheckDelivery',
+            sourceArn=source,
+            principal=f'{service}.amazonaws.com',
+            actions=actions,
+            resource=resource,
+            policy=policy,
+            **members,
+        )['denial']
 
 
 def region_of(config: JsonObject) -> str:

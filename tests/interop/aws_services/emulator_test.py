@@ -3,6 +3,7 @@ import io
 import json
 import os
 import re
+import signal
 import subprocess
 import sys
 import unittest
@@ -88,7 +89,10 @@ class Emulator(unittest.TestCase):
                 ('--upstream', 'lambda', 'create_function_url_config', {'FunctionName': 'f', 'AuthType': 'NONE'}),
                 ('--placeholders', 'ec2', 'run_instances', {'MinCount': 1, 'MaxCount': 1}),
                 ('--placeholders', 'ssm', 'get_parameter', {'Name': AMI_PARAMETER}),
-                ('sqs, lambda', 'sns', 'subscribe', {'TopicArn': 't', 'Protocol': 'firehose'}),
+                ('sqs or lambda', 'sns', 'subscribe', {'TopicArn': 't', 'Protocol': 'firehose'}),
+                ('sqs or lambda', 'sns', 'subscribe', {'TopicArn': 't', 'Protocol': 'https'}),
+                ('GetRecords', 'lambda', 'create_event_source_mapping', {'FunctionName': 'f', 'EventSourceArn': arn_of('kinesis', 'stream/s')}),
+                ('GetRecords', 'lambda', 'create_event_source_mapping', {'FunctionName': 'f', 'EventSourceArn': arn_of('dynamodb', 'table/t/stream/1')}),
                 ('--placeholders', 'sns', 'subscribe', {'TopicArn': 't', 'Protocol': 'email'}),
                 ('user or role', 's3', 'put_bucket_policy', {'Bucket': 'files', 'Policy': resource_policy('Deny')}),
                 ('user or role', 'sns', 'create_topic', {'Name': 't', 'Attributes': {'Policy': resource_policy('Deny')}}),
@@ -326,7 +330,6 @@ class Emulator(unittest.TestCase):
         sns.publish_batch(TopicArn=arn, PublishBatchRequestEntries=[{'Id': 'a', 'Message': '2'}])
         self.assertEqual({self.receive(queue), self.receive(queue)}, {'1', '2'})
 
-        self.assertIn('InvalidParameter', expect_error(sns.confirm_subscription, TopicArn=arn, Token='wrong')[1])
         sns.unsubscribe(SubscriptionArn=subscription)
         sns.delete_topic(TopicArn=arn)
 
@@ -358,7 +361,7 @@ class Emulator(unittest.TestCase):
         for policy, receiver in ('', denied), (service_policy('sns', topic), queue), (service_policy('sns', topic + '2'), denied):
             self.sqs.set_queue_attributes(QueueUrl=queue, Attributes={'Policy': policy})
             sns.publish(TopicArn=topic, Message='news')
-            self.assertEqual([it for it in (queue, denied) if self.take(it)], [receiver])
+            self.assertEqual(until(lambda: [it for it in (queue, denied) if self.take(it)], 'the message'), [receiver])
         self.await_denial(topic, target)
 
         function, topic = self.function_with_role('subscribed', 'pass'), sns.create_topic(Name='subscribed')['TopicArn']
@@ -394,25 +397,52 @@ class Emulator(unittest.TestCase):
         self.assertEqual(failure['requestPayload']['Records'][0]['s3']['object']['key'], 'third')
 
     def test_a_mapping_delivers_its_backlog_once_the_role_may_read_it(self):
-        functions, kinesis = self.client('lambda'), self.client('kinesis')
+        functions, source = self.client('lambda'), arn_of('sqs', 'backlog')
         function, queue = self.function_with_role('reader', 'pass'), self.sqs.create_queue(QueueName='backlog')['QueueUrl']
-        kinesis.create_stream(StreamName='backlog', ShardCount=1)
-        self.addCleanup(kinesis.delete_stream, StreamName='backlog')
-        sources = {arn_of('sqs', 'backlog'): {}, arn_of('kinesis', 'stream/backlog'): {'StartingPosition': 'LATEST'}}
-        mappings = [functions.create_event_source_mapping(FunctionName=function, EventSourceArn=arn, **more)['UUID'] for arn, more in sources.items()]
+        mapping = functions.create_event_source_mapping(FunctionName=function, EventSourceArn=source)['UUID']
         self.sqs.send_message(QueueUrl=queue, MessageBody='kept')
-        kinesis.split_shard(StreamName='backlog', ShardToSplit='shardId-000000000000', NewStartingHashKey='1')
-        kinesis.put_record(StreamName='backlog', PartitionKey='a', Data=b'kept')
 
-        def result_of(mapping):
+        def result():
             return functions.get_event_source_mapping(UUID=mapping)['LastProcessingResult']
-        for mapping in mappings:
-            until(lambda: result_of(mapping) != 'No records processed', 'the first poll')
-            self.assertRegex(result_of(mapping), 'PROBLEM: .* not authorized')
+        until(lambda: result() != 'No records processed', 'the first poll')
+        self.assertRegex(result(), 'PROBLEM: .* not authorized')
 
-        self.allow_role('reader', ['sqs:*', 'kinesis:Get*'], list(sources))
-        for mapping in mappings:
-            until(lambda: result_of(mapping).startswith('OK'), 'the backlog is delivered')
+        self.allow_role('reader', 'sqs:*', source)
+        until(lambda: result().startswith('OK'), 'the backlog is delivered')
+
+    def kill_emulator(self):
+        def process():
+            return self.account.call_raw('ListComponents')['components'][0]['process']
+
+        killed = process()
+        os.kill(killed['pid'], signal.SIGKILL)
+        until(lambda: (now := process())['restarts'] > killed['restarts'] and now['state'] == 'RUNNING', 'the restart')
+
+    def test_accepted_events_and_messages_survive_a_killed_emulator(self):
+        functions, sns, s3, queue = self.client('lambda'), self.client('sns'), self.client('s3'), self.queue('survivors')
+        name, function = {'FunctionName': 'throttled'}, self.function_with_role('throttled', 'raise ValueError')
+        self.allow_role('throttled', 'sqs:SendMessage', '*')
+        functions.update_function_configuration(**name, DeadLetterConfig={'TargetArn': arn_of('sqs', 'survivors')})
+        functions.put_function_event_invoke_config(**name, MaximumRetryAttempts=0)
+        functions.put_function_concurrency(**name, ReservedConcurrentExecutions=0)
+        for service in 's3', 'sns':
+            functions.add_permission(**name, StatementId=service, Action='lambda:InvokeFunction', Principal=f'{service}.amazonaws.com')
+
+        topic = sns.create_topic(Name='survivors')['TopicArn']
+        sns.subscribe(TopicArn=topic, Protocol='lambda', Endpoint=function)
+        s3.create_bucket(Bucket='survivors')
+        s3.put_bucket_notification_configuration(Bucket='survivors', NotificationConfiguration={
+            'LambdaFunctionConfigurations': [{'LambdaFunctionArn': function, 'Events': ['s3:ObjectCreated:*']}]})
+
+        functions.invoke(**name, InvocationType='Event', Payload='"from-lambda"')
+        sns.publish(TopicArn=topic, Message='from-sns')
+        s3.put_object(Bucket='survivors', Key='from-s3')
+        self.sqs.send_message(QueueUrl=queue, MessageBody='from-sqs')
+        self.kill_emulator()
+
+        functions.delete_function_concurrency(**name)
+        bodies = [until(lambda: self.take(queue), 'the next message') for _ in range(4)]
+        self.assertCountEqual(re.findall(r'from-(\w+)', str(bodies)), ['lambda', 'sns', 's3', 'sqs'])
 
     def test_a_queue_delivers_dead_letters_only_where_they_are_allowed(self):
         target = self.sqs.create_queue(QueueName='dead', Attributes={'RedriveAllowPolicy': '{"redrivePermission": "denyAll"}'})['QueueUrl']

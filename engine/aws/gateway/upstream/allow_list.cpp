@@ -39,7 +39,7 @@ constexpr AllowedOperations allowed_operations[] = {
     {"sqs",
      "CreateQueue DeleteQueue PurgeQueue SetQueueAttributes TagQueue UntagQueue SendMessage SendMessageBatch "
      "ReceiveMessage DeleteMessage DeleteMessageBatch ChangeMessageVisibility ChangeMessageVisibilityBatch"},
-    {"sns", "CreateTopic DeleteTopic SetTopicAttributes Subscribe ConfirmSubscription "
+    {"sns", "CreateTopic DeleteTopic SetTopicAttributes Subscribe "
             "SetSubscriptionAttributes Unsubscribe Publish PublishBatch TagResource UntagResource"},
     {"kinesis",
      "CreateStream DeleteStream PutRecord PutRecords SplitShard MergeShards IncreaseStreamRetentionPeriod "
@@ -84,7 +84,7 @@ constexpr AllowedOperations allowed_operations[] = {
          "To deliver a topic's records, use a Lambda event source mapping, Firehose or a connector. "},
         {"kinesisanalytics", "To process a topic, use `ripariumctl sql` or run Flink on this machine. "},
         {"ec2", "Run clients on this machine instead of on an instance. "},
-        {"sns", "Publish to a topic with sqs, lambda, http or https subscriptions. "}};
+        {"sns", "Publish to a topic with sqs or lambda subscriptions. "}};
 
     const auto* found =
         std::ranges::find_if(alternatives, [&](const auto& one) { return one.first == service; });
@@ -130,8 +130,7 @@ std::string resource_policy_of(const http::Request& request, const std::string& 
 
 /// The component only logs messages to email addresses, phones and mobile applications.
 void check_sns_destination(const JsonObject& input) {
-    if (input.contains("PhoneNumber") ||
-        !is_listed("sqs lambda http https", text_at(input, "Protocol", "sqs")))
+    if (input.contains("PhoneNumber") || !is_listed("sqs lambda", text_at(input, "Protocol", "sqs")))
         refuse_unlisted("sns", "this SNS protocol");
 }
 

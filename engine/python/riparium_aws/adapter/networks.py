@@ -1,27 +1,28 @@
-"""Completes MiniStack's VPCs, subnets, NAT gateways and network ACLs. Source: the Amazon EC2 API Reference."""
+"""Completes MiniStack's VPCs, subnets, NAT gateways and network ACLs. Source: the EC2 API Reference."""
 
 import fnmatch
 import functools
 import ipaddress
 import re
 
-from riparium_aws.adapter.patching import replaces
+from riparium_aws.adapter.patching import Module, Original, Response, replaces
+from riparium_aws.json_types import JsonObject
 from riparium_aws.placeholders.instances import to_xml
 
 
-def associate_network_acls(ec2):
-    """Keeps each subnet in exactly one network ACL, as EC2 does. MiniStack does not record the subnet of an association."""
+def associate_network_acls(ec2: Module) -> None:
+    """Keeps each subnet in exactly one network ACL. MiniStack does not record an association's subnet."""
     describe, replace = (
         ec2._ACTION_MAP['DescribeNetworkAcls'],
         ec2._ACTION_MAP['ReplaceNetworkAclAssociation'],
     )
 
-    def associations():
+    def associations() -> list[tuple[JsonObject, JsonObject]]:
         return [
             (acl, association) for acl in ec2._network_acls.values() for association in acl['Associations']
         ]
 
-    def describe_with_subnets(query):
+    def describe_with_subnets(query: JsonObject) -> Response:
         associated = {association['SubnetId'] for _, association in associations()}
         for acl in ec2._network_acls.values():
             acl['Associations'] = [
@@ -49,7 +50,7 @@ def associate_network_acls(ec2):
             }
         return describe(query)
 
-    def replace_with_subnet(query):
+    def replace_with_subnet(query: JsonObject) -> Response:
         subnets = {
             association['NetworkAclAssociationId']: association['SubnetId']
             for _, association in associations()
@@ -68,10 +69,10 @@ def associate_network_acls(ec2):
     )
 
 
-def add_nat_addresses(ec2):
+def add_nat_addresses(ec2: Module) -> None:
     """A NAT gateway always has an address. Terraform's provider 3 crashes without one."""
 
-    def address_of(name):
+    def address_of(name: str) -> JsonObject:
         gateway = ec2._nat_gateways[name]
         address = {'NetworkInterfaceId': name.replace('nat', 'eni'), 'IsPrimary': True, 'Status': 'succeeded'}
         if subnet := ec2._subnets.get(gateway['SubnetId']):
@@ -82,7 +83,7 @@ def add_nat_addresses(ec2):
             address.update(AllocationId=elastic['AllocationId'], PublicIp=elastic['PublicIp'])
         return address
 
-    def with_addresses(original, query):
+    def with_addresses(original: Original, query: JsonObject) -> Response:
         status, headers, body = original(query)
         text = re.sub(
             r'(?s)(<natGatewayId>([^<]+).*?)<natGatewayAddressSet/>',
@@ -95,11 +96,11 @@ def add_nat_addresses(ec2):
         ec2._ACTION_MAP[action] = functools.partial(with_addresses, ec2._ACTION_MAP[action])
 
 
-def filter_by_members(ec2):
-    """MiniStack ignores filters such as isDefault and availability-zone-id, so a look-up would find every VPC or subnet."""
+def filter_by_members(ec2: Module) -> None:
+    """MiniStack ignores filters such as isDefault, so a look-up would find every VPC or subnet."""
 
     @replaces(ec2, '_matches_vpc_filters', '_matches_subnet_filters')
-    def matches(original, resource, filters):
+    def matches(original: Original, resource: JsonObject, filters: dict[str, list[str]]) -> bool:
         members = {name.lower(): str(value).lower() for name, value in resource.items()}
         others = {}
         for name, patterns in filters.items():
@@ -111,8 +112,7 @@ def filter_by_members(ec2):
         return original(resource, others)
 
 
-def install(ec2):
-    """`ec2` is MiniStack's module."""
+def install(ec2: Module) -> None:
     associate_network_acls(ec2)
     add_nat_addresses(ec2)
     filter_by_members(ec2)

@@ -1,0 +1,116 @@
+"""MiniStack's queues, topics and functions as the targets of deliveries."""
+
+import contextlib
+import dataclasses
+import json
+import uuid
+
+from ministack.core import responses
+
+from riparium_aws.adapter.state import State
+from riparium_aws.deliveries import Attempt, MissingTarget
+from riparium_aws.json_types import Json, JsonObject
+from riparium_aws.outbox import Event, service_of
+
+
+def scope_of(arn: str) -> contextlib.AbstractContextManager[None]:
+    parts = arn.split(':')
+    if len(parts) < 6:
+        raise MissingTarget
+    return responses.request_scope(parts[4], parts[3])
+
+
+def response_of(result: JsonObject) -> Json:
+    body = result.get('body')
+    if isinstance(body, bytes):
+        body = body.decode(errors='replace')
+    elif not result.get('raw_payload'):
+        return body
+
+    with contextlib.suppress(ValueError):
+        return json.loads(body or 'null')
+    return body
+
+
+@dataclasses.dataclass
+class EmulatedTargets:
+    """Implements deliveries.Targets for the outbox's threads."""
+
+    state: State
+
+    def policy_of(self, arn: str) -> tuple[str, str]:
+        from ministack.services import lambda_svc, sns, sqs
+
+        with scope_of(arn):
+            function = service_of(arn) == 'lambda' and lambda_svc._get_base_func_record_for_ref(arn)[0]
+            if not function:
+                found = sqs._queue_by_arn(arn) or sns._topic_by_arn_any_scope(arn)
+                return arn, found['attributes'].get('Policy', '') if found else ''
+
+        # MiniStack accepts other spellings of a function's ARN, which a Deny would not match.
+        qualifier = lambda_svc._lambda_function_name_and_qualifier_from_arn(arn)[1]
+        canonical = function['config']['FunctionArn'] + (f':{qualifier}' if qualifier else '')
+        policy = function['policy']
+        return canonical, json.dumps(policy, separators=(',', ':')) if policy['Statement'] else ''
+
+    def send(self, event: Event) -> None:
+        with scope_of(event.target):
+            self.state.on_loop(self.enqueue if service_of(event.target) == 'sqs' else self.publish, event)
+
+    def enqueue(self, event: Event) -> None:
+        from ministack.services import sns, sqs
+
+        queue = sqs._queue_by_arn(event.target)
+        if not queue:
+            raise MissingTarget
+
+        length = len(queue['messages'])
+        sns._deliver_to_sqs(
+            event.target,
+            envelope='',
+            raw=True,
+            raw_message=event.body,
+            message_group_id=event.group_id,
+            message_dedup_id=event.deduplication_id,
+            message_attributes=event.attributes,
+        )
+        try:
+            self.state.save('sqs')
+        except OSError:
+            del queue['messages'][length:]  # Each retry would add a duplicate.
+            raise
+
+    def publish(self, event: Event) -> None:
+        from ministack.services import sns
+
+        if not sns._topic_by_arn_any_scope(event.target):
+            raise MissingTarget
+        sns._fanout(event.target, str(uuid.uuid4()), event.body, event.subject, '', event.attributes)
+
+    def invoke(self, arn: str, payload: Json, depth: int) -> Attempt:
+        from ministack.services import lambda_svc
+
+        with scope_of(arn):
+            function = lambda_svc._get_base_func_record_for_ref(arn)[0]
+            version, config, _ = lambda_svc._get_func_record_for_ref(arn)
+            if not function or not version:
+                raise MissingTarget
+
+            lambda_svc._invoke_depth.set(depth)
+            result = lambda_svc._execute_function(
+                {**version, 'config': {**config, 'FunctionArn': arn}}, payload
+            )
+
+        # A shutdown also kills the function. The event loop then exits before that can count as a failure.
+        self.state.on_loop(lambda: None)
+
+        qualifier = lambda_svc._lambda_function_name_and_qualifier_from_arn(arn)[1]
+        names = ('', '$LATEST') if qualifier in (None, '$LATEST') else (qualifier, config['Version'])
+        settings: JsonObject = next(
+            filter(None, (lambda_svc._event_invoke_config(function, it) for it in names)), {}
+        )
+
+        is_throttled = bool(result.get('throttle'))
+        return Attempt(
+            config, settings, response_of(result), is_throttled or bool(result.get('error')), is_throttled
+        )

@@ -1,0 +1,168 @@
+"""Adapts SQS and its mappings. A message stays in its queue until it is handled, so it needs no outbox."""
+
+import contextlib
+import functools
+import json
+import time
+from collections.abc import Iterator
+
+from riparium_aws.adapter.event_targets import response_of
+from riparium_aws.adapter.patching import Module, Original, Response, replaces
+from riparium_aws.adapter.state import State
+from riparium_aws.deliveries import failed_messages, identity_of
+from riparium_aws.gateway import Gateway
+from riparium_aws.json_types import JsonObject
+from riparium_aws.outbox import service_of
+
+READ_ACTIONS = ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes']
+PROBLEM = 'PROBLEM: '
+
+
+def json_attribute(resource: JsonObject, name: str) -> JsonObject:
+    """MiniStack stores attributes unchecked. One that is no JSON object reads as an empty one."""
+    try:
+        value = json.loads(resource['attributes'].get(name, ''))
+    except ValueError:
+        return {}
+    return value if isinstance(value, dict) else {}
+
+
+def dead_letter_queue_of(resource: JsonObject) -> str:
+    return str(json_attribute(resource, 'RedrivePolicy').get('deadLetterTargetArn', ''))
+
+
+def redrive_as_policy(allowed: JsonObject) -> str:
+    """Expresses a RedriveAllowPolicy as a resource policy."""
+    by_permission = {'allowAll': '*', 'byQueue': allowed.get('sourceQueueArns')}
+    sources = by_permission.get(str(allowed.get('redrivePermission')))
+    statement = {
+        'Effect': 'Allow',
+        'Principal': '*',
+        'Action': '*',
+        'Resource': '*',
+        'Condition': {'StringLike': {'aws:SourceArn': sources}},
+    }
+    return json.dumps({'Statement': statement}) if sources else ''
+
+
+def may_redrive(sqs: Module, gateway: Gateway | None, queue: JsonObject) -> bool:
+    """As on AWS, only its RedriveAllowPolicy protects a dead-letter queue."""
+    arn = dead_letter_queue_of(queue)
+    target = sqs._queue_by_arn(arn)
+    if not target or not target['attributes'].get('RedriveAllowPolicy'):
+        return True
+
+    # This runs many times in each long poll.
+    has_candidates = any(it['receive_count'] and it['visible_at'] <= time.time() for it in queue['messages'])
+    if not gateway or not has_candidates:
+        return False
+
+    source = queue['attributes']['QueueArn']
+    policy = redrive_as_policy(json_attribute(target, 'RedriveAllowPolicy'))
+    return not gateway.denial(source, ['sqs:SendMessage'], arn, policy, policyName='Its RedriveAllowPolicy')
+
+
+def install(sqs: Module, state: State, gateway: Gateway | None) -> None:
+    @replaces(sqs, 'handle_request')
+    async def handle_request(
+        original: Original, method: str, path: str, headers: dict[str, str], *more: object
+    ) -> Response:
+        # Queue URLs are made from the host that the client called.
+        if host := headers.get('x-riparium-forwarded'):
+            headers = {**headers, 'host': host}
+        return await original(method, path, headers, *more)
+
+    @replaces(sqs, '_dlq_sweep')
+    def move_dead_letters(original: Original, queue: JsonObject) -> None:
+        if may_redrive(sqs, gateway, queue):
+            original(queue)
+
+    # This replaces a queue's list. On a mapping's thread, it would drop a message that is sent meanwhile.
+    replaces(sqs, '_receive_messages_for_esm')(state.on_loop)
+
+
+@functools.lru_cache(maxsize=1024)
+def read_denial(gateway: Gateway | None, function: str, role: str, source: str, _second: int) -> str:
+    """The poller lists the mappings for each batch, so an answer is used for up to a second."""
+    from ministack.services import sqs
+
+    if not gateway:
+        return 'The AWS endpoint is off.'
+
+    queue = sqs._queue_by_arn(source)
+    policy = queue['attributes'].get('Policy', '') if queue else ''
+    try:
+        return gateway.denial(function, READ_ACTIONS, source, policy, roleArn=role)
+    except Exception as error:  # The other mappings go on.
+        return f'The permissions of the execution role could not be checked: {error}'
+
+
+def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
+    """A mapping reads only from SQS, and waits while its function's role may not read the queue."""
+    lambda_svc._poll_kinesis = lambda_svc._poll_dynamodb_streams = lambda: False
+
+    @replaces(lambda_svc, '_create_esm')
+    def create(original: Original, data: JsonObject) -> Response:
+        if service_of(str(data.get('EventSourceArn'))) == 'sqs':
+            return original(data)
+
+        message = (
+            'Riparium runs event source mappings only for Kafka and SQS, because others could lose records. '
+            'Read the stream with GetRecords, or use another emulator with --upstream.'
+        )
+        return lambda_svc.error_response_json('UnsupportedOperation', message, 400)
+
+    def reader_of(account: str, region: str, mapping: JsonObject) -> tuple[str, str] | None:
+        function = lambda_svc._functions.get_scoped(account, region, mapping['FunctionName'])
+        config = lambda_svc._effective_func_record_for_qualifier(function, mapping.get('Qualifier'))[1]
+        return config and identity_of(config)
+
+    @replaces(lambda_svc, '_iter_all_esms')
+    def permitted_mappings(original: Original) -> Iterator[tuple[str, str, JsonObject]]:
+        for account, region, mapping in original():
+            reader = reader_of(account, region, mapping)
+            if not reader or not mapping.get('Enabled', True):
+                continue
+
+            if denial := read_denial(gateway, *reader, mapping['EventSourceArn'], int(time.monotonic())):
+                mapping['LastProcessingResult'] = PROBLEM + denial
+            elif reader == reader_of(account, region, mapping):  # It can be updated during the check.
+                if mapping['LastProcessingResult'].startswith(PROBLEM):
+                    mapping['LastProcessingResult'] = 'No records processed'
+                yield account, region, mapping
+
+
+def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
+    """MiniStack deletes a whole batch if it cannot read the function's report of failures."""
+
+    @replaces(lambda_svc, '_run_sqs_batch')
+    def run_batch(
+        _: Original,
+        mapping: JsonObject,
+        function: JsonObject,
+        event: JsonObject,
+        batch: list[JsonObject],
+        url: str,
+        _name: str,
+    ) -> None:
+        from ministack.services import sqs
+
+        receipts = {message['id']: message['receipt_handle'] for message in batch}
+        result = lambda_svc._execute_function(function, event)
+        if result.get('error'):
+            failed = set(receipts)
+        elif 'ReportBatchItemFailures' in mapping['FunctionResponseTypes']:
+            failed = failed_messages(response_of(result), set(receipts))
+        else:
+            failed = set()
+
+        handled = {receipts[name] for name in receipts.keys() - failed}
+        if not handled:
+            mapping['LastProcessingResult'] = 'FAILED'
+            lambda_svc._esm_backoff_until[mapping['UUID']] = time.time() + lambda_svc._ESM_BACKOFF_SECONDS
+            return
+
+        state.on_loop(sqs._delete_messages_for_esm, url, handled)
+        mapping['LastProcessingResult'] = f'OK - {len(handled)} of {len(batch)} records'
+        with contextlib.suppress(OSError):  # At worst, the messages are handled again.
+            state.on_loop(state.save, 'sqs')

@@ -1,0 +1,60 @@
+"""A change is saved before its response is sent, and a failed write becomes an error response."""
+
+import contextvars
+import json
+import pathlib
+import re
+from html import escape
+
+from riparium_aws.json_types import JsonObject
+
+# A crash that undoes a receipt only shows the message again. What is published is saved in the outbox.
+UNSAVED_ACTION = re.compile(
+    'Get|List|Describe|Query|Scan|BatchGet|TransactGet|ReceiveMessage|ChangeMessageVisibility|Publish'
+)
+
+# The failed writes of the current request. MiniStack catches exceptions, and would report success.
+write_errors: contextvars.ContextVar[list[object]] = contextvars.ContextVar('write_errors')
+
+
+def write_atomically(path: pathlib.Path, text: str) -> None:
+    """Raises OSError, and then also fails the current request."""
+    temporary = path.with_name(path.name + '.tmp')
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        temporary.write_text(text)
+        temporary.replace(path)
+    except OSError as error:
+        write_errors.get([]).append(error)
+        temporary.unlink(missing_ok=True)
+        raise
+
+
+def must_save(
+    service: str, method: str, path: str, headers: dict[str, str], body: bytes, query: JsonObject
+) -> bool:
+    is_read = method in ('GET', 'HEAD')
+    if service == 's3':
+        return not is_read
+    if service == 'lambda':
+        return not is_read and not re.search('/functions/[^/]+/(response-streaming-)?invocations/?$', path)
+
+    action = headers.get('x-amz-target', '').rpartition('.')[2] or ''.join(query.get('Action', ''))
+    if not action and (match := re.search(rb'(?:^|&)Action=(\w+)', body or b'')):
+        action = match[1].decode()
+    return not (UNSAVED_ACTION.match(action) if action else is_read)
+
+
+def storage_failure(
+    service: str, headers: dict[str, str], cause: object
+) -> tuple[int, dict[str, str], bytes]:
+    message = f'The AWS emulator could not write to its folder: {cause}. Free some disk space and try again.'
+    if service == 'lambda' or 'x-amz-target' in headers:
+        body = json.dumps({'__type': 'InternalFailure', 'message': message})
+        return 500, {'Content-Type': 'application/json', 'x-amzn-ErrorType': 'InternalFailure'}, body.encode()
+
+    error = f'<Error><Code>InternalError</Code><Message>{escape(message)}</Message></Error>'
+    wrapper = {'s3': '{}', 'ec2': '<Response><Errors>{}</Errors></Response>'}.get(
+        service, '<ErrorResponse>{}</ErrorResponse>'
+    )
+    return 500, {'Content-Type': 'application/xml'}, wrapper.format(error).encode()
