@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Regenerates requirements.txt from the package index that pip is configured to use.
 
-Usage: update_lock.py MINISTACK_VERSION. Afterwards, update the version and the sizes in services/components/catalogue.cpp.
+Usage: update_lock.py MINISTACK_VERSION. README.md has the other steps.
 """
 
 import hashlib
