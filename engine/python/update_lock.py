@@ -47,6 +47,7 @@ def wheels_by_requirement(folder):
 def main(version):
     with tempfile.TemporaryDirectory() as folder:
         download(folder, PYTHONS[0], MACHINES[0], f'ministack=={version}', *EXTRAS)
+        download(folder, PYTHONS[0], MACHINES[0], '--no-deps', 'cfn-lint')  # Only its schemas are read.
         download(folder, PYTHONS[-1], MACHINES[0], '--no-deps', *wheels_by_requirement(folder))
 
         native = [

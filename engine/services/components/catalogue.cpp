@@ -15,9 +15,9 @@ std::span<const Component> catalogue() {
             ->content;
 
     static const Component all[] = {
-        {aws_emulator, "MiniStack", "1.5.33", "MIT (its libraries: MIT, BSD, Apache-2.0, PSF-2.0)",
+        {aws_emulator, "MiniStack", "1.5.33", "MIT (its libraries: MIT, MIT-0, BSD, Apache-2.0, PSF-2.0)",
          "CloudFormation, S3, EC2, Lambda functions, Kinesis, SQS, SNS and DynamoDB behind the AWS endpoint",
-         24'000'000, 75'000'000, aws_emulator_requirements},
+         30'000'000, 100'000'000, aws_emulator_requirements},
         {connect_worker,
          "Apache Kafka Connect",
          connect_version,

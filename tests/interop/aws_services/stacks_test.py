@@ -1,4 +1,5 @@
 """CloudFormation stacks: whose rights they use, which templates they refuse, and what they leave after a failure or kill -9."""
+import base64
 import contextlib
 import json
 import os
@@ -15,6 +16,7 @@ from harness.server import Folder, as_helper
 from harness.waiting import until
 
 ACCOUNT = '000000000000'
+CLUSTER = aws.provisioned(BrokerNodeGroupInfo={'InstanceType': 'kafka.m5.large', 'ClientSubnets': aws.SUBNETS[:2]}, **aws.PLAIN)
 # Records each request in an SSM parameter. It responds like crhelper if the property Https is set.
 PYTHON_PROVIDER = '''
 import http.client, json, urllib.parse, boto3, cfnresponse
@@ -53,6 +55,11 @@ def parameter(name, value='x', after=()):
 def gate(*after):
     """Holds the operation until it is signalled."""
     return {**resource('CloudFormation::WaitCondition', after), 'CreationPolicy': {'ResourceSignal': {'Timeout': 'PT1H'}}}
+
+
+def broken(*after):
+    """Fails only when its turn has come."""
+    return parameter('/broken', '{{resolve:ssm:/missing}}', after)
 
 
 def output(value):
@@ -197,7 +204,7 @@ class Stacks(StackCase):
         self.deploy('private', {'A': parameter('/private/a'), 'B': resource('SecretsManager::Secret', Name='private', SecretString='x')}, output('x'))
         url = self.upload('private', {'Resources': {'A': parameter('/private/b')}})
         spy = self.user('spy', stacks=f'arn:aws:cloudformation:*:{ACCOUNT}:stack/spy*')
-        holder = lambda value: {'A': resource('CDK::Metadata', Value=value)}
+        holder = lambda value: {'A': resource('CDK::Metadata', Analytics=value)}
 
         for action, resources, sections in (
                 ('s3:GetObject', {'Fn::Transform': {'Name': 'AWS::Include', 'Parameters': {'Location': 's3://files/private'}}}, {}),
@@ -263,7 +270,14 @@ class Stacks(StackCase):
                 ('condition dependency Typo', {'A': {**valid['A'], 'Condition': 'Typo'}}, {}),
                 ('DeletionPolicy retain', {'A': {**valid['A'], 'DeletionPolicy': 'retain'}}, {}),
                 ('Circular', {'A': parameter('a', after='B'), 'B': parameter('b', after='A')}, {}),
-                ('CAPABILITY_IAM', {'A': resource('IAM::Role')}, {}),
+                ('CAPABILITY_IAM', {'A': resource('IAM::Group')}, {}),
+                ('Did you mean ClientAuthentication', {'A': resource('MSK::Cluster', ClientAuthentification={})}, {}),
+                ('Unrecognized resource types', {'A': resource('EC2::Instanse')}, {}),
+                (r'required key \[Value\]', {'A': parameter('a', {'Ref': 'AWS::NoValue'})}, {}),
+                ('Queues must be of type array', {**valid, 'B': resource('SQS::QueuePolicy', Queues={'Ref': 'A'})}, {}),
+                ('^(?!.*hush).*DelaySeconds must be of type', {'A': resource('SQS::Queue', DelaySeconds={'Ref': 'P'})},
+                 {'Parameters': {'P': {'Type': 'String', 'NoEcho': True, 'Default': 'hush'}}}),
+                ('Pipes::Pipe', {'A': resource('CloudFormation::Stack', TemplateURL=self.upload('pipe', {'Resources': {'B': resource('Pipes::Pipe')}}))}, {}),
                 ('transform Macro', valid, {'Transform': 'Macro'}),
                 ('support AWS::Lambda::ResourcePolicy, not even.*cannot run AWS::CloudWatch::CompositeAlarm',
                  {'A': resource('Lambda::ResourcePolicy'), 'B': resource('CloudWatch::CompositeAlarm')}, {}),
@@ -340,6 +354,67 @@ class Stacks(StackCase):
         self.delete('undo')
         self.assertEqual(self.values('/undo'), {'renamed': 'x', 'foreign': 'theirs'})
 
+    def test_a_value_from_another_resource_is_validated_when_it_is_known(self):
+        self.begin('derived', {'A': parameter('/derived/a'), 'B': resource('SQS::Queue', DelaySeconds={'Ref': 'A'})})
+        self.expect('derived', 'ROLLBACK_COMPLETE', 'B.DelaySeconds must be of type integer')
+
+    def test_a_rollback_that_leaves_a_setting_in_force_fails_until_it_is_skipped(self):
+        def resources(partitions=2, **more):
+            return {'Cluster': resource('MSK::Cluster', ClusterName='retention', **CLUSTER),
+                    'Topic': resource('MSK::Topic', ClusterArn={'Ref': 'Cluster'}, TopicName='t', PartitionCount=partitions, ReplicationFactor=1, **more)}
+
+        configs = base64.b64encode(b'retention.ms=1000').decode()
+        self.deploy('retention', resources())
+        self.addCleanup(self.delete, 'retention')
+
+        for update in {**resources(Configs=configs), 'Broken': broken('Topic')}, resources(partitions=1, Configs=configs):
+            self.begin('retention', update, update=True)
+            self.expect('retention', 'UPDATE_ROLLBACK_FAILED', '[Topic]')
+            self.assertIn('retention.ms', str(self.stacks.describe_stack_events(StackName='retention')['StackEvents'][:3]))
+
+            self.stacks.continue_update_rollback(StackName='retention')
+            self.expect('retention', 'UPDATE_ROLLBACK_FAILED', '[Topic]')
+            self.stacks.continue_update_rollback(StackName='retention', ResourcesToSkip=['Topic'])
+            self.expect('retention', 'UPDATE_ROLLBACK_COMPLETE')
+
+    def test_a_refused_update_has_nothing_to_restore(self):
+        self.deploy('refused', {'A': parameter('/refused/a')})
+        self.begin('refused', {'A': parameter('/refused/a', 'new')}, client=self.user('refused'), update=True)
+        self.expect('refused', 'UPDATE_ROLLBACK_COMPLETE', 'ssm:PutParameter')
+
+    def test_a_rollback_that_leaves_a_new_resource_fails(self):
+        resources = {'A': parameter('/left/a')}
+        self.deploy('left', resources)
+        self.begin('left', {**resources, 'B': parameter('/left/b'), 'C': broken('B')}, client=self.user('left', 'ssm:Put*', 'ssm:Get*'), update=True)
+        self.expect('left', 'UPDATE_ROLLBACK_FAILED', '[B]')
+
+        self.stacks.continue_update_rollback(StackName='left')
+        self.expect('left', 'UPDATE_ROLLBACK_COMPLETE')
+        self.assertEqual(self.values('/left'), {'a': 'x'})
+
+    def test_a_rollback_fails_while_the_old_nested_template_is_overwritten(self):
+        def publish(value):
+            url = self.upload('overwritten', {'Resources': {'A': parameter('/overwritten/a', value)}})
+            return {'Child': resource('CloudFormation::Stack', TemplateURL=url)}
+
+        self.deploy('overwritten', publish('old'))
+        self.begin('overwritten', {**publish('new'), 'B': broken('Child')}, update=True)
+        self.expect('overwritten', 'UPDATE_ROLLBACK_FAILED', '[Child]')
+
+        publish('old')
+        self.stacks.continue_update_rollback(StackName='overwritten')
+        self.expect('overwritten', 'UPDATE_ROLLBACK_COMPLETE')
+        self.assertEqual(self.values('/overwritten'), {'a': 'old'})
+
+    def test_a_rollback_fails_if_a_nested_stack_keeps_a_setting(self):
+        def nested(key, **properties):
+            url = self.upload(key, {'Resources': {'A': resource('SecretsManager::Secret', **properties)}})
+            return {'Child': resource('CloudFormation::Stack', TemplateURL=url)}
+
+        self.deploy('keeping', nested('empty'))
+        self.begin('keeping', {**nested('filled', SecretString='new'), 'B': broken('Child')}, update=True)
+        self.expect('keeping', 'UPDATE_ROLLBACK_FAILED', '[Child]')
+
     def test_a_cancelled_update_touches_only_what_has_changed(self):
         resources = {'A': parameter('/cancel/a', 'old'), 'B': parameter('/cancel/b')}
         self.deploy('cancel', resources)
@@ -355,7 +430,7 @@ class Stacks(StackCase):
     @long_run_only
     def test_an_update_that_waits_for_a_cluster_says_why_and_is_cancelled_unsent(self):
         def nested(level):
-            cluster = resource('MSK::Cluster', ClusterName='healing', EnhancedMonitoring=level, Tags={'level': level}, **aws.provisioned(**aws.PLAIN))
+            cluster = resource('MSK::Cluster', ClusterName='healing', EnhancedMonitoring=level, Tags={'level': level}, **CLUSTER)
             return {'Child': resource('CloudFormation::Stack', TemplateURL=self.upload(level, {'Resources': {'Cluster': cluster}}))}
 
         self.deploy('healing', nested('DEFAULT'))
@@ -375,7 +450,8 @@ class Stacks(StackCase):
         self.delete('healing')
 
     def test_a_permission_to_renew_certificates_is_accepted_with_a_warning(self):
-        self.deploy('renewal', {'A': resource('ACMPCA::Permission', Principal='acm.amazonaws.com')})
+        self.deploy('renewal', {'A': resource('ACMPCA::Permission', Actions=['IssueCertificate'], CertificateAuthorityArn=f'arn:aws:acm-pca:{aws.REGION}:{ACCOUNT}:certificate-authority/a',
+                                              Principal='acm.amazonaws.com')})
         self.assertIn('has no effect', str(self.stacks.describe_stack_events(StackName='renewal')))
 
     @long_run_only
@@ -427,7 +503,7 @@ class Stacks(StackCase):
     def test_cdk_empties_a_bucket_only_while_it_has_the_option(self):
         for name, more in (('plain', {}), ('versioned', {'VersioningConfiguration': {'Status': 'Enabled'}})):
             emptied = {'B': resource('S3::Bucket', BucketName=name, Tags=[{'Key': 'aws-cdk:auto-delete-objects', 'Value': 'true'}], **more),
-                       'A': resource('Custom::S3AutoDeleteObjects', BucketName={'Ref': 'B'})}
+                       'A': resource('Custom::S3AutoDeleteObjects', ServiceToken='none', BucketName={'Ref': 'B'})}
             self.deploy(name, emptied)
             for key in 'aab':
                 self.s3.put_object(Bucket=name, Key=key)
@@ -549,7 +625,7 @@ class Killed(StackCase):
             self.reach_gate(name)
 
         clusters = lambda: [cluster['ClusterArn'] for cluster in self.account.kafka.list_clusters_v2()['ClusterInfoList']]
-        self.begin('cluster', {'Cluster': resource('MSK::Cluster', ClusterName='c', **aws.provisioned(**aws.PLAIN)), 'Gate': gate('Cluster')})
+        self.begin('cluster', {'Cluster': resource('MSK::Cluster', ClusterName='c', **CLUSTER), 'Gate': gate('Cluster')})
         until(clusters, 'the cluster exists')
         self.account.kill()
         self.account.start()
@@ -594,7 +670,7 @@ class Killed(StackCase):
         self.iam.put_user_policy(UserName='u', PolicyName='p', PolicyDocument=aws.policy(('Allow', '*', '*'), ('Deny', 'kafka:UntagResource', '*')))
         client = self.account.client('cloudformation', aws.keys_of(self.iam.create_access_key(UserName='u')['AccessKey']))
 
-        cluster = lambda name, **more: resource('MSK::Cluster', ClusterName=name, **aws.provisioned(**aws.PLAIN), **more)
+        cluster = lambda name, **more: resource('MSK::Cluster', ClusterName=name, **CLUSTER, **more)
         most_tags = {f'tag{number}': 'x' for number in range(50)}
         self.deploy('own', {'Cluster': cluster('own'), 'Generated': resource('IAM::Group'),
                             'Mail': resource('SNS::Subscription', TopicArn=topic, Protocol='email', Endpoint='a@example.com')}, client=client)
@@ -602,7 +678,7 @@ class Killed(StackCase):
                     'Group': resource('IAM::Group', GroupName='namesake'), 'Key': resource('IAM::AccessKey', UserName='u')}
         self.deploy('creating', unproven)
         self.deploy('deleting', {'Parameter': parameter('/namesake/deleted'), 'Secret': resource('SecretsManager::Secret', Name='unique'),
-                                 'Emptied': resource('Custom::S3AutoDeleteObjects', BucketName='gone')})
+                                 'Emptied': resource('Custom::S3AutoDeleteObjects', ServiceToken='none', BucketName='gone')})
 
         self.account.kill()
         self.rewind('own', 'CREATE_IN_PROGRESS', id='')

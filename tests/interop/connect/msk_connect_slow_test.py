@@ -292,7 +292,7 @@ class FileSink(WithAccount):
 
     def test_a_stack_creates_updates_and_deletes_a_connector(self):
         stacks = self.account.client('cloudformation')
-        cluster = {'BootstrapServers': self.account.brokers(self.cluster), 'Vpc': {'Subnets': aws.SUBNETS}}
+        cluster = {'BootstrapServers': self.account.brokers(self.cluster), 'Vpc': {'Subnets': aws.SUBNETS, 'SecurityGroups': []}}
         properties = {'ConnectorName': 'stacked', 'KafkaConnectVersion': '3.7.x', 'KafkaCluster': {'ApacheKafkaCluster': cluster},
                       'KafkaClusterClientAuthentication': {'AuthenticationType': 'NONE'}, 'KafkaClusterEncryptionInTransit': {'EncryptionType': 'PLAINTEXT'},
                       'Plugins': [{'CustomPlugin': {'CustomPluginArn': self.plugin['customPluginArn'], 'Revision': '1'}}],
@@ -300,7 +300,8 @@ class FileSink(WithAccount):
 
         for operation, workers in (stacks.create_stack, 1), (stacks.update_stack, 2):
             file = self.root / f'{workers}.txt'
-            properties |= {'Capacity': {'ProvisionedCapacity': {'WorkerCount': workers}}, 'ConnectorConfiguration': {**self.config, 'file': str(file)}}
+            properties |= {'Capacity': {'ProvisionedCapacity': {'McuCount': 1, 'WorkerCount': workers}},
+                           'ConnectorConfiguration': {**self.config, 'file': str(file)}}
             operation(StackName='sink', TemplateBody=json.dumps({'Resources': {'Sink': {'Type': 'AWS::KafkaConnect::Connector', 'Properties': properties}}}))
             eventually(lambda: not stacks.describe_stacks(StackName='sink')['Stacks'][0]['StackStatus'].endswith('IN_PROGRESS'), 'the stack has settled')
 

@@ -4,8 +4,16 @@ import asyncio
 
 from ministack import app
 
-from riparium_aws import placeholders, stacks
-from riparium_aws.adapter import event_sources, kinesis, networks, queues, routing, security_groups
+from riparium_aws import placeholders
+from riparium_aws.adapter import (
+    cloudformation,
+    event_sources,
+    kinesis,
+    networks,
+    queues,
+    routing,
+    security_groups,
+)
 from riparium_aws.adapter.event_targets import EmulatedTargets
 from riparium_aws.adapter.functions import connect_functions, refuse_functions_that_cannot_run
 from riparium_aws.adapter.patching import Module, Original, replaces
@@ -26,7 +34,7 @@ class Emulator:
         self.outbox = Outbox(FOLDER.with_name('outbox'))
 
         routing.install(app)
-        stacks.install(app)
+        cloudformation.install(app)
         placeholders.scaling.install(app)
 
         self.unadapted = {module: service for service, module in app._state_map.items()}

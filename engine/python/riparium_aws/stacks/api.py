@@ -1,4 +1,5 @@
-"""CloudFormation's API. The gateway has authorized each request for its StackName, and has added the caller's credentials."""
+"""CloudFormation's API. The gateway has authorized each request for its StackName, and has added the caller's
+credentials."""
 
 import contextlib
 import contextvars
@@ -10,12 +11,14 @@ import urllib.parse
 from xml.sax.saxutils import escape
 
 from botocore.exceptions import BotoCoreError, ClientError
-from ministack.core.concurrency import run_reentrant
-from ministack.core.responses import get_region
 
-from . import lifecycle, limits, lookups, operation, provisioning, secret_values, store, templates
+from riparium_aws.adapter.cloudformation import engine
+from riparium_aws.adapter.cloudformation.engine import Response, Stack
+from riparium_aws.adapter.patching import Original
+from riparium_aws.json_types import JsonObject
+
+from . import lifecycle, operation, provisioning, secret_values, store
 from .session import Session
-from .template_engine import actions, change_sets, deployment, helpers, overrides, service
 
 OPERATIONS = {
     'CreateStack',
@@ -36,39 +39,42 @@ WITHOUT_EFFECT = (
     'StackPolicyURL',
 )
 
-# The engine checks a stack's status before it reads the template, which releases store.lock. This lock is taken first, and kept.
+# The engine checks a stack's status before it reads the template, which releases store.lock. This lock is
+# taken first, and kept.
 change_lock = threading.Lock()
 
 
 class ApiError(Exception):
-    def __init__(self, code, message, status=400):
+    def __init__(self, code: str, message: str, status: int = 400) -> None:
         super().__init__(message)
-        self.response = helpers._error(code, message, status)
+        self.response = engine.error_response(code, message, status)
 
 
-async def handle_request(_method, _path, headers, body, query):
+async def handle_request(
+    _method: str, _path: str, headers: dict[str, str], body: bytes, query: dict[str, list[str]]
+) -> Response:
     if 'x-riparium-caller' not in headers:
-        return helpers._error('AccessDenied', 'The request must be signed for CloudFormation.', 403)
+        return engine.error_response('AccessDenied', 'The request must be signed for CloudFormation.', 403)
 
     pairs = [(name, value) for name, values in query.items() for value in values]
     pairs += urllib.parse.parse_qsl(body.decode(errors='replace'), keep_blank_values=True)
     request = dict(pairs)
     if len(request) != len(pairs):  # The gateway might have authorized the other value.
-        return helpers._error('ValidationError', 'A parameter is given twice.')
+        return engine.error_response('ValidationError', 'A parameter is given twice.')
 
-    return await run_reentrant(
-        respond, request, Session(json.loads(headers['x-riparium-caller']), get_region())
+    return await engine.run_on_thread(
+        respond, request, Session(json.loads(headers['x-riparium-caller']), engine.region())
     )
 
 
-def respond(request, caller):
+def respond(request: dict[str, str], caller: Session) -> Response:
     action = request.get('Action', '')
-    if action not in actions._ACTION_HANDLERS or 'Drift' in action:
-        return helpers._error('InvalidAction', f'Riparium does not support cloudformation:{action}.')
+    if action not in engine.ACTIONS or 'Drift' in action:
+        return engine.error_response('InvalidAction', f'Riparium does not support cloudformation:{action}.')
 
     current = operation.Operation(caller, caller)
     operation.current.set(current)
-    deployment.CLIENT_REQUEST_TOKEN.set(request.get('ClientRequestToken', ''))
+    engine.request_token.set(request.get('ClientRequestToken', ''))
 
     try:
         with change_lock if action in CHANGES | RESOURCE_READS else contextlib.nullcontext(), store.lock:
@@ -82,40 +88,37 @@ def respond(request, caller):
     except ApiError as error:
         return error.response
     except ClientError as error:
-        return helpers._error('ValidationError', error.response['Error']['Message'])
+        return engine.error_response('ValidationError', error.response['Error']['Message'])
     except (ValueError, BotoCoreError) as error:
-        return helpers._error('ValidationError', str(error))
-    except (
-        AttributeError,
-        LookupError,
-        TypeError,
-        RecursionError,
-    ) as error:  # The engine trusts the structure of a template.
+        return engine.error_response('ValidationError', str(error))
+    except (AttributeError, LookupError, TypeError, RecursionError) as error:
+        # The engine trusts the structure of a template.
         traceback.print_exc(limit=-5)
-        return helpers._error(
+        return engine.error_response(
             'ValidationError',
             f'Template format error: a value has the wrong structure ({error}). Check it with cfn-lint.',
         )
     except OSError as error:
-        return helpers._error('InternalFailure', str(error), 500)
+        return engine.error_response('InternalFailure', str(error), 500)
 
 
 @functools.cache
-def restore_once():
+def restore_once() -> None:
     contextvars.copy_context().run(lifecycle.restore)
 
 
-def find_stack(original, name):
+def find_stack(original: Original, name: str) -> Stack | None:
     """A deleted stack is known only by its ID."""
     stack = original(name)
     return None if stack and stack['StackStatus'] == 'DELETE_COMPLETE' and name != stack['StackId'] else stack
 
 
-def find_target(action, request, current):
-    """Sets the operation's stack, and returns the change set that the request names. The engine would accept one of another stack."""
-    stack_name, name = request.get('StackName', ''), request.get('ChangeSetName')
-    stack = actions._resolve_stack(stack_name or service._change_sets.get(name, {}).get('StackId', ''))
-    current.stack = stack
+def find_target(action: str, request: dict[str, str], current: operation.Operation) -> JsonObject | None:
+    """Sets the operation's stack, and returns the change set that the request names. The engine would accept
+    one of another stack."""
+    stack_name, name = request.get('StackName', ''), request.get('ChangeSetName', '')
+    stack = engine.find_stack(stack_name or engine.change_sets_by_arn.get(name, {}).get('StackId', ''))
+    current.stack = stack or {}
     current.stack_name = stack['StackName'] if stack else stack_name
     if stack and 'ChangeSet' in action and stack['StackStatus'] != 'DELETE_COMPLETE':
         request['StackName'] = stack['StackName']
@@ -127,12 +130,12 @@ def find_target(action, request, current):
             request['ChangeSetName'] = arn
             return change_set
 
-    if action == 'DeleteChangeSet' and stack_name and name not in service._change_sets:
+    if action == 'DeleteChangeSet' and stack_name and name not in engine.change_sets_by_arn:
         return None
     raise ApiError('ChangeSetNotFound', f'ChangeSet [{name}] does not exist', 404)
 
 
-def read(action, request, current):
+def read(action: str, request: dict[str, str], current: operation.Operation) -> Response:
     stack = current.stack
     if stack and action in RESOURCE_READS and stack['StackId'] not in lifecycle.running:
         provisioning.identify_all(stack)
@@ -145,17 +148,20 @@ def read(action, request, current):
             f'Resource {request.get("LogicalResourceId")} does not exist for stack {current.stack_name}'
         )
 
-    return actions._ACTION_HANDLERS[action](request)
+    return engine.ACTIONS[action](request)
 
 
-def change(action, request, current, change_set):
+def change(
+    action: str, request: dict[str, str], current: operation.Operation, change_set: JsonObject | None
+) -> Response:
     stack = current.stack
     if action == 'DeleteStack' and (
         not stack or stack['StackStatus'] in ('DELETE_IN_PROGRESS', 'DELETE_COMPLETE')
     ):
-        return helpers._xml(200, 'DeleteStackResponse', '')
+        return engine.xml_response(200, 'DeleteStackResponse', '')
 
-    # `cdk bootstrap` always sets this option. Without it, a resource whose name is taken fails instead of being adopted.
+    # `cdk bootstrap` always sets this option. Without it, a resource whose name is taken fails instead of
+    # being adopted.
     request.pop('ImportExistingResources', None)
 
     role = request.get('RoleARN') or (change_set or stack or {}).get('RoleARN')
@@ -170,7 +176,7 @@ def change(action, request, current, change_set):
     response = (
         create_change_set(request, current, role)
         if action == 'CreateChangeSet'
-        else actions._ACTION_HANDLERS[action](request)
+        else engine.ACTIONS[action](request)
     )
     if current.work:
         begin(
@@ -184,7 +190,7 @@ def change(action, request, current, change_set):
     return response
 
 
-def check_options(request):
+def check_options(request: dict[str, str]) -> None:
     if request.get('ChangeSetType', 'UPDATE') not in ('CREATE', 'UPDATE'):
         raise ValueError('Riparium cannot import resources into a stack. Let the stack create them.')
     if 'ResourceTypes.member.1' in request:
@@ -193,7 +199,7 @@ def check_options(request):
         )
 
 
-def options_without_effect(request):
+def options_without_effect(request: dict[str, str]) -> list[str]:
     return [
         option
         for option in WITHOUT_EFFECT
@@ -201,7 +207,7 @@ def options_without_effect(request):
     ]
 
 
-def check_status(action, request, stack):
+def check_status(action: str, request: dict[str, str], stack: Stack) -> None:
     """The engine would run two operations on a stack at once, and overwrite one that has been rolled back."""
     status = stack['StackStatus']
     is_new = action == 'CreateChangeSet' and request.get('ChangeSetType') == 'CREATE'
@@ -209,9 +215,8 @@ def check_status(action, request, stack):
         raise ApiError('AlreadyExistsException', f'Stack [{stack["StackName"]}] already exists')
 
     if stack['StackId'] in lifecycle.running and (action, status) != ('DeleteStack', 'CREATE_IN_PROGRESS'):
-        raise ValueError(
-            f'Stack:{stack["StackId"]} is in {status} state and can not be {"deleted" if action == "DeleteStack" else "updated"}.'
-        )
+        verb = 'deleted' if action == 'DeleteStack' else 'updated'
+        raise ValueError(f'Stack:{stack["StackId"]} is in {status} state and can not be {verb}.')
     if 'ChangeSet' in action and status.startswith(('ROLLBACK', 'DELETE', 'UPDATE_ROLLBACK_FAILED')):
         raise ValueError(f'Stack:{stack["StackId"]} is in {status} state and can not be updated.')
     if action == 'RollbackStack' and '_failed_operation' not in stack:
@@ -220,22 +225,23 @@ def check_status(action, request, stack):
         )
 
 
-def create_change_set(request, current, role):
+def create_change_set(request: dict[str, str], current: operation.Operation, role: str | None) -> Response:
     name = current.stack_name
-    before = service._stacks.get(name)
+    before = engine.stacks_by_name.get(name)
     try:
-        response = change_sets._create_change_set(request)
+        response = engine.ACTIONS['CreateChangeSet'](request)
     finally:
-        # The engine registers a new stack before it validates the template, also in place of one that is under review.
-        _, change_set = change_sets._find_change_set(request.get('ChangeSetName'), name)
+        # The engine registers a new stack before it validates the template, also in place of one that is
+        # under review.
+        _, change_set = engine.find_change_set(request.get('ChangeSetName'), name)
         if before and (current.stack or not change_set):
-            service._stacks[name] = before
+            engine.stacks_by_name[name] = before
         elif not change_set:
-            service._stacks.pop(name, None)
+            engine.stacks_by_name.pop(name, None)
     if response[0] != 200:
         return response
 
-    stack = current.stack = service._stacks[name]
+    stack = current.stack = engine.stacks_by_name[name]
     body = response[2].replace(change_set['StackId'].encode(), stack['StackId'].encode())
     change_set.update(StackId=stack['StackId'], RoleARN=role, _without_effect=options_without_effect(request))
     if not change_set['Changes'] and has_other_changes(stack, change_set):
@@ -247,7 +253,7 @@ def create_change_set(request, current, role):
     return *response[:2], body
 
 
-def has_other_changes(stack, change_set):
+def has_other_changes(stack: Stack, change_set: JsonObject) -> bool:
     """The engine compares only the resources of two templates, whether or not the first one was deployed."""
     return (
         stack['StackStatus'] not in ('CREATE_COMPLETE', 'UPDATE_COMPLETE')
@@ -257,7 +263,7 @@ def has_other_changes(stack, change_set):
     )
 
 
-def begin(action, current, role, without_effect):
+def begin(action: str, current: operation.Operation, role: str | None, without_effect: list[str]) -> None:
     """Saves the status before the response is sent."""
     stack = current.stack
     status = {
@@ -274,23 +280,15 @@ def begin(action, current, role, without_effect):
     lifecycle.start(current)
 
 
-def describe_role(original, stack):
+def describe_role(original: Original, stack: Stack) -> str:
     """Extends the only part of a stack's XML that is a function of its own."""
     return original(stack) + (
         f'<RoleARN>{escape(stack["RoleARN"])}</RoleARN>' if stack.get('RoleARN') else ''
     )
 
 
-def signal_resource(stack_id, logical_id, unique_id, status):
+def signal_resource(stack_id: str, logical_id: str, unique_id: str, status: str) -> bool:
     messages = lifecycle.running[stack_id].signals.get(logical_id)
     if messages is not None:
         messages.append({'Status': status, 'UniqueId': unique_id})
     return messages is not None
-
-
-for part in (limits, provisioning, lifecycle, lookups, secret_values, templates):
-    part.install()
-overrides('_resolve_stack')(find_stack)
-overrides('_stack_drift_information_xml')(describe_role)
-actions._capabilities_enforced = lambda: True
-service.wait_conditions.signal_resource = signal_resource

@@ -1,51 +1,65 @@
-"""The list of everything that a stack may have created and has not deleted or retained. The caller holds store.lock.
+"""The list of everything that a stack may have created and has not deleted or retained. The caller holds
+store.lock.
 
-The engine keeps one record for each logical ID, written after the resource is complete. It forgets half-created resources, the
-predecessors of replacements, and failed deletions. The ledger's entries are saved before the creation and removed after the deletion.
+The engine keeps one record for each logical ID, written after the resource is complete. It forgets
+half-created resources, the predecessors of replacements, and failed deletions. The ledger's entries are saved
+before the creation and removed after the deletion.
 """
 
 import copy
 import typing
 
-from ministack.core.responses import now_iso
+from riparium_aws.adapter.cloudformation import engine
+from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.json_types import JsonObject
 
 
-class Entry(typing.TypedDict):
+class Settings(typing.TypedDict):
+    """What a stack asks of a resource."""
+
+    properties: JsonObject
+    stack_tags: dict[str, str]
+
+
+class Entry(Settings):
     logical_id: str
     type: str
-    properties: dict
-    stack_tags: dict
-    state: dict  # A resource.State.
+    state: JsonObject  # A resource.State.
     is_complete: bool  # Whether the creation has succeeded.
     is_retained: bool  # Its DeletionPolicy, or its UpdateReplacePolicy once it has a successor.
-    attempted: dict | None  # The properties of an update whose outcome is unknown.
+    attempted: Settings | None  # Those of an update that may be partly in force.
     failure: str  # Why its deletion has failed.
 
 
-def entries(stack):
+def entries(stack: Stack) -> list[Entry]:
     """Oldest first."""
     return stack.setdefault('_ledger', [])
 
 
-def alias_of(entry):
+def settings_of(entry: Entry) -> Settings:
+    return Settings(properties=entry['properties'], stack_tags=entry['stack_tags'])
+
+
+def alias_of(entry: Entry) -> str:
     """The logical ID under which an entry is listed while another one has its own."""
     return entry['logical_id'] + entry['state']['token'][:8].upper()
 
 
-def is_in_doubt(entry):
+def is_in_doubt(entry: Entry) -> bool:
     """Whether a call that creates or deletes the resource has an unknown outcome."""
     return not entry['state']['id'] or entry['state']['is_unconfirmed']
 
 
-def doubt_of(entry):
+def doubt_of(entry: Entry) -> str:
     subject = f'{entry["type"]} {entry["state"]["name"] or entry["state"]["id"]}'.strip()
     return (
-        f'A call for this {subject} got no response, so it may exist. A stack does not delete what it cannot prove to be its own. '
+        f'A call for this {subject} got no response, so it may exist. '
+        'A stack does not delete what it cannot prove to be its own. '
         'Look for it, and delete it if it is yours.'
     )
 
 
-def find(stack, logical_id, physical_id):
+def find(stack: Stack, logical_id: str, physical_id: str) -> Entry | None:
     matches = [
         entry
         for entry in entries(stack)
@@ -54,11 +68,11 @@ def find(stack, logical_id, physical_id):
     return matches[-1] if matches else None
 
 
-def remove(stack, entry):
+def remove(stack: Stack, entry: Entry | None) -> None:
     stack['_ledger'] = [other for other in entries(stack) if other is not entry]
 
 
-def record_of(entry, logical_id, status):
+def record_of(entry: Entry, logical_id: str, status: str) -> JsonObject:
     """An entry in the engine's format."""
     return {
         'LogicalResourceId': logical_id,
@@ -67,11 +81,11 @@ def record_of(entry, logical_id, status):
         'ResourceStatus': status,
         'Properties': entry['properties'],
         'Attributes': copy.copy(entry['state']['attributes']),
-        'Timestamp': now_iso(),
+        'Timestamp': engine.timestamp(),
     }
 
 
-def correct_records(stack):
+def correct_records(stack: Stack) -> None:
     """Makes the engine's records list exactly the entries. Call it only between operations."""
     records = stack['_resources']
     for logical_id, record in list(records.items()):
@@ -90,7 +104,7 @@ def correct_records(stack):
             logical_id = alias_of(entry) if entry['logical_id'] in records else entry['logical_id']
             record = records[logical_id] = record_of(entry, logical_id, 'CREATE_COMPLETE')
 
-        record['Properties'] = entry['attempted'] or entry['properties']
+        record['Properties'] = (entry['attempted'] or entry)['properties']
         if entry['failure']:
             record.update(ResourceStatus='DELETE_FAILED', ResourceStatusReason=entry['failure'])
         elif is_in_doubt(entry):

@@ -1,19 +1,26 @@
-"""Runs each stack operation on a thread of its own, and leaves a true status however it ends. Called with store.lock."""
+"""Runs each stack operation on a thread of its own, and leaves a true status however it ends. Called with
+store.lock."""
 
 import asyncio
 import contextvars
 import threading
 import traceback
+from collections.abc import Coroutine, Iterable
 
-from . import ledger, operation, secret_values, store
-from .template_engine import actions, deployment, language, overrides, service
+from riparium_aws.adapter.cloudformation import engine
+from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.adapter.patching import Original
+from riparium_aws.json_types import Json, JsonObject
+
+from . import ledger, operation, rollback, secret_values, store
 
 INTERRUPTED = (
     'Riparium or its AWS emulator stopped during the operation. Deploy the stack again, or delete it.'
 )
 
-# The engine creates one resource at a time. Templates rely on AWS's timing instead of DependsOn: the quick resources exist before a
-# cluster does, and a wait condition does not block the resource that signals it. So these types come last, in this order.
+# The engine creates one resource at a time. Templates rely on AWS's timing instead of DependsOn: the quick
+# resources exist before a cluster does, and a wait condition does not block the resource that signals it. So
+# these types come last, in this order.
 LATE_TYPES = (
     ('AWS::MSK::Cluster', 'AWS::MSK::ServerlessCluster'),
     ('Custom', 'AWS::CloudFormation::CustomResource'),
@@ -26,11 +33,12 @@ LATE_TYPES = (
     ('AWS::CloudFormation::WaitCondition',),
 )
 
-running = {}  # The latest Operation that has not ended, by stack ID.
+running: dict[str, operation.Operation] = {}  # The latest Operation that has not ended, by stack ID.
 
 
-def start(current):
-    """Starts the work that the engine has prepared for a request. Only a deletion can find another operation running."""
+def start(current: operation.Operation) -> None:
+    """Starts the work that the engine has prepared for a request. Only a deletion can find another operation
+    running."""
     previous = running.get(current.stack['StackId'])
     if previous:
         previous.is_abandoned = True
@@ -42,10 +50,11 @@ def start(current):
     current.thread.start()
 
 
-def run(current, previous):
-    if previous:
+def run(current: operation.Operation, previous: operation.Operation | None) -> None:
+    if previous and previous.thread:
         previous.thread.join()
 
+    assert current.work
     stack = current.stack
     with store.lock:
         try:
@@ -65,7 +74,7 @@ def run(current, previous):
             store.save_if_possible(stack)
 
 
-def fail(stack, reason):
+def fail(stack: Stack, reason: str) -> None:
     """Ends an operation that cannot continue. Its credentials are gone, so a rollback has to be requested."""
     if names := [entry['logical_id'] for entry in ledger.entries(stack) if ledger.is_in_doubt(entry)]:
         reason += f' Check the status of these resources first: [{", ".join(names)}].'
@@ -81,8 +90,9 @@ def fail(stack, reason):
         stack['_failed_operation'] = {**plan, 'created': touched_resources(stack, plan['previous_stack'])}
 
 
-def touched_resources(stack, previous_stack):
-    """What a rollback reverts or deletes: everything but the predecessors of replacements, which it restores."""
+def touched_resources(stack: Stack, previous_stack: Stack | None) -> list[str]:
+    """What a rollback reverts or deletes: everything but the predecessors of replacements, which it
+    restores."""
     previous = previous_stack['_resources'] if previous_stack else {}
     previous_ids = {(record['ResourceType'], record['PhysicalResourceId']) for record in previous.values()}
     return [
@@ -92,49 +102,56 @@ def touched_resources(stack, previous_stack):
     ]
 
 
-def settle(stack):
+def settle(stack: Stack) -> None:
     """Corrects what the engine leaves behind after an operation."""
     stack.pop('_rollback_plan', None)
     if stack['StackStatus'] == 'DELETE_COMPLETE':
         stack.update(_ledger=[], Outputs=[])
+    if stack['StackStatus'].startswith('UPDATE_ROLLBACK'):
+        rollback.verify(stack)
     ledger.correct_records(stack)
 
     if stack['StackStatus'] == 'ROLLBACK_COMPLETE' and stack['_resources']:
-        service._stack_events[stack['StackId']].pop()
+        engine.events_by_stack_id[stack['StackId']].pop()
         fail(stack, f'The following resource(s) failed to delete: [{", ".join(stack["_resources"])}].')
 
-    stack['_conditions'] = language._evaluate_conditions(stack['_template'], stack['_resolved_params'])
+    stack['_conditions'] = engine.evaluate_conditions(stack['_template'], stack['_resolved_params'])
     stack['Description'] = str(stack['_template'].get('Description') or '')
     publish_exports(stack)
     if stack['StackStatus'] == 'DELETE_COMPLETE':
         secret_values.forget(stack)
 
 
-def report_skipped(stack, names):
+def report_skipped(stack: Stack, names: list[str]) -> None:
     if names:
-        skipped = f'These resources were not deleted, and may still exist: [{", ".join(names)}]. Their events have the reason.'
+        skipped = (
+            f'These resources were not deleted, and may still exist: [{", ".join(names)}]. '
+            'Their events have the reason.'
+        )
         stack['StackStatusReason'] = f'{stack.get("StackStatusReason") or ""} {skipped}'.strip()
 
 
-def exports_of(stack):
+def exports_of(stack: Stack) -> JsonObject:
     return {
-        name: export for name, export in service._exports.items() if export['StackId'] == stack['StackId']
+        name: export
+        for name, export in engine.exports_by_name.items()
+        if export['StackId'] == stack['StackId']
     }
 
 
-def publish_exports(stack):
+def publish_exports(stack: Stack) -> None:
     for name in exports_of(stack):
-        del service._exports[name]
+        del engine.exports_by_name[name]
     for output in stack['Outputs']:
         if name := output.get('ExportName'):
-            service._exports[name] = {
+            engine.exports_by_name[name] = {
                 'StackId': stack['StackId'],
                 'Name': name,
                 'Value': output['OutputValue'],
             }
 
 
-def restore():
+def restore() -> None:
     for stack in store.load():
         publish_exports(stack)
         if stack['StackStatus'].endswith('_IN_PROGRESS') and stack['StackStatus'] != 'REVIEW_IN_PROGRESS':
@@ -142,11 +159,12 @@ def restore():
             store.save_if_possible(stack)
 
 
-def release_retained_leftovers(stack, declared):
+def release_retained_leftovers(stack: Stack, declared: Iterable[str]) -> None:
     """The engine finds no policy for what a failed operation has left outside of the template."""
     for name, record in list(stack['_resources'].items()):
-        if name not in declared and ledger.find(stack, name, record['PhysicalResourceId'])['is_retained']:
-            operation.add_event(
+        entry = ledger.find(stack, name, record['PhysicalResourceId'])
+        if name not in declared and entry and entry['is_retained']:
+            engine.add_event(
                 stack,
                 name,
                 record['ResourceType'],
@@ -156,13 +174,21 @@ def release_retained_leftovers(stack, declared):
             del stack['_resources'][name]
 
 
-def defer_work(_original, work, stack, _stack_id):
+def defer_work(_original: Original, work: Coroutine[None, None, None], stack: Stack, _stack_id: str) -> None:
     current = operation.current.get()
     current.work = work
     current.stack = stack
 
 
-async def deploy(original, name, stack_id, template, parameters, *more, **options):
+async def deploy(
+    original: Original,
+    name: str,
+    stack_id: str,
+    template: JsonObject,
+    parameters: JsonObject,
+    *more: Json,
+    **options: Json,
+) -> None:
     current = operation.current.get()
     stack = current.stack
     current.check_abandoned()
@@ -175,32 +201,29 @@ async def deploy(original, name, stack_id, template, parameters, *more, **option
         stack.update(_template=template, _resolved_params=parameters)
     release_retained_leftovers(stack, {*template['Resources'], *stack['_template'].get('Resources', ())})
 
-    stack['_rollback_plan'] = deployment._failed_operation(
-        is_update=bool(previous),
-        previous_stack=previous,
-        created=[],
-        failed_update=None,
-        failed_logical_id=None,
-        replaced_ids=[],
-        cancelled=False,
-        template=template,
-        param_values=parameters,
-        retain_except_on_create=False,
-        stack_tags=stack['Tags'],
-        previous_tags=previous and previous['Tags'],
-    )
+    stack['_rollback_plan'] = engine.rollback_plan(stack, previous, template, parameters)
+    rollback.remember_nested_stacks(stack)
     await original(name, stack_id, template, parameters, *more, **options)
 
 
-async def delete(original, *arguments, **options):
+async def delete(original: Original, *arguments: Json, **options: Json) -> None:
     stack = operation.current.get().stack
     ledger.correct_records(stack)
     release_retained_leftovers(stack, stack['_template'].get('Resources', ()))
     await original(*arguments, **options)
 
 
-def add_event(original, stack_id, stack_name, logical_id, resource_type, status, reason='', physical_id=''):
-    stack = service._stacks[stack_name]
+def add_event(
+    original: Original,
+    stack_id: str,
+    stack_name: str,
+    logical_id: str,
+    resource_type: str,
+    status: str,
+    reason: str = '',
+    physical_id: str = '',
+) -> None:
+    stack = engine.stacks_by_name[stack_name]
     current = running.get(stack_id)
     if physical_id != stack_id:
         is_unproven = current and (logical_id, physical_id) in current.unproven
@@ -218,8 +241,8 @@ def add_event(original, stack_id, stack_name, logical_id, resource_type, status,
     original(stack_id, stack_name, logical_id, resource_type, status, reason, physical_id)
 
 
-def creation_order(original, resources, conditions):
-    ranks = {}
+def creation_order(original: Original, resources: JsonObject, conditions: dict[str, bool]) -> list[str]:
+    ranks: dict[str, int] = {}
     for name in original(resources, conditions):
         kind = resources[name]['Type']
         own = [
@@ -228,12 +251,12 @@ def creation_order(original, resources, conditions):
             if kind in types or kind.partition('::')[0] in types
         ]
         ranks[name] = max(
-            own + [ranks[other] for other in language._extract_deps(resources[name], ranks)], default=0
+            own + [ranks[other] for other in engine.dependencies(resources[name], ranks)], default=0
         )
-    return sorted(ranks, key=ranks.get)
+    return sorted(ranks, key=ranks.__getitem__)
 
 
-def resolve_outputs(original, *arguments):
+def resolve_outputs(original: Original, *arguments: Json) -> tuple[list[JsonObject], JsonObject]:
     """The engine would let a stack overwrite the export of another, or change one that is in use."""
     current = operation.current.get()
     current.check_cancelled()  # The engine misses a cancellation during the last resource.
@@ -242,25 +265,15 @@ def resolve_outputs(original, *arguments):
     outputs, exports = original(*arguments)
 
     for name in exports.keys() - exports_of(stack).keys():
-        if name in service._exports:
-            raise ValueError(
-                f'Export with name {name} is already exported by stack {service._exports[name]["StackId"].split("/")[1]}.'
-            )
+        if name in engine.exports_by_name:
+            owner = engine.exports_by_name[name]['StackId'].split('/')[1]
+            raise ValueError(f'Export with name {name} is already exported by stack {owner}.')
 
     for name in [name for name, export in exports_of(stack).items() if exports.get(name) != export]:
-        for other in service._stacks.values():
-            if other['_resources'] and name in actions._imported_export_names(other, other['StackName']):
+        for other in engine.stacks_by_name.values():
+            if other['_resources'] and name in engine.imported_names(other, other['StackName']):
                 raise ValueError(
                     f'Export {name} cannot be changed or deleted as it is in use by {other["StackName"]}.'
                 )
 
     return outputs, exports
-
-
-def install():
-    overrides('_create_stack_task_in_region')(defer_work)
-    overrides('_deploy_stack_async')(deploy)
-    overrides('_delete_stack_async')(delete)
-    overrides('_add_event')(add_event)
-    overrides('_topological_sort')(creation_order)
-    overrides('_resolve_stack_outputs')(resolve_outputs)

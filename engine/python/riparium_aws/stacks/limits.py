@@ -1,76 +1,58 @@
 """Keeps a small template from growing until it exhausts the emulator. Errors are ValueError.
 
-Parsing, transforms and patterns run in a limited process. Intrinsic functions need the stack and the gateway, so they run here,
-and each operation has a budget for what they produce.
+Parsing, transforms and patterns run in a limited process. Intrinsic functions need the stack and the gateway,
+so they run here, and each operation has a budget for what they produce.
 """
 
 import contextlib
 import functools
 import re
-import types
+from collections.abc import Callable, Iterator
 
-from riparium_aws.adapter.patching import replaces
+from riparium_aws.adapter.cloudformation import engine, parsing
+from riparium_aws.adapter.patching import Original
+from riparium_aws.json_types import Json, JsonObject
 
-from . import isolation, operation
-from .template_engine import language, overrides
+from . import isolation, operation, store
+from .sizes import TOO_LARGE, measure
 
-NODE_BYTES = 10
-MAX_TEMPLATE_BYTES = 5_000_000  # After aliases, included files and transforms.
 MAX_RULES_BYTES = 100_000  # A rule can compare each item of one list with each of another.
 BUDGET_BYTES = 20_000_000
-SMALL_VALUE_BYTES = (
-    4096  # Allowed even after the budget is spent, because the rollback has to resolve deletion policies.
-)
-SEARCH_STEPS_PER_BYTE = 20
+# Allowed even after the budget is spent, because the rollback has to resolve deletion policies.
+SMALL_VALUE_BYTES = 4096
+MAX_CPU_SECONDS = 30  # For all steps of a request. The largest YAML template needs several seconds.
 PATTERN_CPU_SECONDS = 1
-TOO_LARGE = 'The template is too large after its aliases, transforms and functions are expanded. Divide it into several stacks.'
 
 
-def text_size(text):
-    """Includes the engine's searches for variables and dynamic references, which read from each opening brace to the next closing one."""
-    steps = (
-        sum(len(part[0]) * part[0].count('{') for part in re.finditer('{[^}]*', text)) if '{' in text else 0
-    )
-    return len(text) + steps // SEARCH_STEPS_PER_BYTE
+def isolated(subject: str, step: Callable[[], Json], cpu_seconds: float = MAX_CPU_SECONDS) -> Json:
+    """Runs a step in the limited process, and charges its CPU time to the operation."""
+    current = operation.current.get()
+    with store.unlocked():
+        outcome = isolation.run(step, min(cpu_seconds, MAX_CPU_SECONDS - current.cpu_seconds))
+
+    current.cpu_seconds += outcome.cpu_seconds
+    if outcome.is_exhausted:
+        raise ValueError(f'{subject} needs too much time or memory. Simplify it.')
+    if outcome.error:
+        raise outcome.error
+    return outcome.value
 
 
-def measure(value, limit=MAX_TEMPLATE_BYTES):
-    """Returns the approximate size in bytes. Raises as soon as it exceeds the limit."""
-    size, pending = 0, [value]
-    while pending:
-        node = pending.pop()
-        if isinstance(node, (dict, list)):
-            size += NODE_BYTES * len(node)
-            pending += [*node, *node.values()] if isinstance(node, dict) else node
-        else:
-            size += text_size(str(node))
-        if size > limit:
-            raise ValueError(TOO_LARGE)
-    return size
-
-
-def expand(step, *arguments, **options):
+def expand(step: Callable[..., Json], *arguments: Json) -> Json:
     """Runs a parser or a transform."""
-
-    def measured_step():
-        result = step(*arguments, **options)
-        measure(result)
-        return result
-
-    return isolation.run('The template', measured_step)
+    return isolated('The template', functools.partial(parsing.measured, step, *arguments))
 
 
-def check_constraints(original, name, definition, *more):
-    check = functools.partial(original, name, definition, *more)
-    return (
-        isolation.run(f'The AllowedPattern of {name}', check, PATTERN_CPU_SECONDS)
-        if 'AllowedPattern' in definition
-        else check()
-    )
+def check_constraints(name: str, definition: JsonObject, kind: str, value: str) -> None:
+    check = functools.partial(parsing.check_constraints, name, definition, kind, value)
+    if 'AllowedPattern' in definition:
+        isolated(f'The AllowedPattern of {name}', check, PATTERN_CPU_SECONDS)
+    else:
+        check()
 
 
 @contextlib.contextmanager
-def evaluation(allowance):
+def evaluation(allowance: int) -> Iterator[None]:
     """The outermost one may spend the rest of the operation's budget, and at least its allowance."""
     current = operation.current.get()
     outer = current.byte_limit
@@ -81,28 +63,30 @@ def evaluation(allowance):
         current.byte_limit = outer
 
 
-def resolve_dynamic_references(original, *arguments, **options):
+def resolve_dynamic_references(original: Original, *arguments: Json, **options: Json) -> Json:
     with evaluation(SMALL_VALUE_BYTES):
         return original(*arguments, **options)
 
 
-def spend(size):
+def spend(size: int) -> None:
     current = operation.current.get()
     current.spent_bytes += size
     if current.spent_bytes > (current.byte_limit or BUDGET_BYTES):
         raise ValueError(TOO_LARGE)
 
 
-def counted(value):
+def counted(value: Json) -> Json:
     spend(measure(value))
     return value
 
 
-def resolve(original, value, *scope):
+def is_function(value: Json) -> bool:
+    return isinstance(value, dict) and any(key == 'Ref' or str(key).startswith('Fn::') for key in value)
+
+
+def resolve(original: Original, value: Json, *scope: Json) -> Json:
     with evaluation(SMALL_VALUE_BYTES):
-        if not isinstance(value, dict) or not any(
-            key == 'Ref' or str(key).startswith('Fn::') for key in value
-        ):
+        if not is_function(value):
             return original(value, *scope)
 
         counted(value)
@@ -110,54 +94,33 @@ def resolve(original, value, *scope):
             return counted(original(value, *scope))
 
         delimiter, items = value['Fn::Join']
-        items = language._resolve_refs(items, *scope)
+        items = engine.resolve(items, *scope)
         spend(len(delimiter) * len(items))  # Before the text exists.
         return counted(delimiter.join(map(str, items)))
 
 
-def substitute(pattern, replace, text):
+def substitute(pattern: str | re.Pattern[str], replace: Callable[[re.Match[str]], str], text: str) -> str:
     """Like re.sub(), but stops before a huge result exists."""
     return re.sub(pattern, lambda match: counted(replace(match)), counted(text))
 
 
-def find_all(pattern, text):
+def find_all(pattern: str | re.Pattern[str], text: str) -> list[str]:
     measure(text)
     return re.findall(pattern, text)
 
 
-def include_files(original, template):
+def include_files(original: Original, template: JsonObject) -> JsonObject:
     result = original(template)
     measure(result)
     return result
 
 
-def evaluate_rules(original, template, *more):
+def evaluate_rules(original: Original, template: JsonObject, *more: Json) -> None:
     measure(template.get('Rules'), MAX_RULES_BYTES)
     original(template, *more)
 
 
-def read_rule_parameter(original, *arguments):
+def read_rule_parameter(original: Original, *arguments: Json) -> Json:
     value = counted(original(*arguments))
     spend(len(value) ** 2 if isinstance(value, list) else 0)
     return value
-
-
-def install():
-    overrides('_parse_template')(expand)
-    overrides('_parse_snippet')(lambda original, text: counted(expand(original, text)))
-    overrides('_apply_include_transform')(include_files)
-    replaces(language.language_extensions, 'apply')(expand)
-    overrides('_check_parameter_constraints')(check_constraints)
-
-    overrides('_resolve_refs')(resolve)
-    overrides('_resolve_dynamic_references')(resolve_dynamic_references)
-    overrides('_evaluate_rules')(evaluate_rules)
-    overrides('_rule_param_value')(read_rule_parameter)
-
-    reference = language._DYNAMIC_REFERENCE
-    language._DYNAMIC_REFERENCE = types.SimpleNamespace(
-        finditer=reference.finditer,
-        fullmatch=reference.fullmatch,
-        sub=functools.partial(substitute, reference),
-    )
-    language.re = types.SimpleNamespace(**vars(re) | {'sub': substitute, 'findall': find_all})

@@ -1,19 +1,21 @@
-"""Sends the engine's reads of other services through the gateway, so that a template reveals nothing that its user may not read."""
+"""Sends the engine's reads of other services through the gateway, so that a template reveals nothing that its
+user may not read."""
 
-import functools
 import re
 import urllib.parse
 
 import jmespath
 from botocore.exceptions import ClientError
-from ministack.services import s3, secretsmanager, ssm
 
-from riparium_aws.adapter.patching import replaces
+from riparium_aws.adapter.cloudformation import engine
+from riparium_aws.adapter.patching import Original
+from riparium_aws.json_types import Json, JsonObject
 
 from . import operation, store
-from .template_engine import helpers, language, overrides
+from .session import Session
 
-# For the functions of Rules: the operation that lists a parameter type, its result and the member with the ID.
+# For the functions of Rules: the operation that lists a parameter type, its result and the member with the
+# ID.
 RULE_TYPES = {
     'AWS::EC2::VPC::Id': ('describe_vpcs', 'Vpcs', 'VpcId'),
     'AWS::EC2::Subnet::Id': ('describe_subnets', 'Subnets', 'SubnetId'),
@@ -21,7 +23,9 @@ RULE_TYPES = {
 }
 
 
-def call(subject, service, method, session=None, **parameters):
+def call(
+    subject: str, service: str, method: str, session: Session | None = None, **parameters: Json
+) -> JsonObject:
     """Raises ValueError, which the engine reports. Parameters that are None are left out."""
     session = session or operation.current.get().session
     try:
@@ -33,7 +37,7 @@ def call(subject, service, method, session=None, **parameters):
         raise ValueError(f'Cannot read {subject}: {error}') from None
 
 
-def read_object(bucket, key, version=None):
+def read_object(bucket: str, key: str, version: str | None = None) -> bytes:
     response = call(
         f's3://{bucket}/{key}',
         's3',
@@ -44,12 +48,12 @@ def read_object(bucket, key, version=None):
         VersionId=version,
     )
     with response['Body'] as body:
-        if response['ContentLength'] > helpers.TEMPLATE_URL_MAX_BYTES:
-            raise ValueError(f'Template may not exceed {helpers.TEMPLATE_URL_MAX_BYTES} bytes in size.')
+        if response['ContentLength'] > engine.MAX_DOCUMENT_BYTES:
+            raise ValueError(f'Template may not exceed {engine.MAX_DOCUMENT_BYTES} bytes in size.')
         return body.read()
 
 
-def s3_location(url):
+def s3_location(url: str) -> tuple[str, str, str | None]:
     """The bucket, key and version in a path-style or virtual-hosted URL. Its host is never contacted."""
     parts = urllib.parse.urlsplit(url)
     path = urllib.parse.unquote(parts.path).lstrip('/')
@@ -66,12 +70,18 @@ def s3_location(url):
     return bucket, key, dict(urllib.parse.parse_qsl(parts.query)).get('versionId')
 
 
-def read_document(_original, request, body_name, url_name, _label):
-    body, url = helpers._p(request, body_name), helpers._p(request, url_name)
-    return (read_object(*s3_location(url)).decode('utf-8-sig') if url and not body else body), None
+def read_text(url: str) -> str:
+    return read_object(*s3_location(url)).decode('utf-8-sig')
 
 
-def read_parameter(name, version=None, decrypt=False):
+def read_document(
+    _original: Original, request: dict[str, str], body_name: str, url_name: str, _label: str
+) -> tuple[str, None]:
+    body, url = request.get(body_name, ''), request.get(url_name)
+    return (read_text(url) if url and not body else body), None
+
+
+def read_parameter(name: str, version: str | None = None, decrypt: bool = False) -> str | None:
     selector = f'{name}:{version}' if version else name
     found = call(
         f'the SSM parameter {name}', 'ssm', 'get_parameters', Names=[selector], WithDecryption=decrypt
@@ -79,7 +89,7 @@ def read_parameter(name, version=None, decrypt=False):
     return found[0]['Value'] if found else None
 
 
-def read_secret(secret, stage, version):
+def read_secret(secret: str, stage: str, version: str | None) -> str | None:
     response = call(
         f'the secret {secret}',
         'secretsmanager',
@@ -91,8 +101,8 @@ def read_secret(secret, stage, version):
     return response.get('SecretString')
 
 
-def read_stack_output(arguments):
-    if arguments.get('RoleArn') or arguments.get('Region', language.get_region()) != language.get_region():
+def read_stack_output(arguments: JsonObject) -> str:
+    if arguments.get('RoleArn') or arguments.get('Region', engine.region()) != engine.region():
         raise ValueError('Riparium supports Fn::GetStackOutput only within one account and region.')
 
     name = arguments['StackName']
@@ -103,15 +113,15 @@ def read_stack_output(arguments):
     return outputs[arguments['OutputName']]
 
 
-def list_for_rule(_original, parameter_type):
+def list_for_rule(_original: Original, parameter_type: str) -> tuple[JsonObject, None]:
     if parameter_type not in RULE_TYPES:
         raise ValueError(f'Riparium cannot look up {parameter_type} in Rules. Remove the rule.')
     method, result, identifier = RULE_TYPES[parameter_type]
     return {item[identifier]: item for item in call(parameter_type, 'ec2', method)[result]}, None
 
 
-def read_for_rule(_original, parameter_type, identifier, attribute):
-    item = language._rule_account_records(parameter_type)[0].get(identifier, {})
+def read_for_rule(_original: Original, parameter_type: str, identifier: str, attribute: str) -> Json:
+    item = list_for_rule(_original, parameter_type)[0].get(identifier, {})
     values = item | {f'Tags.{tag["Key"]}': tag['Value'] for tag in item.get('Tags', [])}
     if item and attribute not in values and not attribute.startswith('Tags.'):
         raise ValueError(
@@ -120,15 +130,6 @@ def read_for_rule(_original, parameter_type, identifier, attribute):
     return values.get(attribute, '')
 
 
-def only_for_stacks(replacement, original, *arguments, **options):
+def only_for_stacks(replacement: Original, original: Original, *arguments: Json, **options: Json) -> Json:
     """MiniStack's other services call the same functions."""
     return (replacement if operation.current.get(None) else original)(*arguments, **options)
-
-
-def install():
-    replaces(s3, '_get_object_data')(functools.partial(only_for_stacks, read_object))
-    replaces(ssm, 'resolve_parameter_value')(functools.partial(only_for_stacks, read_parameter))
-    replaces(secretsmanager, 'resolve_secret_string')(functools.partial(only_for_stacks, read_secret))
-    overrides('_resolve_document')(read_document)
-    overrides('_rule_account_records')(list_for_rule)
-    overrides('_rule_attribute')(read_for_rule)

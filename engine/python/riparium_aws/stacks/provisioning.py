@@ -1,8 +1,9 @@
-"""Creates, updates and deletes resources for the engine, and keeps the ledger. Called with store.lock, which handlers run without."""
+"""Creates, updates and deletes resources for the engine, and keeps the ledger. Called with store.lock, which
+handlers run without."""
 
 import contextlib
-import contextvars
 import dataclasses
+from collections.abc import Iterator
 
 from botocore.exceptions import (
     ClientError,
@@ -10,19 +11,21 @@ from botocore.exceptions import (
     EndpointConnectionError,
     ResponseStreamingError,
 )
-from ministack.core.responses import get_account_id
 
-from . import ledger, operation, secret_values, shapes, store
-from .resource import HANDLERS, Context, Ownership, ResourceError, State, is_outcome_unknown
+from riparium_aws.adapter.cloudformation import engine
+from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.json_types import JsonObject
+
+from . import ledger, operation, schemas, secret_values, store
+from .resource import HANDLERS, Context, Ownership, Resource, ResourceError, State, is_outcome_unknown
 from .resources import placeholder
 from .resources.cloudformation import CustomResource
-from .template_engine import deployment, overrides, service
 
 RETAINING_POLICIES = ('Retain', 'RetainExceptOnCreate')
 GATEWAY_STOPPED = (ConnectionClosedError, EndpointConnectionError, ResponseStreamingError)
 
 
-def real_handler(resource_type):
+def real_handler(resource_type: str) -> type[Resource] | None:
     """The subclass of Resource, or None if the type can at most be a placeholder."""
     return HANDLERS.get(
         resource_type,
@@ -30,20 +33,20 @@ def real_handler(resource_type):
     )
 
 
-def resource_of(entry, status):
+def resource_of(entry: ledger.Entry, status: str) -> Resource:
     """The handler's object for an entry. Its warnings become events with this status."""
     current = operation.current.get()
     stack = current.stack
 
-    def save(state):
+    def save(state: State | None) -> None:
         with store.lock:
             save_state(stack, entry, state)
 
-    def warn(text):
+    def warn(text: str) -> None:
         text = secret_values.masked(text)
         print(f'Stack {stack["StackName"]}, {entry["logical_id"]}: {text}', flush=True)
         with store.lock:
-            operation.add_event(stack, entry['logical_id'], entry['type'], status, text, entry['state']['id'])
+            engine.add_event(stack, entry['logical_id'], entry['type'], status, text, entry['state']['id'])
 
     context = Context(
         client=current.session.client,
@@ -51,11 +54,13 @@ def resource_of(entry, status):
         save=save,
         warn=warn,
         check_cancelled=current.check_cancelled,
+        is_rollback=current.is_rollback,
+        write_count=lambda: current.session.write_count,
         stack_name=stack['StackName'],
         stack_id=stack['StackId'],
         logical_id=entry['logical_id'],
         region=stack['_region'],
-        account=get_account_id(),
+        account=engine.account(),
     )
     handler = real_handler(entry['type']) or placeholder.handler_for(entry['type'])
     resource = handler(context, entry['properties'], State(**entry['state']), entry['stack_tags'])
@@ -63,7 +68,7 @@ def resource_of(entry, status):
     return resource
 
 
-def save_state(stack, entry, state):
+def save_state(stack: Stack, entry: ledger.Entry, state: State | None) -> None:
     ledger.remove(stack, entry)
     if not state:
         store.save_if_possible(stack)
@@ -78,19 +83,9 @@ def save_state(stack, entry, state):
     store.save(stack)
 
 
-def new_entry(resource_type, logical_id, desired):
+def new_entry(resource_type: str, logical_id: str, desired: ledger.Settings) -> ledger.Entry:
     current = operation.current.get()
-    stack = current.stack
-    policy = deployment._resource_policy(
-        current.template.get('Resources', {}).get(logical_id),
-        'DeletionPolicy',
-        {},
-        current.parameters,
-        stack['_conditions'],
-        current.template.get('Mappings', {}),
-        stack['StackName'],
-        stack['StackId'],
-    )
+    policy = engine.deletion_policy(current.stack, current.template, current.parameters, logical_id)
 
     return ledger.Entry(
         logical_id=logical_id,
@@ -105,7 +100,7 @@ def new_entry(resource_type, logical_id, desired):
 
 
 @contextlib.contextmanager
-def removing_on_failure(entry):
+def removing_on_failure(entry: ledger.Entry) -> Iterator[None]:
     """The engine's rollback leaves out the resource that failed."""
     current = operation.current.get()
     current.check_abandoned()
@@ -118,7 +113,7 @@ def removing_on_failure(entry):
             try:
                 delete_entry(entry)
             except Exception as error:
-                operation.add_event(
+                engine.add_event(
                     current.stack,
                     entry['logical_id'],
                     entry['type'],
@@ -131,7 +126,7 @@ def removing_on_failure(entry):
         current.check_abandoned()
 
 
-def identify(entry):
+def identify(entry: ledger.Entry) -> Ownership:
     """Returns the Ownership of an entry's resource, and records it if it is proven."""
     if not ledger.is_in_doubt(entry):
         return Ownership.OWN
@@ -142,11 +137,11 @@ def identify(entry):
     if ownership is Ownership.OWN:
         entry['state'] = dataclasses.asdict(resource.state) | {'is_unconfirmed': False}
         if entry['is_complete']:
-            entry.update(is_complete=False, failure='The deletion did not finish.')
+            entry.update({'is_complete': False, 'failure': 'The deletion did not finish.'})
     return ownership
 
 
-def identify_all(stack):
+def identify_all(stack: Stack) -> None:
     """Completes the list of resources after an interruption, as far as the caller may see them."""
     for entry in list(filter(ledger.is_in_doubt, ledger.entries(stack))):
         with contextlib.suppress(ClientError, ResourceError):
@@ -156,8 +151,9 @@ def identify_all(stack):
             store.save_if_possible(stack)
 
 
-def delete_resource(stack, entry):
-    """Saves the intent first, because somebody may reuse the name before an interrupted deletion is repeated."""
+def delete_resource(stack: Stack, entry: ledger.Entry) -> None:
+    """Saves the intent first, because somebody may reuse the name before an interrupted deletion is
+    repeated."""
     resource = resource_of(entry, 'DELETE_IN_PROGRESS')
     entry['state']['is_unconfirmed'] = True
     store.save_if_possible(stack)
@@ -173,12 +169,12 @@ def delete_resource(stack, entry):
         raise
 
 
-def skip_unproven(entry):
+def skip_unproven(entry: ledger.Entry) -> None:
     current = operation.current.get()
     physical_id = entry['state']['id']
     current.skipped.append(entry['logical_id'])
     current.unproven |= {(name, physical_id) for name in (entry['logical_id'], ledger.alias_of(entry))}
-    operation.add_event(
+    engine.add_event(
         current.stack,
         entry['logical_id'],
         entry['type'],
@@ -188,7 +184,7 @@ def skip_unproven(entry):
     )
 
 
-def delete_entry(entry):
+def delete_entry(entry: ledger.Entry) -> None:
     stack = operation.current.get().stack
     try:
         ownership = identify(entry)
@@ -206,35 +202,68 @@ def delete_entry(entry):
     store.save_if_possible(stack)
 
 
-def delete_for_engine(entry):
+def delete_for_engine(entry: ledger.Entry) -> None:
     stack = operation.current.get().stack
-    # In the cleanup of an update, the previous state ceases to exist. A rollback would delete the only copy that is left.
+    # In the cleanup of an update, the previous state ceases to exist. A rollback would delete the only copy
+    # that is left.
     if stack['StackStatus'] == 'UPDATE_IN_PROGRESS' and stack.pop('_rollback_plan', None):
         store.save(stack)
     delete_entry(entry)
 
 
-def create(resource_type, logical_id, desired, _stack_name=None):
+def check_properties(resource_type: str, logical_id: str, desired: ledger.Settings) -> None:
+    """Covers the values that validation.py could not know. A placeholder's are often invented, so they are
+    not checked."""
+    if not real_handler(resource_type):
+        return
+
+    try:
+        schemas.check(
+            {logical_id: {'Type': resource_type, 'Properties': desired['properties']}}, with_patterns=False
+        )
+    except ValueError as error:
+        raise ResourceError(secret_values.masked(str(error))) from None
+
+
+def create(
+    resource_type: str, logical_id: str, desired: ledger.Settings, _stack_name: str = ''
+) -> tuple[str, JsonObject]:
+    check_properties(resource_type, logical_id, desired)
+
     entry = new_entry(resource_type, logical_id, desired)
     resource = resource_of(entry, 'CREATE_IN_PROGRESS')
     with removing_on_failure(entry), store.unlocked():
         resource.provision()
 
-    entry.update(state=dataclasses.asdict(resource.state), is_complete=True)
+    entry.update({'state': dataclasses.asdict(resource.state), 'is_complete': True})
     return resource.id, resource.state.attributes
 
 
-def update(resource_type, physical_id, _previous, desired, _stack_name, logical_id, _attributes):
+def update(
+    resource_type: str,
+    physical_id: str,
+    _previous: JsonObject | None,
+    desired: ledger.Settings,
+    _stack_name: str,
+    logical_id: str,
+    _attributes: JsonObject,
+) -> tuple[str, JsonObject]:
     stack = operation.current.get().stack
     old = ledger.find(stack, logical_id, physical_id)
     if old and old['type'] != resource_type:
         raise ResourceError(
             f'Update of resource type is not permitted. Give the new {resource_type} another logical ID.'
         )
+
+    check_properties(resource_type, logical_id, desired)
     if old and old['is_complete'] and not ledger.is_in_doubt(old):
-        if desired.items() <= old.items() and not old['attempted'] and resource_type != operation.STACK_TYPE:
+        if (
+            desired == ledger.settings_of(old)
+            and not old['attempted']
+            and resource_type != operation.STACK_TYPE
+        ):
             operation.current.get().unchanged.add(logical_id)
-            service._stack_events[stack['StackId']].pop()  # The engine has just announced an update.
+            engine.events_by_stack_id[stack['StackId']].pop()  # The engine has just announced an update.
         return update_entry(stack, old, new_entry(resource_type, logical_id, desired))
 
     if old:
@@ -242,25 +271,26 @@ def update(resource_type, physical_id, _previous, desired, _stack_name, logical_
     return create(resource_type, logical_id, desired)
 
 
-def update_entry(stack, old, new):
+def update_entry(stack: Stack, old: ledger.Entry, new: ledger.Entry) -> tuple[str, JsonObject]:
     # An interrupted update may have been applied, so going back to the old properties is a change.
     attempted = old['attempted']
-    is_undoing = attempted and new['properties'] == old['properties']
-    before = resource_of({**old, 'properties': attempted} if is_undoing else old, 'UPDATE_IN_PROGRESS')
+    is_changed = ledger.settings_of(new) != ledger.settings_of(old)
+    is_undoing = new['properties'] == old['properties']
+    before = resource_of({**old, **attempted} if attempted and is_undoing else old, 'UPDATE_IN_PROGRESS')
     after = resource_of(new, 'UPDATE_IN_PROGRESS')
 
     try:
-        if new['properties'] != old['properties'] and not after.needs_replacement(before):
-            old['attempted'] = new['properties']
+        if is_changed and not after.needs_replacement(before):
+            old['attempted'] = ledger.settings_of(new)
             store.save(stack)
         with removing_on_failure(new), store.unlocked():
             is_replaced = after.change(before)
     except Exception:
-        if not deployment._sends_back_failed_update(old['type']):  # The handler has undone its steps.
+        if not after.is_partly_changed:
             old['attempted'] = attempted
         raise
 
-    new.update(state=dataclasses.asdict(after.state), is_complete=True)
+    new.update({'state': dataclasses.asdict(after.state), 'is_complete': True})
     if is_replaced:
         retire(old, has_same_id=after.id == before.id)
     else:
@@ -268,50 +298,23 @@ def update_entry(stack, old, new):
     return after.id, after.state.attributes
 
 
-def retire(predecessor, has_same_id):
-    """The engine deletes or retains a predecessor in its cleanup, but recognizes it only by a different physical ID."""
-    predecessor.update(attempted=None, is_retained=deployment._RETAIN_REPLACED.get())
-    cleanup = deployment._DEFERRED_PREDECESSOR_DELETES.get()
+def retire(predecessor: ledger.Entry, has_same_id: bool) -> None:
+    """The engine deletes or retains a predecessor in its cleanup, but recognizes it only by a different
+    physical ID."""
+    predecessor.update({'attempted': None, 'is_retained': engine.retains_replaced.get()})
+    cleanup = engine.cleanup_calls.get()
     if has_same_id and cleanup is not None:
         cleanup.append((delete_for_engine, (predecessor,), {}))
 
 
-def delete(_type, physical_id, _properties, _stack_name, logical_id):
+def delete(_type: str, physical_id: str, _properties: JsonObject, _stack_name: str, logical_id: str) -> None:
     if entry := ledger.find(operation.current.get().stack, logical_id, physical_id):
         delete_for_engine(entry)
 
 
-def recreation(resource_type, name):
+def recreation(resource_type: str, name: str) -> str:
     """RequiresRecreation of a top-level property, for change sets."""
     handler = real_handler(resource_type) or placeholder.handler_for(resource_type)
     if handler is CustomResource or any(path.startswith(name + '.') for path in handler.replaced_by):
         return 'Conditionally'
     return 'Always' if handler.is_replaced_by(name) else 'Never'
-
-
-def install():
-    vars(deployment).update(
-        _provision_resource=create,
-        _update_resource=update,
-        _delete_resource=delete,
-        _property_recreation=recreation,
-        _with_stack_tags=lambda _type, properties, tags, *_: {
-            'properties': properties or {},
-            'stack_tags': shapes.tag_map(tags),
-        },
-        _tag_map=shapes.tag_map,
-        _RETAINING_POLICIES=RETAINING_POLICIES,
-        _RETAIN_REPLACED=contextvars.ContextVar('retain_replaced', default=False),
-        _DEFERRED_PREDECESSOR_DELETES=contextvars.ContextVar('cleanup', default=None),
-        _NAME_SEED=contextvars.ContextVar('name_seed', default=''),
-    )
-
-    # Handlers validate and replace by themselves, a whole operation has its own thread, and only placeholders have snapshots.
-    for name in (
-        '_fail_property_validation',
-        '_custom_named_replacement_error',
-        '_replacing_change',
-        '_runs_on_worker_thread',
-        '_snapshot_resource',
-    ):
-        overrides(name)(lambda *_, **__: False)

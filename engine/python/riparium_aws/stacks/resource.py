@@ -36,10 +36,6 @@ class ResourceError(Exception):
     """Its text becomes the reason of the stack event."""
 
 
-class NotStarted(ResourceError):
-    """An update method has ended before it changed anything."""
-
-
 class Ownership(enum.Enum):
     OWN = enum.auto()
     ABSENT = enum.auto()
@@ -58,6 +54,8 @@ class Context:
     save: Callable[[State | None], None]
     warn: Callable[[str], None]  # Shows a text to the user.
     check_cancelled: Callable[[], None]  # Raises if the update was cancelled, or the stack is being deleted.
+    write_count: Callable[[], int]  # How many of the operation's calls may have changed something.
+    is_rollback: bool
     stack_name: str
     stack_id: str
     logical_id: str
@@ -148,12 +146,14 @@ class Resource:
     # The API's name for a property at any depth, where more than the case differs.
     renamed: dict[str, str] = {}
     without_effect: tuple[str, ...] = ()  # Properties that are accepted with a warning, and never sent.
+    kept_if_removed: tuple[str, ...] = ()  # Properties whose value stays in force if an update drops them.
     tags_property = ''  # Set for a type that has tags. It then also gets the stack's tags.
     is_found_by_token = False  # find() looks for state.token, so no other resource can be in the way.
     # create() fails for a name in use, so the caller may lack find()'s permission.
     rejects_duplicates = False
     has_unique_id = False  # No later resource can get the same physical ID.
     is_attachment = False  # create() makes no call. The @configures methods add something to other resources.
+    is_partly_changed = False  # change() has failed, and some of it may be in force.
 
     def __init_subclass__(cls) -> None:
         if vars(cls).get('type'):
@@ -205,6 +205,10 @@ class Resource:
     def delete(self) -> None:
         """Must also work if only create() has run. A not-found error counts as success."""
         raise NotImplementedError
+
+    def kept_settings(self, old: Resource) -> list[str]:
+        """The settings that only `old` has, and that no update method can reset."""
+        return [path for path in self.kept_if_removed if old.get(path) is not None and self.get(path) is None]
 
     def generate_name(self) -> str:
         suffix = self.state.token[:12].upper()
@@ -346,10 +350,7 @@ class Resource:
                 self.context.check_cancelled()
             return is_ready
 
-        try:
-            self.wait_until(may_start, 'accept changes', quiet_seconds=0)
-        except ResourceError as error:
-            raise NotStarted(str(error)) from None
+        self.wait_until(may_start, 'accept changes', quiet_seconds=0)
 
     def created_id(self) -> str:
         """For a create() whose response lacks the physical ID."""
@@ -415,7 +416,7 @@ class Resource:
         """Updates `old` to these properties. Returns True if that created a new resource: the stack then
         removes `old` in its cleanup.
 
-        A failed update in place is undone before its error is raised.
+        A failed update in place is undone before its error is raised, or sets is_partly_changed.
         """
         if self.needs_replacement(old):
             self._replace(old)
@@ -433,15 +434,11 @@ class Resource:
                 'create a new resource.'
             )
 
-        for count, step in enumerate(steps, 1):
-            try:
-                self._apply(step, old)
-            except Exception as error:
-                self._undo(steps[: count - 1 if isinstance(error, NotStarted) else count], old)
-                raise
+        if steps and self.context.is_rollback:
+            self._restore(steps, old)
+        elif steps:
+            self._update(steps, old)
 
-        if steps:
-            self.state.attributes |= self.read_attributes()
         self._warn_without_effect(path for path in changes if path not in effective)
         return False
 
@@ -508,15 +505,55 @@ class Resource:
         if step.paths != (self.tags_property,):  # Tags change at once, in any state.
             self.wait_until(self.is_ready, 'become ready')
 
+    def _update(self, steps: list[Step], old: Resource) -> None:
+        started = []
+        try:
+            for step in steps:
+                writes = self.context.write_count()
+                try:
+                    self._apply(step, old)
+                finally:
+                    if self.context.write_count() != writes:
+                        started.append(step)
+
+            self.state.attributes |= self.read_attributes()
+        except Exception:
+            self._undo(started, old)
+            raise
+
+        for warning in self._describe_kept(steps, old):
+            self.context.warn(warning)
+
     def _undo(self, steps: list[Step], old: Resource) -> None:
-        old._is_being_restored = True
-        for step in reversed(steps):
+        try:
+            if steps:
+                old._restore(steps[::-1], self)
+        except Exception:  # The stack's rollback tries again, and reports the cause.
+            self.is_partly_changed = True
+
+    def _restore(self, steps: list[Step], changed: Resource) -> None:
+        """Restores as much as possible, and raises if anything of `changed` is left."""
+        self._is_being_restored = self.is_partly_changed = True
+
+        problems = self._describe_kept(steps, changed)
+        for step in steps:
             try:
-                old._apply(step, self)
-            except Exception as error:
-                self.context.warn(
-                    f'Could not restore {", ".join(step.paths)} after the failed update: {error}'
-                )
+                self._apply(step, changed)
+            except (ClientError, ResourceError) as error:
+                problems.append(f'Could not restore {", ".join(step.paths)}: {error}')
+        if problems:
+            raise ResourceError(' '.join(problems))
+
+        self.state.attributes |= self.read_attributes()
+        self.is_partly_changed = False
+
+    def _describe_kept(self, steps: list[Step], old: Resource) -> list[str]:
+        return [
+            f'{self.name or self.id} keeps its value of {path}, which cannot be reset. '
+            'Set it in the template.'
+            for path in self.kept_settings(old)
+            if any(is_within(path, step.paths) for step in steps)
+        ]
 
     def _input_shape(self, operation: str) -> Shape:
         meta = self.client.meta

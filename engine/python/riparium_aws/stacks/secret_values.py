@@ -1,17 +1,21 @@
-"""Keeps the values of NoEcho parameters and dynamic references from those who may only read or update a stack."""
+"""Keeps the values of NoEcho parameters and dynamic references from those who may only read or update a
+stack."""
 
 import hashlib
 import json
 
+from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.adapter.patching import Original
+from riparium_aws.json_types import Json, JsonObject
+
 from . import operation
-from .template_engine import overrides
 
 MASK = '****'
 MIN_MASKED_LENGTH = 4  # A shorter value is part of too many words.
 DIGEST = 'digest of the properties'  # Stored with the values of a resource's references.
 
 
-def masked(text):
+def masked(text: str) -> str:
     """For the error of a service, which may quote the value that it has rejected."""
     current = operation.current.get()
     values = current.secrets | {
@@ -23,7 +27,7 @@ def masked(text):
     return text
 
 
-def forget(stack):
+def forget(stack: Stack) -> None:
     """A deleted stack can still be described, so its file stays."""
     for parameter in stack['_resolved_params'].values():
         if parameter['NoEcho']:
@@ -34,8 +38,11 @@ def forget(stack):
     stack.pop('_failed_operation', None)
 
 
-def resolve_references(original, properties, previous, **options):
-    """The engine reuses a secret even if a parameter changes the resource, so a caller who may not read it could redirect it."""
+def resolve_references(
+    original: Original, properties: JsonObject, previous: JsonObject | None, **options: Json
+) -> tuple[JsonObject, dict[str, str]]:
+    """The engine reuses a secret even if a parameter changes the resource, so a caller who may not read it
+    could redirect it."""
     digest = hashlib.sha256(json.dumps(properties, sort_keys=True, default=str).encode()).hexdigest()
     resolved, values = original(
         properties, previous if previous and previous.get(DIGEST) == digest else None, **options
@@ -45,7 +52,3 @@ def resolve_references(original, properties, previous, **options):
         value for reference, value in values.items() if not reference.startswith('{{resolve:ssm:')
     )
     return resolved, values and {**values, DIGEST: digest}
-
-
-def install():
-    overrides('_resolve_dynamic_references')(resolve_references)

@@ -1,7 +1,7 @@
 """Guards the engine's state, and keeps each stack in a file of its own.
 
-The engine was written for one thread. Ours hold `lock` while they run it, and release it while they call the gateway, because such a
-call may come back to this process. The event loop never takes the lock.
+The engine was written for one thread. Ours hold `lock` while they run it, and release it while they call the
+gateway, because such a call may come back to this process. The event loop never takes the lock.
 """
 
 import contextlib
@@ -10,10 +10,11 @@ import json
 import os
 import pathlib
 import threading
+from collections.abc import Iterator
 
-from ministack.core.responses import set_request_region
-
-from .template_engine import service
+from riparium_aws.adapter.cloudformation import engine
+from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.json_types import JsonObject
 
 FOLDER = pathlib.Path(os.environ['STATE_DIR']).with_name('stacks')
 KEPT_EVENTS = 2000
@@ -22,7 +23,7 @@ lock = threading.Lock()
 
 
 @contextlib.contextmanager
-def unlocked():
+def unlocked() -> Iterator[None]:
     lock.release()
     try:
         yield
@@ -30,17 +31,17 @@ def unlocked():
         lock.acquire()
 
 
-def change_sets_of(stack):
+def change_sets_of(stack: Stack) -> JsonObject:
     return {
         arn: change_set
-        for arn, change_set in service._change_sets.items()
+        for arn, change_set in engine.change_sets_by_arn.items()
         if change_set['StackId'] == stack['StackId']
     }
 
 
-def save(stack):
+def save(stack: Stack) -> None:
     """Replaces the file atomically and durably. Raises OSError."""
-    events = service._stack_events[stack['StackId']]
+    events = engine.events_by_stack_id[stack['StackId']]
     del events[:-KEPT_EVENTS]
     content = json.dumps(
         {'stack': stack, 'events': events, 'change_sets': change_sets_of(stack)}, default=str
@@ -66,7 +67,7 @@ def save(stack):
         os.close(folder)
 
 
-def save_if_possible(stack):
+def save_if_possible(stack: Stack) -> None:
     """For changes whose loss leaves no resource unlisted. So a stack can be deleted on a full disk."""
     try:
         save(stack)
@@ -74,7 +75,7 @@ def save_if_possible(stack):
         print(f'{stack["StackName"]}: {error}', flush=True)
 
 
-def load():
+def load() -> Iterator[Stack]:
     """Yields each saved stack, with its region as the current one."""
     for path in FOLDER.glob('*.json'):
         try:
@@ -85,8 +86,8 @@ def load():
             ) from error
 
         stack = saved['stack']
-        set_request_region(stack['_region'])
-        service._stacks[stack['StackName']] = stack
-        service._stack_events[stack['StackId']] = saved['events']
-        service._change_sets.update(saved['change_sets'])
+        engine.set_region(stack['_region'])
+        engine.stacks_by_name[stack['StackName']] = stack
+        engine.events_by_stack_id[stack['StackId']] = saved['events']
+        engine.change_sets_by_arn.update(saved['change_sets'])
         yield stack

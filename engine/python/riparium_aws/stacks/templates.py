@@ -1,10 +1,15 @@
-"""Corrects the cases in which the engine would silently read a template differently from AWS. Errors are ValueError."""
+"""Corrects the cases in which the engine would silently read a template differently from AWS. Errors are
+ValueError."""
 
-import yaml
+from collections.abc import Callable
 
-from . import limits, lookups, operation, provisioning, shapes, store
+from riparium_aws.adapter.cloudformation import engine, parsing
+from riparium_aws.adapter.patching import Original
+from riparium_aws.json_types import Json, JsonObject
+
+from . import limits, lookups, operation, provisioning, shapes, validation
 from .resources import placeholder
-from .template_engine import language, overrides
+from .sizes import nodes
 
 SECTIONS = ('Parameters', 'Mappings', 'Conditions', 'Rules', 'Resources', 'Outputs')
 PSEUDO_PARAMETERS = {
@@ -13,24 +18,21 @@ PSEUDO_PARAMETERS = {
 }
 FUNCTIONS = {
     f'Fn::{name}'
-    for name in 'And Base64 Cidr Equals FindInMap GetAtt GetAZs GetStackOutput If ImportValue Join Not Or Select Split Sub ToJsonString'.split()
+    for name in (
+        'And Base64 Cidr Equals FindInMap GetAtt GetAZs GetStackOutput If ImportValue Join Not Or '
+        'Select Split Sub ToJsonString'
+    ).split()
 }
 RESOURCE_KEYS = set(
-    'Type Properties Condition DependsOn Metadata CreationPolicy DeletionPolicy UpdatePolicy UpdateReplacePolicy Version Description'.split()
+    (
+        'Type Properties Condition DependsOn Metadata CreationPolicy DeletionPolicy UpdatePolicy '
+        'UpdateReplacePolicy Version Description'
+    ).split()
 )
 POLICIES = ('Delete', 'Snapshot', *provisioning.RETAINING_POLICIES)
 
 
-def nodes(value):
-    pending = [value]
-    while pending:
-        node = pending.pop()
-        yield node
-        if isinstance(node, (dict, list)):
-            pending.extend(node.values() if isinstance(node, dict) else node)
-
-
-def rewrite(value, change):
+def rewrite(value: Json, change: Callable[[Json], Json]) -> Json:
     """A copy with text keys, in which change() has been applied to each node after its children."""
     if isinstance(value, dict):
         value = {shapes.text(key): rewrite(item, change) for key, item in value.items()}
@@ -39,42 +41,14 @@ def rewrite(value, change):
     return change(value)
 
 
-def spell_boolean(value):
+def spell_boolean(value: Json) -> Json:
     """The engine would compare and print Python's "True"."""
     return shapes.text(value) if isinstance(value, bool) else value
 
 
-def construct_number(loader, node):
-    """Keeps the spelling of the account 000000000000 and the version 3.10."""
-    number = (
-        loader.construct_yaml_int(node) if node.tag.endswith('int') else loader.construct_yaml_float(node)
-    )
-    return number if str(number) == node.value else node.value
-
-
-def construct_document(loader, root):
-    """Measures a template or an included file first, because PyYAML expands merge keys while it constructs one."""
-    size, pending = 0, [root]
-    while pending:
-        node = pending.pop()
-        if isinstance(node, yaml.ScalarNode):
-            size += len(node.value)
-        else:
-            children = (
-                node.value
-                if isinstance(node, yaml.SequenceNode)
-                else [child for pair in node.value for child in pair]
-            )
-            size += limits.NODE_BYTES * len(children)
-            pending += children
-        if size > limits.MAX_TEMPLATE_BYTES:
-            raise ValueError(limits.TOO_LARGE)
-
-    return yaml.constructor.BaseConstructor.construct_document(loader, root)
-
-
-def parse(original, body):
-    template = {name: section for name, section in original(body).items() if section is not None}
+def parse(_original: Original, body: str) -> JsonObject:
+    parsed = limits.expand(parsing.parse_template, body)
+    template = {name: section for name, section in parsed.items() if section is not None}
     for name in template.keys() & SECTIONS:
         if not isinstance(template[name], dict):
             raise ValueError(f'{name} must be an object.')
@@ -84,49 +58,36 @@ def parse(original, body):
     return template
 
 
-def transform(original, template, provided=None, previous=None):
+def transform(
+    original: Original, template: JsonObject, provided: Json = None, previous: JsonObject | None = None
+) -> JsonObject:
     """The engine gives SAM no parameter values, and hides its errors."""
-    if language._SAM_TRANSFORM not in language.declared_transforms(template):
+    if engine.SAM_TRANSFORM not in engine.declared_transforms(template):
         return original(template, provided, previous)
 
-    template = original(language._without_transform(template, language._SAM_TRANSFORM), provided, previous)
-    if isinstance(template, language._TransformFailed) or template.get('Transform'):
+    template = original(engine.without_transform(template, engine.SAM_TRANSFORM), provided, previous)
+    if engine.transform_error(template) or template.get('Transform'):
         return template
-    return translate_sam(template, language._transform_parameters(template, provided, previous))
+    return translate_sam(template, engine.transform_parameters(template, provided, previous))
 
 
-def translate_sam(template, parameters):
-    import boto3
-    from samtranslator.parser.parser import Parser
-    from samtranslator.translator.translator import Translator
-
+def translate_sam(template: JsonObject, parameters: JsonObject) -> JsonObject:
     for name, resource in template.get('Resources', {}).items():
         if resource.get('Type') == 'AWS::Serverless::Application' and 'ApplicationId' in str(
             resource.get('Properties', {}).get('Location')
         ):
             raise ValueError(
-                f'{name} is from the Serverless Application Repository, which Riparium lacks. Set Location to a copy of its template.'
+                f'{name} is from the Serverless Application Repository, which Riparium lacks. '
+                'Set Location to a copy of its template.'
             )
 
-    translator = Translator(None, Parser(), boto_session=boto3.Session(region_name=language.get_region()))
-    return limits.expand(run_translator, translator, template, parameters)
+    return limits.expand(parsing.translate_sam, template, parameters, engine.region())
 
 
-def run_translator(translator, template, parameters):
-    from samtranslator.model.exceptions import InvalidDocumentException
-
-    try:
-        return translator.translate(template, parameters, passthrough_metadata=True)
-    except InvalidDocumentException as error:
-        causes = ' '.join(cause.message for cause in error.causes)
-        raise ValueError(
-            f'Transform {language._SAM_TRANSFORM} failed with: {error.message} {causes}'
-        ) from None
-
-
-def check_parameter(name, definition, resolved):
-    """Constraints apply to the name of an SSM parameter, and to each item of a list. The engine tests the whole resolved value."""
-    kind, value = resolved['Type'], resolved.get('SsmName', resolved['Value'])
+def check_parameter(name: str, definition: JsonObject, resolved: JsonObject) -> None:
+    """Constraints apply to the name of an SSM parameter, and to each item of a list. The engine tests the
+    whole resolved value."""
+    kind, value = resolved['Type'], resolved.get('SsmName') or resolved['Value']
     items = (
         [item.strip() for item in value.split(',')]
         if kind.startswith(('CommaDelimitedList', 'List<'))
@@ -136,10 +97,12 @@ def check_parameter(name, definition, resolved):
     allowed = list(map(shapes.text, definition.get('AllowedValues') or ()))
     if allowed and not set(items) <= set(allowed):
         raise ValueError(f"Parameter '{name}' must be one of AllowedValues: {', '.join(allowed)}")
-    language._check_parameter_constraints(name, definition, kind, value)
+    limits.check_constraints(name, definition, kind, value)
 
 
-def resolve_parameters(original, template, provided, previous=None):
+def resolve_parameters(
+    original: Original, template: JsonObject, provided: Json, previous: JsonObject | None = None
+) -> JsonObject:
     definitions = template.get('Parameters', {})
     if unknown := sorted({parameter['Key'] for parameter in provided} - definitions.keys()):
         raise ValueError(f'Parameters: [{", ".join(unknown)}] do not exist in the template')
@@ -154,21 +117,19 @@ def resolve_parameters(original, template, provided, previous=None):
     return resolved
 
 
-def evaluate_conditions(original, template, parameters):
+def evaluate_conditions(original: Original, template: JsonObject, parameters: JsonObject) -> dict[str, bool]:
     """The engine resolves neither pseudo parameters nor most functions in the operands of Fn::Equals."""
     stack_name = operation.current.get().stack_name
 
-    def resolve_operands(node):
+    def resolve_operands(node: Json) -> Json:
         if not isinstance(node, dict) or 'Fn::Equals' not in node:
             return {'true': True, 'false': False}.get(node, node) if isinstance(node, str) else node
         operands = [
-            language._resolve_refs(operand, {}, parameters, {}, template.get('Mappings', {}), stack_name, '')
+            engine.resolve(operand, {}, parameters, {}, template.get('Mappings', {}), stack_name, '')
             for operand in rewrite(node['Fn::Equals'], spell_boolean)
         ]
         return {
-            'Fn::Equals': [
-                '' if operand is language._NO_VALUE else shapes.text(operand) for operand in operands
-            ]
+            'Fn::Equals': ['' if operand is engine.NO_VALUE else shapes.text(operand) for operand in operands]
         }
 
     try:
@@ -182,7 +143,7 @@ def evaluate_conditions(original, template, parameters):
         ) from None
 
 
-def resolve(original, value, resources, *scope):
+def resolve(original: Original, value: Json, resources: JsonObject, *scope: Json) -> Json:
     function = next(iter(value)) if isinstance(value, dict) and len(value) == 1 else None
     if function == 'Fn::GetStackOutput':
         return lookups.read_stack_output(original(value[function], resources, *scope))
@@ -190,7 +151,7 @@ def resolve(original, value, resources, *scope):
     if function in ('Fn::Join', 'Fn::Sub'):
         value = rewrite(value, spell_boolean)
     if function in ('Fn::GetAtt', 'Fn::Sub'):
-        for name, attribute in language._intrinsic_references(value):
+        for name, attribute in engine.references(value):
             attributes = resources.get(name, {}).get('Attributes', {})
             if (
                 attribute
@@ -202,15 +163,15 @@ def resolve(original, value, resources, *scope):
     return original(value, resources, *scope)
 
 
-def active(section, conditions):
+def active(section: JsonObject, conditions: dict[str, bool]) -> JsonObject:
     """The resources or outputs whose conditions hold, without the branches of Fn::If that do not apply."""
 
-    def holds(name):
+    def holds(name: str) -> bool:
         if not isinstance(name, str) or name not in conditions:
             raise ValueError(f'Template format error: Unresolved condition dependency {name}')
         return conditions[name]
 
-    def choose_branch(node):
+    def choose_branch(node: Json) -> Json:
         if not isinstance(node, dict) or 'Fn::If' not in node:
             return node
         name, if_true, if_false = node['Fn::If']
@@ -223,7 +184,7 @@ def active(section, conditions):
     }
 
 
-def check_resource(name, resource):
+def check_resource(name: str, resource: Json) -> None:
     if not isinstance(resource, dict) or not isinstance(resource.get('Type'), str):
         raise ValueError(
             f'Template format error: [/Resources/{name}] Every Resources object must contain a Type member.'
@@ -240,7 +201,7 @@ def check_resource(name, resource):
             )
 
 
-def check_references(template, resources, outputs):
+def check_references(template: JsonObject, resources: JsonObject, outputs: JsonObject | None) -> None:
     """The engine would take an unknown name as text, and pass on an unknown function as a value."""
     values = [outputs, *(resource.get('Properties') for resource in resources.values())]
     functions = {
@@ -249,7 +210,7 @@ def check_references(template, resources, outputs):
     if unknown := sorted(functions - FUNCTIONS):
         raise ValueError(f'Template error: Encountered unsupported function: {", ".join(unknown)}')
 
-    unresolved = {name for name, _ in language._intrinsic_references(values)} - {
+    unresolved = {name for name, _ in engine.references(values)} - {
         *resources,
         *template.get('Parameters', ()),
         *PSEUDO_PARAMETERS,
@@ -258,28 +219,29 @@ def check_references(template, resources, outputs):
         unresolved |= {name for name in nodes(resource.get('DependsOn')) if isinstance(name, str)} - template[
             'Resources'
         ].keys()
-    if unresolved:
-        raise ValueError(
-            f'Template format error: Unresolved resource dependencies [{", ".join(sorted(unresolved))}] in the template'
-        )
+    if names := ', '.join(sorted(unresolved)):
+        raise ValueError(f'Template format error: Unresolved resource dependencies [{names}] in the template')
 
 
-def validate(original, template, conditions, params=None):
-    """`params` is None for ValidateTemplate, which neither transforms the template nor knows its conditions."""
-    if isinstance(template, language._TransformFailed):
-        raise ValueError(template.error)
+def validate(
+    original: Original, template: JsonObject, conditions: dict[str, bool], params: JsonObject | None = None
+) -> None:
+    """`params` is None for ValidateTemplate, which neither transforms the template nor knows its
+    conditions."""
+    if error := engine.transform_error(template):
+        raise ValueError(error)
     if not template.get('Resources'):
         raise ValueError('Template format error: At least one Resources member must be defined.')
 
-    original(
-        {**template, 'Transform': True}, conditions, params
-    )  # With a transform, the engine leaves the types to us.
-    macros = language.declared_transforms(template)
-    if params is None and (macros or any(map(language._is_include, nodes(template)))):
+    # With a transform, the engine leaves the types to us.
+    original({**template, 'Transform': True}, conditions, params)
+    macros = engine.declared_transforms(template)
+    if params is None and (macros or any(map(engine.is_include, nodes(template)))):
         return
     if macros:
         raise ValueError(
-            f'Riparium cannot run the transform {", ".join(macros)}. It has SAM, AWS::LanguageExtensions and Fn::Transform with AWS::Include.'
+            f'Riparium cannot run the transform {", ".join(macros)}. '
+            'It has SAM, AWS::LanguageExtensions and Fn::Transform with AWS::Include.'
         )
 
     for name, resource in template['Resources'].items():
@@ -290,39 +252,14 @@ def validate(original, template, conditions, params=None):
 
     resources = active(template['Resources'], conditions)
     check_references(template, resources, active(template.get('Outputs', {}), conditions))
-    language._topological_sort(template['Resources'], conditions)
+    engine.check_no_cycle(template['Resources'], conditions)
 
-    if types := sorted(
-        {
-            resource['Type']
-            for resource in resources.values()
-            if not provisioning.real_handler(resource['Type'])
-        }
-    ):
-        with store.unlocked():
-            operation.current.get().session.riparium(
-                'CheckPlaceholders', types=list(map(placeholder.listed_type, types))
-            )
+    validation.check_template(template, resources, params, conditions)
 
 
-def resolve_for_change_set(original, template, parameters, *more):
+def resolve_for_change_set(
+    original: Original, template: JsonObject, parameters: JsonObject, *more: Json
+) -> JsonObject:
     """The engine would compare resources whose condition is false, and miss a condition that changes."""
-    resources = active(template.get('Resources', {}), language._evaluate_conditions(template, parameters))
+    resources = active(template.get('Resources', {}), engine.evaluate_conditions(template, parameters))
     return original({**template, 'Resources': resources}, parameters, *more)
-
-
-def install():
-    yaml.SafeLoader.construct_document = construct_document
-    for kind in ('int', 'float'):
-        language.CfnLoader.add_constructor(f'tag:yaml.org,2002:{kind}', construct_number)
-    language.CfnLoader.add_multi_constructor(
-        '!', lambda loader, name, node: language._construct_cfn_tag(f'Fn::{name}')(loader, node)
-    )
-
-    overrides('_parse_template')(parse)
-    overrides('_apply_transforms')(transform)
-    overrides('_resolve_parameters')(resolve_parameters)
-    overrides('_evaluate_conditions')(evaluate_conditions)
-    overrides('_resolve_refs')(resolve)
-    overrides('validate_template_support')(validate)
-    overrides('_resolve_props_for_diff')(resolve_for_change_set)

@@ -28,6 +28,7 @@ class ScalingResource(Resource):
 
 class ScalableTarget(ScalingResource):
     type = 'AWS::ApplicationAutoScaling::ScalableTarget'
+    kept_if_removed = ('RoleARN',)
     tags_property = 'Tags'
     replaced_by = TARGET_KEYS
     without_effect = ('ScheduledActions',)

@@ -12,10 +12,10 @@ from collections.abc import Callable
 
 from botocore.exceptions import ClientError
 
+from ...adapter.cloudformation import engine
 from ...json_types import Json, JsonObject
 from .. import callbacks, operation, shapes, store
 from ..resource import QUIET_SECONDS, Context, Ownership, Resource, ResourceError, changed_paths
-from ..template_engine import language, service
 
 MAX_NESTING = 10
 INVOCATION_ATTEMPTS = 3  # As for an asynchronous invocation.
@@ -119,7 +119,7 @@ class WaitCondition(Inert):
             return int(self.get('Count', 1)), int(self['Timeout'])
 
         with store.lock:
-            signal = language._resolve_refs(
+            signal = engine.resolve(
                 policy.get('ResourceSignal', {}),
                 {},
                 current.parameters,
@@ -128,9 +128,7 @@ class WaitCondition(Inert):
                 self.context.stack_name,
                 self.context.stack_id,
             )
-        return int(signal.get('Count', 1)), service.wait_conditions.validate_resource_signal_timeout(
-            signal.get('Timeout'), name
-        )
+        return int(signal.get('Count', 1)), engine.signal_timeout(signal.get('Timeout'), name)
 
     @staticmethod
     def successes(messages: list[JsonObject]) -> JsonObject:
@@ -150,6 +148,7 @@ class NestedStack(Resource):
     type = operation.STACK_TYPE
     service = 'cloudformation'
     name_length = 128
+    is_partly_changed = True
     tags_property = 'Tags'
 
     def create(self) -> str:
@@ -164,7 +163,7 @@ class NestedStack(Resource):
         with store.lock:
             parents = {
                 entry['state']['token'][:12].upper(): stack['StackName']
-                for stack in service._stacks.values()
+                for stack in engine.stacks_by_name.values()
                 for entry in stack.get('_ledger', ())
             }
 
@@ -189,6 +188,9 @@ class NestedStack(Resource):
             Parameters=parameters,
             Capabilities=capabilities,
             Tags=self.tags,
+            ClientRequestToken=operation.ROLLBACK_TOKEN + uuid.uuid4().hex
+            if self.context.is_rollback
+            else None,
         )
 
     def describe(self) -> JsonObject:
@@ -257,6 +259,7 @@ class CustomResource(Resource):
 
     type = 'AWS::CloudFormation::CustomResource'
     has_unique_id = True
+    is_partly_changed = True
 
     def provision(self) -> None:
         self.context.save(self.state)
@@ -298,12 +301,10 @@ class CustomResource(Resource):
             raise ResourceError('The response of the custom resource has no PhysicalResourceId.')
 
         self.state.id = str(response['PhysicalResourceId'])
-        self.state.attributes = service.custom_resource._normalise_resource_properties(
-            dict(response.get('Data') or {})
-        )
+        self.state.attributes = engine.with_text_values(dict(response.get('Data') or {}))
 
     def event_properties(self) -> JsonObject:
-        properties = service.custom_resource._normalise_resource_properties(self.properties)
+        properties = engine.with_text_values(self.properties)
         if (
             'InstallLatestAwsSdk' in properties
         ):  # CDK would load it from /tmp, where other users of this machine can write.

@@ -41,6 +41,7 @@ class Registry(GlueResource):
 
 class Schema(GlueResource):
     type = 'AWS::Glue::Schema'
+    kept_if_removed = ('CheckpointVersion',)
     replaced_by = ('*',)
 
     @property

@@ -26,6 +26,7 @@ FUNCTION_DEFAULTS = {
 
 class Function(Resource):
     type = 'AWS::Lambda::Function'
+    kept_if_removed = ('ImageConfig',)
     service = 'lambda'
     name_property = 'FunctionName'
     replaced_by = ('PackageType',)
@@ -81,7 +82,7 @@ class Function(Resource):
 
     @updates('Code', 'Architectures')
     def update_code(self, _old: Resource) -> None:
-        self.send('update_function_code', **self.code())
+        self.send('update_function_code', Architectures=self.get('Architectures', ['x86_64']), **self.code())
 
     @configures('ReservedConcurrentExecutions')
     def set_concurrency(self, _old: Resource) -> None:

@@ -118,6 +118,7 @@ class Cluster(AnyCluster):
     property."""
 
     type = 'AWS::MSK::Cluster'
+    kept_if_removed = (f'{VOLUME}.VolumeSize',)
     replaced_by = (
         'BrokerNodeGroupInfo.BrokerAZDistribution',
         'BrokerNodeGroupInfo.ClientSubnets',
@@ -473,13 +474,13 @@ class Topic(Resource):
     def read_attributes(self) -> JsonObject:
         return {'TopicArn': self.id}
 
+    def kept_settings(self, old: Resource) -> list[str]:
+        """UpdateTopic cannot reset a config."""
+        assert isinstance(old, Topic)
+        return [f'Configs.{name}' for name in sorted(old.config_names() - self.config_names())]
+
     @updates('Configs')
     def update_configs(self, old: Topic) -> None:
-        if removed := ', '.join(sorted(old.config_names() - self.config_names())):
-            self.context.warn(
-                f'UpdateTopic cannot reset a config, so the topic {self.name} keeps its value of {removed}. '
-                'Set the value in Configs.'
-            )
         if self.get('Configs'):
             self.send('update_topic', PartitionCount=None)
 

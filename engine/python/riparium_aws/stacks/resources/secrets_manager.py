@@ -42,6 +42,10 @@ class Secret(Resource):
     def update_tags(self, old: Resource) -> None:
         self.retag(old, SecretId=self.id)
 
+    def kept_settings(self, old: Resource) -> list[str]:
+        sources = ('SecretString', 'GenerateSecretString')
+        return [] if self.pick(*sources) else list(old.pick(*sources))
+
     @updates('SecretString', 'GenerateSecretString')
     def update_value(self, old: Resource) -> None:
         if (value := self.new_value()) is not None:

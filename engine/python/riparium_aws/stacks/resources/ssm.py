@@ -6,6 +6,7 @@ from ..resource import Resource, updates
 
 class Parameter(Resource):
     type = 'AWS::SSM::Parameter'
+    kept_if_removed = ('Tier',)
     service = 'ssm'
     name_property = 'Name'
     tags_property = 'Tags'
@@ -23,7 +24,14 @@ class Parameter(Resource):
 
     @updates('Value', 'Type', 'Description', 'AllowedPattern', 'DataType', 'Tier')
     def update(self, _old: Resource) -> None:
-        self.send('put_parameter', Overwrite=True, Tags=None, Description=self.get('Description', ''))
+        self.send(
+            'put_parameter',
+            Overwrite=True,
+            Tags=None,
+            Description=self.get('Description', ''),
+            AllowedPattern=self.get('AllowedPattern', ''),
+            DataType=self.get('DataType', 'text'),
+        )
 
     @updates('Tags')
     def update_tags(self, old: Resource) -> None:
