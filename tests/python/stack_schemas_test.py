@@ -27,6 +27,14 @@ class Schemas(unittest.TestCase):
         self.assertEqual(problems("SQS::Queue", DelaySeconds="5", FifoQueue="True", QueueName=7, RedrivePolicy="{}"), "")
         self.assertEqual(problems("Logs::LogGroup", RetentionInDays="7"), "")
 
+    def test_the_case_of_an_enum_is_free_only_for_a_placeholder(self) -> None:
+        kind = "AWS::ECS::TaskDefinition"
+        container = {"Name": "a", "Image": "a", "PortMappings": [{"Protocol": "TCP"}]}
+        resources = {"A": {"Type": kind, "Properties": {"ContainerDefinitions": [container]}}}
+
+        schemas.check(resources, with_patterns=True, placeholder_types=[kind])
+        self.assertIn("one of", problems("MSK::Cluster", StorageMode="tiered"))
+
     def test_unknown_values_pass(self) -> None:
         self.assertEqual(problems("SQS::Queue", Tags=schemas.UNKNOWN, DelaySeconds="{{resolve:ssm:a}}"), "")
 

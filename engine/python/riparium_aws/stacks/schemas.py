@@ -14,7 +14,7 @@ import json
 import pathlib
 import re
 import warnings
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 
 from riparium_aws.json_types import Json, JsonObject
 
@@ -48,12 +48,13 @@ def schema_of(resource_type: str) -> JsonObject:
     return {'type': 'object'} | _load(f'resources/{digest}') if digest else {}
 
 
-def check(resources: JsonObject, with_patterns: bool) -> None:
+def check(resources: JsonObject, with_patterns: bool, placeholder_types: Container[str] = ()) -> None:
     """Raises ValueError. A pattern can take exponential time, so only a limited process may use them."""
     problems: list[str] = []
     for name, resource in resources.items():
         schema = schema_of(resource['Type'])
-        found = Validator(schema, with_patterns).problems(resource.get('Properties') or {}, schema, name)
+        validator = Validator(schema, with_patterns, ignores_case=resource['Type'] in placeholder_types)
+        found = validator.problems(resource.get('Properties') or {}, schema, name)
         problems += itertools.islice(found, MAX_PROBLEMS - len(problems))
 
     if problems:
@@ -97,6 +98,8 @@ def _range_problems(subject: str, amount: float, least: float | None, most: floa
 class Validator:
     root: JsonObject
     with_patterns: bool
+    # cfn-lint adds enums from the API models, where a service may accept any case, as ECS does for "TCP".
+    ignores_case: bool
 
     def problems(self, value: Json, schema: JsonObject, path: str) -> Iterator[str]:
         if value is UNKNOWN or value is None or not isinstance(schema, dict):
@@ -165,10 +168,11 @@ class Validator:
             yield from self.problems(item, schema.get('items', {}), f'{path}[{index}]')
 
     def _scalar_problems(self, text: str, schema: JsonObject, path: str) -> Iterator[str]:
-        for keyword, spelling in (('enum', text), ('enumCaseInsensitive', text.lower())):
-            allowed = list(map(shapes.text, schema.get(keyword, ())))
-            if allowed and spelling not in allowed:
-                yield f'{path} must be one of: {", ".join(allowed)}.'
+        allowed = list(map(shapes.text, schema.get('enum') or schema.get('enumCaseInsensitive', ())))
+        is_exact = 'enum' in schema and not self.ignores_case
+        is_allowed = text in allowed if is_exact else text.lower() in map(str.lower, allowed)
+        if allowed and not is_allowed:
+            yield f'{path} must be one of: {", ".join(allowed)}.'
 
         if 'pattern' in schema and not self._matches(schema['pattern'], text):
             yield f'{path} must match the pattern {schema["pattern"]}.'

@@ -68,8 +68,14 @@ def with_values(resources: JsonObject, evaluate: Callable[[JsonObject], Json]) -
 
 
 def check_resources(resources: JsonObject, visited_urls: set[str]) -> None:
-    check_types(sorted({resource['Type'] for resource in resources.values()}))
-    limits.isolated('The template', functools.partial(schemas.check, resources, with_patterns=True))
+    types = sorted({resource['Type'] for resource in resources.values()})
+    placeholder_types = [name for name in types if not provisioning.real_handler(name)]
+    check_placeholder_types(placeholder_types)
+
+    check = functools.partial(
+        schemas.check, resources, with_patterns=True, placeholder_types=placeholder_types
+    )
+    limits.isolated('The template', check)
 
     for name, resource in resources.items():
         if resource['Type'] != operation.STACK_TYPE or not isinstance(resource.get('Properties'), dict):
@@ -81,13 +87,13 @@ def check_resources(resources: JsonObject, visited_urls: set[str]) -> None:
             check_resources(nested_resources(name, url), visited_urls)
 
 
-def check_types(types: list[str]) -> None:
+def check_placeholder_types(types: list[str]) -> None:
     if unknown := [name for name in types if not schemas.schema_of(name)]:
         raise ValueError(f'Template format error: Unrecognized resource types: [{", ".join(unknown)}]')
 
-    if others := [placeholder.listed_type(name) for name in types if not provisioning.real_handler(name)]:
+    if listed := list(map(placeholder.listed_type, types)):
         with store.unlocked():
-            operation.current.get().session.riparium('CheckPlaceholders', types=others)
+            operation.current.get().session.riparium('CheckPlaceholders', types=listed)
 
 
 def nested_resources(parent: str, url: str) -> JsonObject:
