@@ -436,8 +436,8 @@ class Stacks(StackCase):
         self.deploy('healing', nested('DEFAULT'))
         child = self.listed('healing')['Child']
         arn = self.listed(child)['Cluster']
-        for command in ('auto-recovery', 'on', '--delay', '1h'), ('kill', 2):
-            ctl_output(self.account.data_dir('healing'), 'fault', 'broker', *command)
+        for command in ('cluster', 'auto-recovery', 'on', '--delay', '1h'), ('fault', 'broker', 'kill', 2):
+            ctl_output(self.account.data_dir('healing'), *command)
         until(lambda: self.account.info(arn)['State'] == 'HEALING', 'the failure is detected')
 
         self.begin('healing', nested('PER_BROKER'), update=True)
