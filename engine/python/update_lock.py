@@ -12,9 +12,9 @@ import tempfile
 
 PYTHONS = ('3.10', '3.11', '3.12', '3.13', '3.14')
 MACHINES = ('x86_64', 'aarch64')
-# boto3 is for Lambda functions and stacks, and the translator for SAM templates.
+# awslambdaric and boto3 are for Lambda functions and stacks, and the translator for SAM templates.
 # Hypercorn needs the others on Python 3.10, which pip only sees when it runs on 3.10.
-EXTRAS = ('boto3', 'aws-sam-translator', 'exceptiongroup', 'taskgroup', 'tomli', 'typing_extensions')
+EXTRAS = ('awslambdaric', 'boto3', 'aws-sam-translator', 'exceptiongroup', 'taskgroup', 'tomli', 'typing_extensions')
 
 
 def download(folder, python, machine, *arguments):

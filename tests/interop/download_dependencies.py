@@ -21,6 +21,7 @@ def main():
 
     apache_kafka.compiled()
     aws_emulator.cache_home()
+    aws_emulator.cache_home('lambda-java')
     kafka_connect.install()
     streaming_sql.install()
     if not prometheus.unpacked():

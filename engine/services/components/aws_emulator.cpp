@@ -9,6 +9,8 @@
 #include "services/components/cache_layout.h"
 #include "services/components/embedded_files.h"
 #include "services/components/installer.h"
+#include "services/components/jars/java_runtime.h"
+#include "services/components/jars/package_store.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -72,6 +74,12 @@ std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions
     for (const char* const name : {"PATH", "LANG", "LD_LIBRARY_PATH", "SSL_CERT_FILE", "SSL_CERT_DIR"})
         if (const char* const value = std::getenv(name)) variables[name] = value;
     if (!options.gateway_url.empty()) variables["AWS_ENDPOINT_URL"] = options.gateway_url;
+
+    // The folder appears when the component is installed, so the emulator needs no restart.
+    const Component& java_client = *find_component("lambda-java");
+    const PackageStore store(java_client, layout.root.parent_path());
+    variables["RIPARIUM_JAVA_CLIENT"] = store.folder(embedded_package(java_client.name));
+    if (const auto java = find_java({})) variables["RIPARIUM_JAVA"] = java->executable;
     return variables;
 }
 

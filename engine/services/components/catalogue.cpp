@@ -10,6 +10,7 @@ namespace components {
 std::span<const Component> catalogue() {
     static const std::int64_t connect_bytes = embedded_package(connect_worker).download_bytes();
     static const std::int64_t sql_bytes = embedded_package(sql_server).download_bytes();
+    static const std::int64_t lambda_bytes = embedded_package("lambda-java").download_bytes();
     static const std::string_view aws_emulator_requirements =
         std::ranges::find(aws_emulator_files, std::string_view("requirements.txt"), &EmbeddedFile::path)
             ->content;
@@ -36,6 +37,8 @@ std::span<const Component> catalogue() {
          sql_bytes,
          "",
          {"sql", "converters", "access", "consumers"}},
+        {"lambda-java", "AWS Lambda Java Runtime Interface Client", "2.10.1", "Apache-2.0",
+         "Java functions in aws-emulator", lambda_bytes, lambda_bytes, ""},
     };
     return all;
 }

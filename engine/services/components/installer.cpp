@@ -230,14 +230,14 @@ fs::path default_cache_folder() {
 
 bool is_installed(const Component& component, const fs::path& cache) {
     if (cache.empty()) return false;
-    if (!component.java_modules.empty())
+    if (component.requirements.empty())
         return PackageStore(component, cache).is_installed(embedded_package(component.name));
     return platform::can_access(CacheLayout(component, cache).python_file, platform::Access::exists);
 }
 
 base::Result<> install(const Component& component, const fs::path& cache, const ProgressCallback& on_progress,
                        const std::stop_token& stop) {
-    if (!component.java_modules.empty()) return install_java_component(component, cache, on_progress, stop);
+    if (component.requirements.empty()) return install_java_component(component, cache, on_progress, stop);
     if (is_installed(component, cache)) return {};
     return with_install_lock(component, cache, on_progress, stop, [&]() -> base::Result<> {
         if (is_installed(component, cache)) return {};

@@ -81,7 +81,7 @@ class EmulatorTest(unittest.TestCase):
         self.assertEqual(result['environment']['AWS_ENDPOINT_URL'], self.account.endpoint)
 
         self.assertTrue(tcp_listeners(self.account.pid))
-        self.assertEqual([tcp_listeners(pid) for pid in (process['pid'], *result['pids'])], [set()] * 3)
+        self.assertEqual([len(tcp_listeners(pid)) for pid in (process['pid'], *result['pids'])], [1, 0, 0])  # The Runtime API.
         [socket] = self.folder.rglob('*.sock')
         self.assertEqual(socket.parent.stat().st_mode & 0o777, 0o700)
 

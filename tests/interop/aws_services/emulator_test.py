@@ -107,18 +107,18 @@ class Emulator(unittest.TestCase):
 
         def assert_refused(call, **parameters):
             self.assertRegex(expect_error(call, **parameters)[2], 'ripariumctl aws function create java --command.*--url')
-        for runtime in 'java21', 'dotnet8', 'ruby3.3':
+        for runtime in 'dotnet8', 'ruby3.3':
             assert_refused(functions.create_function, **function, Runtime=runtime)
         assert_refused(functions.create_function, **name, Role=ROLE, Code={'ImageUri': 'image'})
         self.assertIn('no code', expect_error(functions.create_function, **{**function, 'Code': {'S3Bucket': 'none', 'S3Key': 'k'}}, Runtime='python3.12')[2])
         functions.create_function(**function, Runtime='python3.12')
         queue = self.queue('java')
         mapping = functions.create_event_source_mapping(**name, EventSourceArn=arn_of('sqs', 'java'))['UUID']
-        assert_refused(functions.update_function_configuration, **name, Runtime='java21')
+        assert_refused(functions.update_function_configuration, **name, Runtime='dotnet8')
 
         # This leaves the function with a runtime that nothing can run.
         self.ctl('aws', 'function', 'create', 'java', '--command', 'cat')
-        functions.update_function_configuration(**name, Runtime='java21')
+        functions.update_function_configuration(**name, Runtime='dotnet8')
         self.ctl('aws', 'function', 'delete', 'java')
         assert_refused(functions.invoke, **name)
         assert_refused(functions.create_event_source_mapping, **name, EventSourceArn=arn_of('sqs', 'java'))
@@ -190,7 +190,7 @@ class Emulator(unittest.TestCase):
     def test_a_placeholder_accepts_no_records(self):
         self.allow_placeholders()
         functions, name = self.client('lambda'), {'FunctionName': 'stored'}
-        functions.create_function(**name, Role=ROLE, Handler='App', Code=archive(), Runtime='java21')
+        functions.create_function(**name, Role=ROLE, Handler='App', Code=archive(), Runtime='dotnet8')
         self.addCleanup(functions.delete_function, **name)
         self.assertEqual(self.placeholders(), [('AWS::Lambda::Function', 'stored')])
 

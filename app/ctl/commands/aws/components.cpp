@@ -93,7 +93,7 @@ Commands components_commands() {
          {output_option},
          "Prints the size and the licence, then downloads pinned versions and verifies their checksums. "
          "aws-emulator needs Python 3.10 or later with pip, and uses pip's proxy and mirror settings. "
-         "connect and sql need Java 17 or later and Maven, and use those in ~/.m2/settings.xml. "
+         "The others need Java 17 or later and Maven, and use those in ~/.m2/settings.xml. "
          "It does not need root. After Ctrl+C or a failure, run it again to resume.\n"
          "  ripariumctl components install aws-emulator"},
 

@@ -33,11 +33,14 @@ function startBridge({python, packages}) {
         const response = JSON.parse(line, decode);
         pending.get(response.id)(response);
         pending.delete(response.id);
+        if (!pending.size) child.stdout.unref();
     });
 
     // Neither process is of use without the other.
     child.on('exit', () => process.exit(1));
-    process.stdin.on('end', () => child.stdin.end());
+
+    // A handler can end with an empty event loop, so only a pending call keeps that busy.
+    for (const handle of [child, child.stdin, child.stdout]) handle.unref();
     return child;
 }
 
@@ -48,17 +51,18 @@ module.exports = (settings) => {
     const errors = {};
 
     async function call({config}, kind, name, input = {}) {
-        const depth = process.env[settings.depthVariable]; // The emulator stops recursive invocations by it.
+        const trace = process.env._X_AMZN_TRACE_ID; // The emulator stops recursive invocations by it.
         const request = {
             id: nextId++, service: settings.service, kind, name, input,
             region: await config.region(),
             endpoint: config.endpoint,
             credentials: await valueOf(config.credentials),
-            headers: depth ? {[settings.depthHeader]: depth} : {},
+            headers: trace ? {'X-Amzn-Trace-Id': trace} : {},
         };
 
         const {output, error} = await new Promise((resolve) => {
             pending.set(request.id, resolve);
+            bridge.stdout.ref();
             bridge.stdin.write(JSON.stringify(request, encode) + '\n');
         });
         if (error) throw Object.assign(new (errors[error.name] ?? Error)(error.message), error);

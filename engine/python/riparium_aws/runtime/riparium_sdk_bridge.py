@@ -1,4 +1,4 @@
-"""Makes the calls of aws_sdk.js with botocore and the function's credentials. Each request and response is a line of JSON."""
+"""Makes the calls of aws_sdk.js with botocore. Each request and response is a line of JSON."""
 
 import base64
 import concurrent.futures
@@ -8,21 +8,24 @@ import json
 import os
 import sys
 import threading
+from typing import Any, TypeAlias
 
 import botocore.config
 import botocore.session
 from botocore import xform_name
+
+JsonObject: TypeAlias = dict[str, Any]  # This script runs outside the package.
 
 session = botocore.session.Session()
 lock = threading.Lock()  # Guards the session and the output.
 current = threading.local()
 
 
-def add_headers(params, **_):
+def add_headers(params: JsonObject, **_: object) -> None:
     params['headers'].update(current.headers)
 
 
-def drop_unknown_members(params, model, **_):
+def drop_unknown_members(params: JsonObject, model: Any, **_: object) -> None:
     """As the SDK for JavaScript does."""
     known = model.input_shape.members if model.input_shape else ()
     for name in [name for name, value in params.items() if name not in known or value is None]:
@@ -30,7 +33,9 @@ def drop_unknown_members(params, model, **_):
 
 
 @functools.lru_cache
-def client_for(service, region, endpoint, key, secret, token):
+def client_for(
+    service: str, region: str, endpoint: str | None, key: str | None, secret: str | None, token: str | None
+) -> Any:
     return session.create_client(
         service,
         region,
@@ -42,7 +47,7 @@ def client_for(service, region, endpoint, key, secret, token):
     )
 
 
-def with_metadata(response):
+def with_metadata(response: JsonObject) -> JsonObject:
     metadata = response.pop('ResponseMetadata', {})
     return {
         **response,
@@ -53,7 +58,7 @@ def with_metadata(response):
     }
 
 
-def call(request):
+def call(request: JsonObject) -> JsonObject | list[JsonObject]:
     keys = request.get('credentials') or {}
     with lock:
         client = client_for(
@@ -73,17 +78,17 @@ def call(request):
     return with_metadata(getattr(client, name)(**request['input']))
 
 
-def encode(value):
+def encode(value: Any) -> JsonObject:
     if isinstance(value, datetime.datetime):
         return {'$date': value.isoformat()}
     return {'$bytes': base64.b64encode(value if isinstance(value, bytes) else value.read()).decode()}
 
 
-def decode(members):
+def decode(members: JsonObject) -> JsonObject | bytes:
     return base64.b64decode(members['$bytes']) if '$bytes' in members else members
 
 
-def respond(request):
+def respond(request: JsonObject) -> None:
     try:
         line = json.dumps({'id': request['id'], 'output': call(request)}, default=encode)
     except Exception as error:
@@ -108,7 +113,7 @@ def respond(request):
         print(line, flush=True)
 
 
-def main():
+def main() -> None:
     session.register('before-call', add_headers)
     session.register('provide-client-params', drop_unknown_members)
 
