@@ -68,8 +68,10 @@ msk::Properties resolve_configuration(const Call& call, msk::ConfigurationInfo& 
 
 /// Resolves the subnets, security groups, keys, CAs and log groups that a cluster refers to. Unknown ones
 /// throw in strict mode and are created otherwise.
-void resolve_dependencies(const Call& call, msk::Provisioned& provisioned);
-void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs);
+void resolve_dependencies(const Call& call, msk::Provisioned& provisioned,
+                          const msk::Provisioned& before = {});
+void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs,
+                              const msk::BrokerLogs& before = {});
 void resolve_network(const Call& call, const std::vector<std::string>& subnets,
                      const std::vector<std::string>& groups);
 /// Returns the AZ IDs of resolved subnets, in their order. A subnet that repeats an AZ gets an unused one.

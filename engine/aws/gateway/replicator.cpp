@@ -126,7 +126,6 @@ bool Replicator::is_copied(const api::TopicRow& topic) const {
 std::string Replicator::denial_reason(Side side, wire::ResourceType type, wire::AclOperation operation,
                                       std::string_view name) const {
     const ReplicatorEntry& it = entry();
-    if (it.role_arn.empty()) return {}; // Without a role, it has root permissions.
     const std::string& cluster = side == Side::source ? it.replication.source_arn : it.replication.target_arn;
     return replicator_denial(gateway_, it.role_arn, cluster, type, operation, name);
 }

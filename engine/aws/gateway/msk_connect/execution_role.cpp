@@ -36,7 +36,7 @@ Problem missing_worker_permission(AwsGateway& gateway, const Connector& connecto
                                   const api::WorkerGroupSpec& spec) {
     using wire::AclOperation;
     using wire::ResourceType;
-    if (!connector.uses_iam || connector.role_arn.empty()) return {};
+    if (!connector.uses_iam) return {};
 
     const std::string session = role_session_arn(connector.role_arn, connector.name);
     std::string denial;

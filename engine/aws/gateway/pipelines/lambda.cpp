@@ -334,6 +334,7 @@ JsonObject create_mapping(Call& call, const aws::lambda::CreateEventSourceMappin
         mapping.settings.starting_position == "LATEST" ? call.now : in.starting_position_timestamp->ms;
 
     return with_function_role(call, mapping.function_arn, [mapping](Call& again, const std::string& role) {
+        check_mapping_role(again.gateway, mapping.settings, role);
         return with_start_offsets(again, mapping_connection(again.gateway, mapping.settings, role),
                                   starting_position_of(mapping),
                                   std::bind_front(store_new_mapping, mapping, role));
@@ -358,13 +359,17 @@ JsonObject update_mapping(Call& call, const aws::lambda::UpdateEventSourceMappin
 
     // Anyone but the root must be allowed to use the role, because a change can redirect what it reads.
     const bool only_switches = call.in.size() == 2 && in.enabled.is_set();
-    if (arn == mapping.function_arn && (call.caller == iam::root_arn || only_switches))
+    const bool needs_new_access = arn != mapping.function_arn || in.destination_config.is_set() ||
+                                  call.in.contains("SourceAccessConfigurations");
+    if (!needs_new_access && (call.caller == iam::root_arn || only_switches))
         return apply_mapping_update(call, in);
 
     return with_function_role(call, arn, [arn, in](Call& again, const std::string& role) {
         mapping_of(again, in.uuid).function_arn = arn;
         mapping_of(again, in.uuid).role_arn = role;
-        return apply_mapping_update(again, in);
+        JsonObject out = apply_mapping_update(again, in);
+        check_mapping_role(again.gateway, mapping_of(again, in.uuid).settings, role);
+        return out;
     });
 }
 

@@ -119,6 +119,19 @@ void reconcile_cluster_pin(AwsGateway& gateway, EventSourceMapping& mapping,
 
 } // namespace
 
+void check_mapping_role(AwsGateway& gateway, const MappingSettings& settings, const std::string& role) {
+    if (!settings.cluster_arn.empty())
+        require_execution_role_access(cluster_lookup_denial(gateway, role, settings.cluster_arn));
+    require_execution_role_access(destination_denial(gateway, role, settings.destination));
+
+    for (const SourceAccess& access : settings.source_access) {
+        if (access.type.starts_with("VPC_")) continue;
+        const Secret* secret = gateway.store().secrets_manager.find(access.uri, gateway.now());
+        require_execution_role_access(
+            role_denial(gateway, role, "secretsmanager:GetSecretValue", secret ? secret->arn : access.uri));
+    }
+}
+
 base::Result<pipelines::SourceConnection>
 mapping_connection(AwsGateway& gateway, const MappingSettings& settings, const std::string& role) {
     if (!settings.cluster_arn.empty()) {
@@ -239,13 +252,11 @@ std::string MappingReconciler::role_of(const EventSourceMapping& mapping) const 
             find_in(gateway_.store().lambda.local_functions, pipelines::function_name(mapping.function_arn)))
         return own->role_arn.empty() ? mapping.role_arn : own->role_arn;
 
-    std::string role;
-    if (const auto* lookup = find_in(functions_, mapping.function_arn); lookup && lookup->configuration)
-        role = lookup->configuration->role_arn;
+    const FunctionLookup* lookup = find_in(functions_, mapping.function_arn);
+    if (!lookup || !lookup->configuration) return mapping.role_arn;
 
-    // A role that does not exist must not give the mapping the root's permissions.
-    role = iam::role_arn(role.substr(role.rfind('/') + 1));
-    return is_known_role(gateway_, role) ? role : mapping.role_arn;
+    const std::string& role = lookup->configuration->role_arn;
+    return iam::role_arn(role.substr(role.rfind('/') + 1));
 }
 
 pipelines::FunctionTarget MappingReconciler::function_target(const std::string& function_arn) const {

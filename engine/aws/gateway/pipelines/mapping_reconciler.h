@@ -22,6 +22,10 @@ struct MappingSettings;
 /// Returns how a mapping with this role connects to its brokers. An error has the cause and the next step.
 base::Result<pipelines::SourceConnection>
 mapping_connection(AwsGateway& gateway, const MappingSettings& settings, const std::string& role);
+
+/// Throws an ApiError unless the role may find the cluster, read the secrets and write to the destination.
+/// As on AWS, a missing `kafka-cluster:` action shows only when the mapping runs.
+void check_mapping_role(AwsGateway& gateway, const MappingSettings& settings, const std::string& role);
 StartingPositionQuery starting_position_of(const EventSourceMapping& mapping);
 
 class MappingReconciler {

@@ -80,15 +80,6 @@ bool has_noted(const Call& call, const std::string& text) {
     });
 }
 
-/// Like check_service_role(). This runs for every invocation, so a missing role is noted and logged only
-/// once.
-std::string assumed_function_role(const Call& call, const std::string& role_arn,
-                                  const std::string& function_arn) {
-    const std::string role = iam::role_arn(role_arn.substr(role_arn.rfind('/') + 1));
-    if (has_noted(call, role + ' ') && !call.is_strict() && !is_known_role(call.gateway, role)) return {};
-    return check_service_role(call, role, "lambda.amazonaws.com", function_arn);
-}
-
 /// The emulator's launcher calls this for its workers. It must not wait for the emulator.
 aws::riparium::GetFunctionCredentials::Response
 get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials& in) {
@@ -100,8 +91,8 @@ get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials
                        {}};
     }
 
-    const std::string role =
-        assumed_function_role(call, in.role_arn, call.arn("lambda", "function:" + in.function_name));
+    const std::string role = check_service_role(call, in.role_arn, "lambda.amazonaws.com",
+                                                call.arn("lambda", "function:" + in.function_name));
     const std::string session = role_session_arn(role, in.function_name);
     auto environment = call.gateway.function_trust().environment(base::Duration::zero());
     environment.merge(session_environment(call.gateway, session, "ASIA" + random_id(16),
@@ -127,7 +118,8 @@ std::string emulated_delivery_denial(const Call& call, const aws::riparium::Chec
     }
 
     try {
-        const std::string role = assumed_function_role(call, *in.role_arn, in.source_arn);
+        const std::string role =
+            check_service_role(call, *in.role_arn, "lambda.amazonaws.com", in.source_arn);
         return role_denial(call.gateway, role, action, in.resource, *in.policy);
     } catch (const ApiError& unusable_role) {
         return unusable_role.message;

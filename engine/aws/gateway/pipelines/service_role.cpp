@@ -41,14 +41,8 @@ std::string check_role_trust(const Call& call, const std::string& role_arn,
     const std::string role = role_without_path(call, role_arn, parameter);
 
     const iam::IdentityStore& identities = call.gateway.identity_store();
-    if (!identities.contains(role)) {
-        if (call.caller != iam::root_arn || call.is_strict() || is_known_role(call.gateway, role))
-            throw refuse(fmt::format("The role {} does not exist. Create it with iam:CreateRole.", role_arn));
-        call.add_note(
-            fmt::format("The role {} does not exist in this account, so {} acts with root permissions.",
-                        role_arn, service_principal));
-        return {};
-    }
+    if (!identities.contains(role))
+        throw refuse(fmt::format("The role {} does not exist. Create it with iam:CreateRole.", role_arn));
 
     if (!identities.trusts_service({.caller = service_principal,
                                     .action = "sts:AssumeRole",
@@ -64,9 +58,14 @@ std::string check_role_trust(const Call& call, const std::string& role_arn,
     return role;
 }
 
-bool is_known_role(AwsGateway& gateway, const std::string& role_arn) {
-    const std::string name = role_arn.substr(role_arn.rfind('/') + 1);
-    return gateway.identity_store().contains(role_arn) || gateway.store().iam.deleted_roles.contains(name);
+void require_execution_role_access(const std::string& denial) {
+    if (denial.empty()) return;
+    // Terraform retries on these words, because it may attach the policy at the same time.
+    throw_api_error(
+        "InvalidParameterValueException",
+        fmt::format(
+            "The provided execution role does not have permissions. {}. Allow it in the role's policy.",
+            denial));
 }
 
 std::string role_session_arn(const std::string& role_arn, std::string_view session_name) {

@@ -1,5 +1,6 @@
 // The IAM role that an AWS service assumes to act for the user, such as a function's execution role. An empty
-// role ARN stands for the root's permissions. Thread: gateway. Private to engine/aws/gateway.
+// role ARN is that of a local function or a stream that the root has defined without naming a role, and which
+// acts as its creator. Thread: gateway. Private to engine/aws/gateway.
 #pragma once
 
 #include "aws/gateway/call.h"
@@ -8,8 +9,8 @@
 namespace gateway {
 
 /// Checks a role that a request passes to `service_principal`, such as "firehose.amazonaws.com", and returns
-/// its ARN without a path. For a role that exists only on AWS, it adds a note and returns an empty string;
-/// only the root may name one, and not in strict mode. An error is the service's for an invalid parameter.
+/// its ARN without a path. The role must exist and trust the service.
+/// An error is the service's for an invalid parameter.
 std::string check_service_role(const Call& call, const std::string& role_arn,
                                std::string_view service_principal, const std::string& source_arn,
                                std::string_view parameter = {});
@@ -18,9 +19,8 @@ std::string check_role_trust(const Call& call, const std::string& role_arn,
                              std::string_view service_principal, const std::string& source_arn,
                              std::string_view parameter = {});
 
-/// Whether the account has the role, or has deleted it. Only other roles can stand for the root's
-/// permissions.
-bool is_known_role(AwsGateway& gateway, const std::string& role_arn);
+/// Throws Lambda's error for a result of role_denial(), unless it is empty.
+void require_execution_role_access(const std::string& denial);
 
 /// Returns the ARN of the role's session, which is the caller that policies are evaluated for.
 std::string role_session_arn(const std::string& role_arn, std::string_view session_name);

@@ -1,11 +1,13 @@
 // Resolves the resources of other services that an MSK request names. By default, an ID that exists only on
 // AWS is mapped to a local resource with a note. Strict mode rejects it as AWS does.
+#include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/msk/catalogue.h"
+#include "aws/types/pipeline_rules.h"
 
 #include <fmt/format.h>
 #include <set>
@@ -24,7 +26,7 @@ bool must_create(const Call& call, bool known, const char* parameter, const std:
 
 } // namespace
 
-void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
+void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs, const msk::BrokerLogs& before) {
     const std::string group = logs.log_group.value_or(""), bucket = logs.bucket.value_or("");
     if (logs.to_cloudwatch == true) {
         if (group.empty())
@@ -54,6 +56,13 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
     if (const std::string prefix = logs.prefix.value_or("");
         prefix.find("..") != prefix.npos || prefix.find('\0') != prefix.npos || prefix.size() > 200)
         throw_bad_request("prefix", "A prefix can have at most 200 characters and must not contain \"..\".");
+
+    // On AWS, the caller's rights add the delivery to the bucket's policy. See the CloudWatch Logs User
+    // Guide, "Logs sent to Amazon S3".
+    if (before.to_s3 != true || before.bucket != logs.bucket || before.prefix != logs.prefix) {
+        for (const char* action : {"s3:GetBucketPolicy", "s3:PutBucketPolicy"})
+            require_api_action(call, action, aws::bucket_arn(bucket));
+    }
 
     if (call.gateway.upstream().is_available()) return; // run_with_upstream_resources() looks there.
     const auto folder = call.gateway.options().folder / "buckets" / bucket;
@@ -109,7 +118,7 @@ std::vector<std::string> zone_ids_of(const Call& call, const std::vector<std::st
     return zones;
 }
 
-void resolve_dependencies(const Call& call, msk::Provisioned& provisioned) {
+void resolve_dependencies(const Call& call, msk::Provisioned& provisioned, const msk::Provisioned& before) {
     resolve_network(call, provisioned.subnets, provisioned.security_groups);
     AccountStore& store = call.store();
 
@@ -130,8 +139,8 @@ void resolve_dependencies(const Call& call, msk::Provisioned& provisioned) {
                 store.acm_pca.authorities[arn].arn = arn;
         }
     }
-    resolve_log_destinations(call, provisioned.broker_logs());
-    resolve_log_destinations(call, provisioned.authorizer_logs());
+    resolve_log_destinations(call, provisioned.broker_logs(), before.broker_logs());
+    resolve_log_destinations(call, provisioned.authorizer_logs(), before.authorizer_logs());
 }
 
 } // namespace gateway

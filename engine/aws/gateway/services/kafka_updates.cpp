@@ -43,7 +43,7 @@ public:
         if (violation && (!before || before->message != violation->message))
             throw_bad_request(violation->parameter, violation->message);
 
-        resolve_dependencies(call_, wanted);
+        resolve_dependencies(call_, wanted, is);
         change.work.wanted = wanted;
         cluster.info = info;
         return {.cluster_arn = info.arn,

@@ -158,7 +158,7 @@ struct Connector : NamedResource {
     std::vector<std::string> azs; ///< The cluster's names for the AZs of the subnets.
     net::Placement placement;     ///< Its first subnet and its groups.
     bool uses_tls = false, uses_iam = false;
-    std::string role_arn; ///< Empty for the root's permissions.
+    std::string role_arn; ///< Without its path.
     msk::BrokerLogs logs;
     std::map<std::string, std::int64_t> delivered_logs; ///< The last sequence number, by kind of destination.
     base::JsonObject request; ///< The members of CreateConnector that are returned as given.

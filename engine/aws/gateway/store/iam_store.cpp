@@ -72,7 +72,6 @@ void IamStore::erase_role(const std::string& name) {
     for (auto& entry : instance_profiles)
         if (entry.second.role == name) entry.second.role.clear();
 
-    deleted_roles.insert(name);
     roles.erase(name);
 }
 
@@ -99,7 +98,6 @@ void IamStore::fields(base::JsonFields& f) {
     f.if_set("policyDetails", policy_details);
     f.if_set("instanceProfiles", instance_profiles);
     f.if_set("deletedKeys", deleted_keys);
-    f.if_set("deletedRoles", deleted_roles);
     f.if_set("serviceSessions", service_sessions);
 }
 

@@ -75,8 +75,6 @@ struct IamStore {
     std::map<std::string, ManagedPolicy> policy_details;      ///< Has the same names as `managed_policies`.
     std::map<std::string, InstanceProfile> instance_profiles; ///< By name.
     std::vector<std::string> deleted_keys;                    ///< Rejected even with `any_credentials`.
-    /// Names. Unlike a role that never existed here, a deleted one does not stand for the root's permissions.
-    std::set<std::string> deleted_roles;
     std::map<std::string, std::string> service_sessions; ///< Access keys by owner; see service_sessions.h.
 
     /// These two delete an existing identity, and record what must stop working.

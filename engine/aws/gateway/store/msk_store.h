@@ -219,7 +219,7 @@ struct ReplicatorEntry {
     std::string arn, name, description, creation_time, current_version;
     ReplicatorState state = ReplicatorState::creating;
     std::string requested_role_arn;
-    std::string role_arn; ///< The role that it runs as. Empty if it has the root's rights.
+    std::string role_arn; ///< The role that it runs as, without its path.
     std::vector<ReplicatorCluster> clusters;
     std::string source_alias, target_alias;
     ReplicationInfo replication;

@@ -30,7 +30,7 @@ std::vector<std::filesystem::path> spooled_log_objects(const std::filesystem::pa
 
 /// Moves a folder's objects into the bucket of its name. Returns the first problem, or an empty string.
 std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesystem::path& folder,
-                             bool creates_bucket, const std::stop_token& stop) {
+                             const std::stop_token& stop) {
     const std::string bucket = folder.filename();
     platform::PosixDisk disk;
 
@@ -38,14 +38,8 @@ std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesys
         const auto bytes = platform::read_file(disk, file);
         if (!bytes) return bytes.error().detail;
 
-        const auto put = [&] {
-            return aws.put_object(bucket, file.lexically_relative(folder), std::string(base::as_text(*bytes)),
-                                  stop);
-        };
-        auto stored = put();
-        if (!stored && stored.error().code == "NoSuchBucket" && creates_bucket &&
-            aws.send("s3", {.method = "PUT", .url = '/' + base::percent_encoded(bucket)}, stop))
-            stored = put();
+        const auto stored =
+            aws.put_object(bucket, file.lexically_relative(folder), std::string(base::as_text(*bytes)), stop);
         if (!stored) return stored.error().message;
 
         if (std::error_code error; !remove(file, error) && error)
@@ -107,22 +101,20 @@ void BrokerLogDelivery::upload_objects() {
         return;
 
     is_uploading_ = true;
-    upstream.run_in_background(
-        [this, spool, aws = upstream.client("us-east-1"),
-         strict = gateway_.store().settings.strict](const std::stop_token& stop) -> Upstream::Continuation {
-            std::map<std::string, std::string> problems;
-            std::error_code error;
-            for (std::filesystem::directory_iterator it(spool, error), end; !error && it != end;
-                 it.increment(error)) {
-                problems["s3://" + it->path().filename().string()] =
-                    move_log_objects(aws, it->path(), !strict, stop);
-            }
+    upstream.run_in_background([this, spool, aws = upstream.client("us-east-1")](
+                                   const std::stop_token& stop) -> Upstream::Continuation {
+        std::map<std::string, std::string> problems;
+        std::error_code error;
+        for (std::filesystem::directory_iterator it(spool, error), end; !error && it != end;
+             it.increment(error)) {
+            problems["s3://" + it->path().filename().string()] = move_log_objects(aws, it->path(), stop);
+        }
 
-            return [this, problems] {
-                is_uploading_ = false;
-                for (const auto& [destination, problem] : problems) report(destination, problem);
-            };
-        });
+        return [this, problems] {
+            is_uploading_ = false;
+            for (const auto& [destination, problem] : problems) report(destination, problem);
+        };
+    });
 }
 
 void BrokerLogDelivery::put_records(const std::string& cluster_arn, api::LogKind kind,

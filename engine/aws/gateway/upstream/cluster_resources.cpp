@@ -69,10 +69,12 @@ void apply_lookup(const Call& call, const ResourceLookup& ids, const LookupResul
         }
     }
 
-    for (const std::string& bucket : found.missing_buckets) {
-        if (call.is_strict()) throw_bad_request("bucket", fmt::format("The ID '{}' does not exist.", bucket));
-        call.add_note(fmt::format(
-            "The bucket {} does not exist, so it is created when the first logs are delivered.", bucket));
+    for (const std::string& id : ids.subnets) {
+        if (const auto error = missing_subnet_error(call, id)) throw *error;
+    }
+    if (!found.missing_buckets.empty()) {
+        throw_bad_request("bucket", fmt::format("The bucket '{}' does not exist. Create it first.",
+                                                found.missing_buckets[0]));
     }
 }
 
@@ -105,20 +107,36 @@ void look_up_buckets(const std::shared_ptr<Call>& call, const ResourceLookup& id
 
 } // namespace
 
+std::optional<ApiError> missing_subnet_error(const Call& call, const std::string& id) {
+    const Ec2Store& ec2 = call.store().ec2;
+    const UpstreamNetwork* network = find_in(ec2.upstream_networks, call.region);
+    if (ec2.is_own(id) || (network && network->subnets.contains(id))) return std::nullopt;
+
+    return ApiError{
+        400,
+        std::string(call.service->invalid),
+        fmt::format(
+            "The subnet '{}' does not exist. Create it, or choose one from `aws ec2 describe-subnets`.", id),
+        {}};
+}
+
 void run_with_upstream_resources(const std::shared_ptr<Call>& call) {
     ResourceLookup ids;
     if (call->service->name.starts_with("kafka") && !call->operation->is_read_only())
         collect_resource_ids(call->in, ids);
 
-    // A component that this account has never used has no subnets, so it is not started for them.
+    // Without an emulator, nobody can create a subnet, so resolve_network() accepts any ID.
     const auto needs_no_lookup = [&](const std::string& id) {
-        return call->store().ec2.is_own(id) || !call->gateway.upstream().may_have_resources();
+        return call->store().ec2.is_own(id) || !call->gateway.upstream().is_available();
     };
     std::erase_if(ids.subnets, needs_no_lookup);
     std::erase_if(ids.security_groups, needs_no_lookup);
     ids.buckets.erase("");
 
-    if (ids.subnets.empty() && ids.security_groups.empty()) return look_up_buckets(call, ids);
+    // A component that this account has never used has no subnets, so it is not started for them.
+    if ((ids.subnets.empty() && ids.security_groups.empty()) ||
+        !call->gateway.upstream().may_have_resources())
+        return look_up_buckets(call, ids);
     call->gateway.network_cache().refresh(call->region, [call, ids](const std::string& failure) {
         failure.empty() ? look_up_buckets(call, ids) : run_after_lookup(call, ids, {failure});
     });

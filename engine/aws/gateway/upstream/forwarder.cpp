@@ -7,7 +7,9 @@
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/allow_list.h"
+#include "aws/gateway/upstream/cluster_resources.h"
 #include "aws/gateway/upstream/forwarded_actions.h"
+#include "aws/gateway/upstream/function_checks.h"
 #include "aws/gateway/upstream/native_resources.h"
 #include "aws/gateway/upstream/native_routes.h"
 #include "aws/gateway/upstream/network_cache.h"
@@ -272,7 +274,6 @@ private:
         const auto actions = forwarded_actions(request_, service_, call_.region);
         for (const auto& [action, resource] : actions) {
             if (action == "iam:PassRole") {
-                // The role must also exist, because a function without one acts as the root.
                 if (call_.caller != iam::root_arn)
                     check_service_role(call_, resource, principal, actions[0].resource);
                 continue;
@@ -309,7 +310,28 @@ private:
             prepare_for_component(operation);
         else if (can_involve_native_resources(service_, operation))
             return check_native_resources();
-        locate_upstream();
+
+        const bool configures_function = service_ == "lambda" && request_.method != "DELETE" &&
+                                         is_listed("functions functions/configuration", operation);
+        configures_function ? check_function() : locate_upstream();
+    }
+
+    void check_function() {
+        const std::string arn = forwarded_actions(request_, service_, call_.region)[0].resource;
+        const JsonObject settings = forwarded_parameters(request_);
+        check_function_settings(call_, arn, settings);
+
+        const std::vector<std::string> subnets = texts_at(settings, "VpcConfig.SubnetIds");
+        if (subnets.empty() || !call_.gateway.upstream().is_available()) return locate_upstream();
+
+        call_.gateway.network_cache().refresh(
+            call_.region, [self = shared_from_this(), subnets](const std::string& failure) {
+                if (!failure.empty()) return self->fail_as_unavailable(failure);
+                for (const std::string& id : subnets) {
+                    if (const auto error = missing_subnet_error(self->call_, id)) return self->fail(*error);
+                }
+                self->run(&Exchange::locate_upstream);
+            });
     }
 
     void prepare_for_component(const std::string& operation) {
