@@ -12,91 +12,97 @@
 namespace gateway {
 namespace {
 
-/// Whole services, and single types of the others, without "AWS::". Never list what connects to a topic by
-/// itself: pipes, Flink applications, Glue jobs, IoT rules, DMS tasks and OpenSearch Ingestion. Nor list
-/// what restricts access to a resource that does run, such as the resource policy of a function.
-constexpr std::string_view placeholder_types =
-    "Amplify ApiGateway ApiGatewayV2 AppConfig ApplicationInsights AppRunner AppSync APS Athena AutoScaling "
-    "Backup Batch Budgets CertificateManager Cloud9 CloudFront CloudTrail CodeBuild CodeCommit CodeDeploy "
-    "CodePipeline Cognito DocDB EC2 ECR ECS EFS EKS ElastiCache ElasticLoadBalancing ElasticLoadBalancingV2 "
-    "Elasticsearch Events EventSchemas Grafana LakeFormation MemoryDB Neptune OpenSearchServerless "
-    "OpenSearchService QuickSight RAM RDS Redshift RedshiftServerless ResourceGroups Route53 Route53Resolver "
-    "SageMaker Scheduler ServiceCatalogAppRegistry ServiceDiscovery StepFunctions Timestream WAFv2 XRay "
-    "ApplicationAutoScaling::ScalableTarget ApplicationAutoScaling::ScalingPolicy CloudWatch::AlarmMuteRule "
-    "CloudWatch::AnomalyDetector CloudWatch::CompositeAlarm CloudWatch::InsightRule CloudWatch::LogAlarm "
-    "CloudWatch::MetricStream Glue::Blueprint Glue::Catalog Glue::Classifier Glue::Connection Glue::Crawler "
-    "Glue::CustomEntityType Glue::DataQualityRuleset Glue::MLTransform Glue::Partition "
-    "Glue::SecurityConfiguration Glue::TableOptimizer Glue::Trigger Glue::UserDefinedFunction "
-    "Glue::Workflow IAM::OIDCProvider IAM::SAMLProvider IAM::ServerCertificate IAM::ServiceLinkedRole "
-    "IAM::VirtualMFADevice IoT::Certificate IoT::Policy IoT::PolicyPrincipalAttachment IoT::Thing "
-    "IoT::ThingPrincipalAttachment Kinesis::StreamConsumer KMS::ReplicaKey Lambda::CapacityProvider "
-    "Lambda::LayerVersionPermission Lambda::Url Logs::Delivery Logs::DeliveryDestination "
-    "Logs::DeliverySource Logs::Destination Logs::Integration Logs::LogAnomalyDetector Logs::MetricFilter "
-    "Logs::QueryDefinition Logs::ResourcePolicy Logs::ScheduledQuery Logs::StorageTierPolicy "
-    "Logs::SubscriptionFilter Logs::Transformer S3::AccessGrant S3::AccessGrantsInstance "
-    "S3::AccessGrantsLocation S3::AccessPoint S3::MultiRegionAccessPoint S3::StorageLens "
-    "S3::StorageLensGroup SecretsManager::RotationSchedule SecretsManager::SecretTargetAttachment "
-    "SNS::Subscription SSM::Association SSM::Document SSM::MaintenanceWindow SSM::MaintenanceWindowTarget "
-    "SSM::MaintenanceWindowTask SSM::OpsItem SSM::PatchBaseline SSM::ResourceDataSync";
-
-/// The direct calls that manage placeholders. Those that would use one, such as RunTask and PutEvents, are
-/// left out, so that they fail.
-struct PlaceholderOperations {
-    std::string_view service;
-    std::string_view what;       ///< For the error message.
-    std::string_view operations; ///< A word that ends with "*" is a prefix.
-    std::string_view target{};   ///< The prefix of X-Amz-Target, by which the emulator routes.
-    std::string_view paths{};    ///< Replaces `operations` for a REST API.
+/// What may be a placeholder, in a stack and in direct calls such as Terraform's. Never list what connects to
+/// a topic by itself: pipes, Flink applications, Glue jobs, IoT rules, DMS tasks and OpenSearch Ingestion.
+/// Nor list what restricts access to a resource that does run, such as the resource policy of a function.
+struct PlaceholderKind {
+    std::string_view types;     ///< CloudFormation's services or single types, without "AWS::".
+    std::string_view service{}; ///< The signing name.
+    std::string_view what{};    ///< For the error message.
+    /// The calls that manage it. Those that would use it, such as RunTask and PutEvents, are left out, so
+    /// that they fail. A word that ends with "*" is a prefix.
+    std::string_view operations{};
+    std::string_view target{}; ///< The prefix of X-Amz-Target, by which the emulator routes.
+    std::string_view paths{};  ///< Replaces `operations` for a REST API.
 };
-constexpr PlaceholderOperations placeholder_operations[] = {
-    {"ec2", "EC2 instances",
+constexpr PlaceholderKind placeholder_kinds[] = {
+    {"EC2", "ec2", "EC2 instances",
      "RunInstances TerminateInstances StartInstances StopInstances ModifyInstance* MonitorInstances "
      "UnmonitorInstances AssociateIamInstanceProfile DisassociateIamInstanceProfile "
      "ReplaceIamInstanceProfileAssociation AssociateAddress DisassociateAddress CreateVolume ModifyVolume "
      "AttachVolume DetachVolume DeleteVolume CreateNetworkInterface ModifyNetworkInterfaceAttribute "
      "AttachNetworkInterface DetachNetworkInterface DeleteNetworkInterface CreateLaunchTemplate* "
      "ModifyLaunchTemplate DeleteLaunchTemplate"},
-    {"ec2", "EC2 key pairs", "CreateKeyPair ImportKeyPair DeleteKeyPair"},
-    {"ec2", "AMIs", "DescribeImages"},
-    {"autoscaling", "Auto Scaling groups", "Describe* Create* Update* Delete* Put* Attach* Detach* Set*"},
-    {"ecs", "ECS",
+    {"EC2", "ec2", "EC2 key pairs", "CreateKeyPair ImportKeyPair DeleteKeyPair"},
+    {"EC2", "ec2", "AMIs", "DescribeImages"},
+    {"AutoScaling", "autoscaling", "Auto Scaling groups",
+     "Describe* Create* Update* Delete* Put* Attach* Detach* Set*"},
+    {"ECS", "ecs", "ECS",
      "Describe* List* Create* Update* Delete* RegisterTaskDefinition DeregisterTaskDefinition "
      "PutClusterCapacityProviders TagResource UntagResource",
      "AmazonEC2ContainerServiceV20141113."},
-    {"ecr", "ECR",
+    {"ECR", "ecr", "ECR",
      "Describe* List* CreateRepository Delete* GetLifecyclePolicy PutLifecyclePolicy GetRepositoryPolicy "
      "SetRepositoryPolicy PutImageScanningConfiguration PutImageTagMutability TagResource UntagResource",
      "AmazonEC2ContainerRegistry_V20150921."},
-    {"elasticloadbalancing", "load balancers",
+    {"ElasticLoadBalancing ElasticLoadBalancingV2", "elasticloadbalancing", "load balancers",
      "Describe* Create* Modify* Delete* Set* RegisterTargets DeregisterTargets AddTags RemoveTags"},
-    {"events", "EventBridge",
+    {"Events", "events", "EventBridge",
      "Describe* List* CreateEventBus DeleteEventBus PutRule EnableRule DisableRule DeleteRule PutTargets "
      "RemoveTargets TagResource UntagResource",
      "AWSEvents."},
-    {"rds", "RDS", "Describe* List* CreateDB* ModifyDB* DeleteDB* AddTagsToResource RemoveTagsFromResource"},
-    {"servicediscovery", "Cloud Map", "Get* List* Create* Update* Delete* TagResource UntagResource",
-     "Route53AutoNaming_v20170314."},
-    {"application-autoscaling", "the scaling of other services than MSK",
+    {"RDS DocDB Neptune", "rds", "RDS",
+     "Describe* List* CreateDB* ModifyDB* DeleteDB* AddTagsToResource RemoveTagsFromResource"},
+    {"ServiceDiscovery", "servicediscovery", "Cloud Map",
+     "Get* List* Create* Update* Delete* TagResource UntagResource", "Route53AutoNaming_v20170314."},
+    {"ApplicationAutoScaling", "application-autoscaling", "the scaling of other services than MSK",
      "RegisterScalableTarget DescribeScalableTargets DeregisterScalableTarget PutScalingPolicy "
      "DescribeScalingPolicies DeleteScalingPolicy ListTagsForResource TagResource UntagResource",
      "AnyScaleFrontendService."},
-    {"acm", "Certificate Manager",
+    {"CertificateManager", "acm", "Certificate Manager",
      "Describe* List* RequestCertificate DeleteCertificate AddTagsToCertificate RemoveTagsFromCertificate",
      "CertificateManager."},
-    {"budgets", "Budgets", "Describe* List* Create* Update* Delete* TagResource UntagResource",
+    {"Budgets", "budgets", "Budgets", "Describe* List* Create* Update* Delete* TagResource UntagResource",
      "AWSBudgetServiceGateway."},
-    {"elasticache", "ElastiCache",
+    {"ElastiCache", "elasticache", "ElastiCache",
      "Describe* List* CreateCache* CreateReplicationGroup Modify* Delete* AddTagsToResource "
      "RemoveTagsFromResource"},
-    {.service = "eks", .what = "EKS", .paths = "/clusters* /addons/* /tags/*"},
-    {.service = "elasticfilesystem", .what = "EFS", .paths = "/2015-02-01/*"},
-    {.service = "es",
+    {.types = "EKS", .service = "eks", .what = "EKS", .paths = "/clusters* /addons/* /tags/*"},
+    {.types = "EFS", .service = "elasticfilesystem", .what = "EFS", .paths = "/2015-02-01/*"},
+    {.types = "Elasticsearch OpenSearchService",
+     .service = "es",
      .what = "OpenSearch",
      .paths = "/2021-01-01/opensearch/* /2021-01-01/domain /2021-01-01/tags*"},
-    {.service = "route53", .what = "Route 53", .paths = "/2013-04-01/*"},
-    {.service = "apigateway",
+    {.types = "Route53", .service = "route53", .what = "Route 53", .paths = "/2013-04-01/*"},
+    {.types = "ApiGateway ApiGatewayV2",
+     .service = "apigateway",
      .what = "API Gateway",
      .paths = "/restapis* /account /apikeys* /usageplans* /tags/* /v2/apis* /v2/tags/*"},
+    {.types = "APS", .service = "aps", .what = "Prometheus workspaces", .paths = "/workspaces* /tags/*"},
+    {.types = "Grafana", .service = "grafana", .what = "Grafana workspaces", .paths = "/workspaces* /tags/*"},
+    // needed_placeholder() recognizes the call by its protocol.
+    {"SNS::Subscription"},
+    // A stack needs only an ID. Terraform reads a resource back, and nothing here serves those calls.
+    {"Amplify AppConfig ApplicationInsights AppRunner AppSync Athena Backup Batch Cloud9 CloudFront "
+     "CloudTrail CodeBuild CodeCommit CodeDeploy CodePipeline Cognito EventSchemas LakeFormation MemoryDB "
+     "OpenSearchServerless QuickSight RAM Redshift RedshiftServerless ResourceGroups Route53Resolver "
+     "SageMaker Scheduler ServiceCatalogAppRegistry StepFunctions Timestream WAFv2 XRay "
+     "CloudWatch::AlarmMuteRule CloudWatch::AnomalyDetector CloudWatch::CompositeAlarm "
+     "CloudWatch::InsightRule CloudWatch::LogAlarm CloudWatch::MetricStream Glue::Blueprint Glue::Catalog "
+     "Glue::Classifier Glue::Connection Glue::Crawler Glue::CustomEntityType Glue::DataQualityRuleset "
+     "Glue::MLTransform Glue::Partition Glue::SecurityConfiguration Glue::TableOptimizer Glue::Trigger "
+     "Glue::UserDefinedFunction Glue::Workflow IAM::OIDCProvider IAM::SAMLProvider IAM::ServerCertificate "
+     "IAM::ServiceLinkedRole IAM::VirtualMFADevice IoT::Certificate IoT::Policy "
+     "IoT::PolicyPrincipalAttachment IoT::Thing IoT::ThingPrincipalAttachment Kinesis::StreamConsumer "
+     "KMS::ReplicaKey Lambda::CapacityProvider Lambda::LayerVersionPermission Lambda::Url Logs::Delivery "
+     "Logs::DeliveryDestination Logs::DeliverySource Logs::Destination Logs::Integration "
+     "Logs::LogAnomalyDetector Logs::MetricFilter Logs::QueryDefinition Logs::ResourcePolicy "
+     "Logs::ScheduledQuery Logs::StorageTierPolicy Logs::SubscriptionFilter Logs::Transformer "
+     "S3::AccessGrant S3::AccessGrantsInstance S3::AccessGrantsLocation S3::AccessPoint "
+     "S3::MultiRegionAccessPoint S3::StorageLens S3::StorageLensGroup SecretsManager::RotationSchedule "
+     "SecretsManager::SecretTargetAttachment SSM::Association SSM::Document SSM::MaintenanceWindow "
+     "SSM::MaintenanceWindowTarget SSM::MaintenanceWindowTask SSM::OpsItem SSM::PatchBaseline "
+     "SSM::ResourceDataSync"},
 };
 
 constexpr std::string_view placeholders_next_step =
@@ -108,8 +114,9 @@ bool can_be_placeholder(std::string_view type) {
     if (!type.starts_with(vendor)) return false;
 
     type.remove_prefix(vendor.size());
-    return is_listed(placeholder_types, type) ||
-           is_listed(placeholder_types, type.substr(0, type.find("::")));
+    return std::ranges::any_of(placeholder_kinds, [&](const PlaceholderKind& kind) {
+        return is_listed(kind.types, type) || is_listed(kind.types, type.substr(0, type.find("::")));
+    });
 }
 
 bool matches_listed_pattern(std::string_view patterns, std::string_view text) {
@@ -126,7 +133,7 @@ bool is_management_path(std::string_view encoded) {
                                 [&](const char* part) { return path.find(part) != path.npos; });
 }
 
-bool manages_placeholder(const PlaceholderOperations& row, const http::Request& request,
+bool manages_placeholder(const PlaceholderKind& row, const http::Request& request,
                          const std::string& operation) {
     const std::string_view target = http::header_value(request.headers, "x-amz-target");
     if (row.target.empty() ? !target.empty() : !target.starts_with(row.target)) return false;
@@ -157,7 +164,7 @@ std::string_view needed_placeholder(const http::Request& request, const std::str
         is_listed("email email-json sms", text_at(forwarded_parameters(request), "Protocol")))
         return "email and SMS subscriptions";
 
-    for (const PlaceholderOperations& row : placeholder_operations)
+    for (const PlaceholderKind& row : placeholder_kinds)
         if (row.service == service && manages_placeholder(row, request, operation)) return row.what;
     return {};
 }
