@@ -1,9 +1,12 @@
-"""Makes up an AMI for every look-up. Nothing is stored, and the same look-up always finds the same ID. Pure functions."""
+"""Makes up an AMI for every look-up. Nothing is stored, and the same look-up always finds the same ID. Pure
+functions."""
 
 import fnmatch
 import hashlib
 import json
 import re
+
+from riparium_aws.json_types import JsonObject
 
 ROOT_DEVICE = '/dev/xvda'
 AMAZON_ACCOUNT = '137112412989'
@@ -22,17 +25,17 @@ COMMON_NAMES = (
 )
 
 
-def image_id(name):
+def image_id(name: str) -> str:
     return 'ami-0' + hashlib.sha256(name.encode()).hexdigest()[:16]
 
 
-def name_matching(pattern):
+def name_matching(pattern: str) -> str:
     return next(
         (name for name in COMMON_NAMES if fnmatch.fnmatchcase(name, pattern)), re.sub(r'[*?]', '0', pattern)
     )
 
 
-def find(ids, owners, filters):
+def find(ids: list[str], owners: list[str], filters: dict[str, list[str]]) -> list[JsonObject]:
     """Returns the items of a DescribeImages response. `filters` maps names to lists of values."""
     wanted = {name: values[0] for name, values in filters.items() if values}
     tags = [
@@ -42,7 +45,7 @@ def find(ids, owners, filters):
     ]
     owner = next((owner for owner in owners if owner.isdigit()), wanted.get('owner-id', AMAZON_ACCOUNT))
 
-    if ids := ids or filters.get('image-id'):
+    if ids := ids or filters.get('image-id', []):
         names = dict.fromkeys(ids, 'placeholder')
     elif 'name' in wanted or tags:
         name = name_matching(wanted.get('name', 'placeholder'))
@@ -71,7 +74,7 @@ def find(ids, owners, filters):
     ]
 
 
-def public_parameter(name, region):
+def public_parameter(name: str, region: str) -> JsonObject | None:
     """Returns one of the parameters in which AWS publishes AMIs, or None for any other name."""
     if not re.match(r'/aws/service/(ami-|debian/|suse/|.*/(ami-id|image_id|recommended)$)', name or ''):
         return None

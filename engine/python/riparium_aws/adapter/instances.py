@@ -1,6 +1,8 @@
-"""Completes MiniStack's EC2 instances, so that Terraform reads back what it has asked for and plans no replacement.
+"""Completes MiniStack's EC2 instances, so that Terraform reads back what it has asked for and plans no
+replacement.
 
-An instance is only a record. Its state is `running`, because every tool waits for that. Its user data is never run.
+An instance is only a record. Its state is `running`, because every tool waits for that. Its user data is
+never run.
 """
 
 import fnmatch
@@ -8,16 +10,17 @@ import functools
 import ipaddress
 import re
 import secrets
+from collections.abc import Callable
 from xml.sax.saxutils import escape
 
+from riparium_aws.adapter.patching import Module, Original, Response
+from riparium_aws.json_types import Json, JsonObject
+from riparium_aws.placeholders import images
 from riparium_aws.security_groups import Ec2Error, items_of, members_under
 
-from . import images
-
 PART_OF = 'PartOfInstance'  # The ID of the instance with which a volume or a network interface is deleted.
-PUBLIC_NETWORK = (
-    '192.0.2.'  # For documentation (RFC 5737), so that a provisioner cannot reach a stranger's host.
-)
+# For documentation (RFC 5737), so that a provisioner cannot reach a stranger's host.
+PUBLIC_NETWORK = '192.0.2.'
 MAX_INSTANCES = 100
 
 # The parameters of RunInstances that are only stored, and their defaults.
@@ -39,7 +42,7 @@ SETTINGS = {
 }
 
 
-def to_xml(value):
+def to_xml(value: Json) -> str:
     """A name such as HttpTokens becomes the element httpTokens."""
     if isinstance(value, dict):
         return ''.join(
@@ -51,42 +54,43 @@ def to_xml(value):
     return str(value).lower() if isinstance(value, bool) else escape(str(value))
 
 
-def extended(element, content):
+def extended(element: str, content: str) -> str:
     head, end, tail = element.rpartition('</')
     return head + content + end + tail
 
 
-def element_text(response, name):
-    return re.search(f'<{name}>(.*?)<', response[2].decode())[1]
+def element_text(response: Response, name: str) -> str:
+    return re.findall(f'<{name}>(.*?)<', response[2].decode())[0]
 
 
-def find(table, key, kind):
-    if key not in table:
+def find(table: JsonObject, key: str | None, kind: str) -> JsonObject:
+    if key is None or key not in table:
         raise Ec2Error(f'Invalid{kind}.NotFound', f"The ID '{key}' does not exist")
     return table[key]
 
 
 class Instances:
-    """Each operation takes the parameters of a request. It returns a response, the response's members, or nothing."""
+    """Each operation takes the parameters of a request. It returns a response, the response's members, or
+    nothing."""
 
-    def __init__(self, ec2):
+    def __init__(self, ec2: Module) -> None:
         self.ec2, self.original = ec2, dict(ec2._ACTION_MAP)
         self.values = ec2._parse_member_list
 
-    def instance(self, key):
+    def instance(self, key: str | None) -> JsonObject:
         return find(self.ec2._instances, key, 'InstanceID')
 
-    def interface(self, key):
+    def interface(self, key: str | None) -> JsonObject:
         return find(self.ec2._network_interfaces, key, 'NetworkInterfaceID')
 
-    def interfaces_of(self, key):
+    def interfaces_of(self, key: str) -> list[JsonObject]:
         return [
             it
             for it in self.ec2._network_interfaces.values()
             if (it['Attachment'] or {}).get('InstanceId') == key
         ]
 
-    def launch_template(self, parameters):
+    def launch_template(self, parameters: JsonObject) -> JsonObject:
         """Returns the version that RunInstances names, or an empty dictionary."""
         wanted = members_under(parameters, 'LaunchTemplate.')
         if not wanted:
@@ -104,7 +108,7 @@ class Instances:
             'LaunchTemplateVersion',
         )
 
-    def run(self, parameters):
+    def run(self, parameters: JsonObject) -> Response:
         count = int(parameters.get('MaxCount', 1))
         if count > MAX_INSTANCES:
             raise Ec2Error(
@@ -113,7 +117,7 @@ class Instances:
         instances = ''.join(self.ec2._instance_xml(self.launch(parameters)) for _ in range(count))
         return self.ec2._xml(200, 'RunInstancesResponse', f'<instancesSet>{instances}</instancesSet>')
 
-    def launch(self, parameters):
+    def launch(self, parameters: JsonObject) -> JsonObject:
         ec2, template = self.ec2, self.launch_template(parameters)
         parameters = {**template.get('LaunchTemplateData', {}), **parameters}
         network = {**parameters, **members_under(parameters, 'NetworkInterface.1.')}
@@ -160,7 +164,9 @@ class Instances:
             )
         return instance
 
-    def attach_primary_interface(self, instance, interface, network):
+    def attach_primary_interface(
+        self, instance: JsonObject, interface: JsonObject, network: JsonObject
+    ) -> None:
         self.original['AttachNetworkInterface'](
             {**interface, 'InstanceId': instance['InstanceId'], 'DeviceIndex': '0'}
         )
@@ -173,7 +179,7 @@ class Instances:
         else:
             instance.update(PublicIpAddress='', PublicDnsName='')
 
-    def add_volumes(self, instance, parameters):
+    def add_volumes(self, instance: JsonObject, parameters: JsonObject) -> None:
         """Replaces the root volume that MiniStack has made by the requested volumes."""
         root = self.ec2._volumes.pop(instance['BlockDeviceMappings'].pop()['Ebs']['VolumeId'])
         requested = {
@@ -201,7 +207,7 @@ class Instances:
             }
             self.ec2._parse_tag_specs(parameters, 'volume', key)
 
-    def terminate(self, parameters):
+    def terminate(self, parameters: JsonObject) -> Response:
         ec2, keys = self.ec2, self.values(parameters, 'InstanceId')
         for key in keys:
             self.instance(key)
@@ -218,7 +224,7 @@ class Instances:
                 ec2._volumes[attachment['VolumeId']].update(Attachments=[], State='available')
         return self.original['TerminateInstances'](parameters)
 
-    def volume_attachments(self, key):
+    def volume_attachments(self, key: str) -> list[JsonObject]:
         return [
             it
             for volume in self.ec2._volumes.values()
@@ -226,7 +232,7 @@ class Instances:
             if it['InstanceId'] == key
         ]
 
-    def instance_xml(self, original, instance):
+    def instance_xml(self, original: Original, instance: JsonObject) -> str:
         settings, key = instance['Settings'], instance['InstanceId']
         options = {
             name: members_under(settings, name + '.')
@@ -248,7 +254,7 @@ class Instances:
             + f'<networkInterfaceSet>{interfaces}</networkInterfaceSet>',
         )
 
-    def describe_attribute(self, parameters):
+    def describe_attribute(self, parameters: JsonObject) -> Response | JsonObject:
         key, attribute = parameters.get('InstanceId'), parameters.get('Attribute', '')
         value = self.instance(key)['Settings'].get(attribute[:1].upper() + attribute[1:])
         return (
@@ -257,7 +263,7 @@ class Instances:
             else self.original['DescribeInstanceAttribute'](parameters)
         )
 
-    def modify_attribute(self, parameters):
+    def modify_attribute(self, parameters: JsonObject) -> None:
         instance = self.instance(parameters.get('InstanceId'))
         instance['InstanceType'] = parameters.get('InstanceType.Value', instance['InstanceType'])
         instance['Settings'].update(
@@ -266,16 +272,16 @@ class Instances:
         for interface in self.interfaces_of(instance['InstanceId']):
             self.modify_interface({**parameters, 'NetworkInterfaceId': interface['NetworkInterfaceId']})
 
-    def modify_metadata_options(self, parameters):
+    def modify_metadata_options(self, parameters: JsonObject) -> None:
         settings = self.instance(parameters.get('InstanceId'))['Settings']
         for name in members_under(settings, 'MetadataOptions.').keys() & parameters.keys():
             settings['MetadataOptions.' + name] = parameters[name]
 
-    def set_monitoring(self, state, parameters):
+    def set_monitoring(self, state: str, parameters: JsonObject) -> None:
         for key in self.values(parameters, 'InstanceId'):
             self.instance(key)['Monitoring']['State'] = state
 
-    def describe_credits(self, parameters):
+    def describe_credits(self, parameters: JsonObject) -> JsonObject:
         return {
             'instanceCreditSpecificationSet': [
                 {'instanceId': key, **members_under(self.instance(key)['Settings'], 'CreditSpecification.')}
@@ -283,13 +289,13 @@ class Instances:
             ]
         }
 
-    def modify_credits(self, parameters):
+    def modify_credits(self, parameters: JsonObject) -> None:
         for change in items_of(parameters, 'InstanceCreditSpecification'):
             self.instance(change.get('InstanceId'))['Settings']['CreditSpecification.CpuCredits'] = (
                 change.get('CpuCredits', 'standard')
             )
 
-    def new_interface(self, parameters):
+    def new_interface(self, parameters: JsonObject) -> JsonObject:
         key = element_text(self.original['CreateNetworkInterface'](parameters), 'networkInterfaceId')
         interface = self.interface(key)
         self.ec2._parse_tag_specs(parameters, 'network-interface', key)
@@ -306,21 +312,21 @@ class Instances:
             interface['Groups'] = self.groups(names)
         return interface
 
-    def groups(self, names):
+    def groups(self, names: list[str]) -> list[JsonObject]:
         return [
             {'GroupId': key, 'GroupName': group['GroupName']}
             for key, group in self.ec2._security_groups.items()
             if key in names or group['GroupName'] in names
         ]
 
-    def create_interface(self, parameters):
+    def create_interface(self, parameters: JsonObject) -> Response:
         return self.ec2._xml(
             200,
             'CreateNetworkInterfaceResponse',
             self.ec2._eni_fields_xml(self.new_interface(parameters), 'networkInterface'),
         )
 
-    def modify_interface(self, parameters):
+    def modify_interface(self, parameters: JsonObject) -> None:
         interface = self.interface(parameters.get('NetworkInterfaceId'))
         interface['Description'] = parameters.get('Description.Value', interface['Description'])
         if 'SourceDestCheck.Value' in parameters:
@@ -333,12 +339,14 @@ class Instances:
                 SecurityGroups=interface['Groups'], SourceDestCheck=interface['SourceDestCheck']
             )
 
-    def describe_filtered(self, table, id_member, parameters):
-        """MiniStack ignores these filters. Terraform would delete every interface when it deletes a subnet or a group."""
+    def describe_filtered(self, table: JsonObject, id_member: str, parameters: JsonObject) -> Response:
+        """MiniStack ignores these filters. Terraform would delete every interface when it deletes a subnet or
+        a group."""
         filters = self.ec2._parse_filters(parameters)
 
-        def matches(resource, name):
-            """The filter attachment.instance-id is for the member InstanceId of the resource or of a part of it."""
+        def matches(resource: JsonObject, name: str) -> bool:
+            """The filter attachment.instance-id is for the member InstanceId of the resource or of a part of
+            it."""
             member = name.rpartition('.')[2].title().replace('-', '')
             parts = resource, resource.get('Attachment') or {}, *resource.get('Groups', ())
             return any(
@@ -359,7 +367,7 @@ class Instances:
             {f'{id_member}.{number}': key for number, key in enumerate(keys or ['none'], 1)}
         )
 
-    def describe_images(self, parameters):
+    def describe_images(self, parameters: JsonObject) -> JsonObject:
         return {
             'imagesSet': images.find(
                 self.values(parameters, 'ImageId'),
@@ -368,18 +376,19 @@ class Instances:
             )
         }
 
-    def import_key_pair(self, parameters):
-        response = self.original['CreateKeyPair'](
-            parameters
-        )  # Unlike ImportKeyPair, it stores tags and refuses a duplicate.
+    def import_key_pair(self, parameters: JsonObject) -> Response | JsonObject:
+        # Unlike ImportKeyPair, it stores tags and refuses a duplicate.
+        response = self.original['CreateKeyPair'](parameters)
         return self.ec2._key_pairs[parameters['KeyName']] if response[0] == 200 else response
 
-    def describe_key_pairs(self, parameters):
+    def describe_key_pairs(self, parameters: JsonObject) -> JsonObject:
         names = self.values(parameters, 'KeyName') or self.ec2._key_pairs.keys()
         pairs = [find(self.ec2._key_pairs, name, 'KeyPair') for name in names]
         return {'keySet': [{**pair, 'tagSet': self.ec2._tags.get(pair['KeyPairId'], [])} for pair in pairs]}
 
-    def respond(self, operation, query):
+    def respond(
+        self, operation: Callable[[JsonObject], Response | JsonObject | None], query: JsonObject
+    ) -> Response:
         parameters = {name: self.ec2._p(query, name) for name in query}
         if parameters.get('DryRun') == 'true':
             return self.ec2._error(
@@ -398,10 +407,10 @@ class Instances:
         )
 
 
-def install(ec2):
+def install(ec2: Module) -> None:
     """`ec2` is MiniStack's module."""
     instances, partial = Instances(ec2), functools.partial
-    operations = {
+    operations: dict[str, Callable[[JsonObject], Response | JsonObject | None]] = {
         'RunInstances': instances.run,
         'TerminateInstances': instances.terminate,
         'DescribeInstanceAttribute': instances.describe_attribute,
