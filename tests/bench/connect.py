@@ -33,7 +33,7 @@ def measure_msk_connect():
 
         client = account.client('kafkaconnect')
         config = {'connector.class': msk_connect.FILE_SINK, 'tasks.max': '1', 'topics': 'orders', 'file': os.devnull}
-        request = msk_connect.connector_request('sink', msk_connect.create_plugin(client, 'file', 'file'), account.brokers(cluster, 'SaslIam'),
+        request = msk_connect.connector_request(account, 'sink', msk_connect.create_plugin(client, 'file', 'file'), account.brokers(cluster, 'SaslIam'),
                                                 config, iam=True)
 
         began = time.monotonic()

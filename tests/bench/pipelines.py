@@ -23,7 +23,6 @@ from harness import copying
 from harness.server import CTL, Folder
 from harness.waiting import until
 
-ROLE = 'arn:aws:iam::000000000000:role/bench'
 RECORDS, RECORD_BYTES, CALLS = 300_000, 1000, 1000
 # It reports to the benchmark when it was invoked.
 FUNCTION = '''import os, time, urllib.request
@@ -72,7 +71,7 @@ def delay_after_window_ms(account, arn):
     sink, archive = Sink(), io.BytesIO()
     with zipfile.ZipFile(archive, 'w') as files:
         files.writestr('report.py', FUNCTION)
-    account.client('lambda').create_function(FunctionName='warm', Role=ROLE, Runtime='python3.11', Handler='report.handler',
+    account.client('lambda').create_function(FunctionName='warm', Role=account.service_role(), Runtime='python3.11', Handler='report.handler',
                                              Code={'ZipFile': archive.getvalue()}, Environment={'Variables': {'REPORT_URL': sink.url}})
 
     producer = create_topic(account, arn, 'single', 0)
@@ -107,8 +106,8 @@ def firehose_megabytes_per_second(account, arn):
     account.client('firehose').create_delivery_stream(
         DeliveryStreamName='bench', DeliveryStreamType='MSKAsSource',
         MSKSourceConfiguration={'MSKClusterARN': arn, 'TopicName': 'bulk', 'ReadFromTimestamp': 0,
-                                'AuthenticationConfiguration': {'RoleARN': ROLE, 'Connectivity': 'PRIVATE'}},
-        ExtendedS3DestinationConfiguration={'RoleARN': ROLE, 'BucketARN': 'arn:aws:s3:::bench',
+                                'AuthenticationConfiguration': {'RoleARN': account.service_role(), 'Connectivity': 'PRIVATE'}},
+        ExtendedS3DestinationConfiguration={'RoleARN': account.service_role(), 'BucketARN': 'arn:aws:s3:::bench',
                                             'BufferingHints': {'SizeInMBs': 5, 'IntervalInSeconds': 1}})
 
     def delivered():

@@ -67,7 +67,7 @@ class EmulatorTest(unittest.TestCase):
         with zipfile.ZipFile(code, 'w') as archive:
             archive.writestr('index.py', source)
         self.functions.create_function(FunctionName='probe', Runtime='python3.12', Handler='index.handler', Timeout=60,
-                                       Role='arn:aws:iam::000000000000:role/probe', Code={'ZipFile': code.getvalue()})
+                                       Role=self.create_role('probe'), Code={'ZipFile': code.getvalue()})
 
     def invoke(self):
         return json.load(self.functions.invoke(FunctionName='probe')['Payload'])
@@ -92,8 +92,8 @@ class EmulatorTest(unittest.TestCase):
         with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
             self.account.call_raw('RemoveComponent', name='aws-emulator')
 
-    def create_role(self, name, service='lambda'):
-        trust = {'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': f'{service}.amazonaws.com'}}}
+    def create_role(self, name):
+        trust = {'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'lambda.amazonaws.com'}}}
         return self.account.client('iam').create_role(RoleName=name, AssumeRolePolicyDocument=json.dumps(trust))['Role']['Arn']
 
     def test_a_function_acts_as_its_role(self):
@@ -101,10 +101,6 @@ class EmulatorTest(unittest.TestCase):
         self.s3.create_bucket(Bucket='lake')
         self.create_function(CALLER)
 
-        result = self.invoke()
-        self.assertEqual((result['caller'], result.get('error')), ('arn:aws:iam::000000000000:root', None))
-
-        self.create_role('probe')
         iam.attach_role_policy(RoleName='probe', PolicyArn='arn:aws:iam::aws:policy/AmazonS3FullAccess')
         result = self.invoke()
         self.assertEqual((result['caller'], result.get('error')), ('arn:aws:sts::000000000000:assumed-role/probe/probe', None))
@@ -117,12 +113,11 @@ class EmulatorTest(unittest.TestCase):
         self.functions.update_function_configuration(FunctionName='probe', Role=self.create_role('other'))
         self.assertIn('assumed-role/other/', self.invoke()['caller'])
 
-        self.functions.update_function_configuration(FunctionName='probe', Role=self.create_role('untrusting', 'ec2'))
-        self.assertIn('cannot assume the role', self.invoke()['errorMessage'])
+        iam.delete_role(RoleName='other')
+        self.assertIn('does not exist', self.invoke()['errorMessage'])
 
     def test_a_function_logs_to_cloudwatch_if_its_role_may(self):
         logs = self.account.client('logs')
-        self.create_role('probe')
         self.create_function()
 
         self.invoke()

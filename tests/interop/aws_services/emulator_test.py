@@ -11,12 +11,13 @@ import zipfile
 
 from harness import aws, aws_emulator
 from harness.aws import expect_error
+from harness.msk_connect import create_role
 from harness.raw_client import ctl_output
 from harness.server import ROOT, Folder, ripariumctl
 from harness.waiting import until
 
 ALLOW_LIST = ROOT / 'engine/aws/gateway/upstream/allow_list.cpp'
-ROLE = 'arn:aws:iam::000000000000:role/r'
+ROLE = aws.SERVICE_ROLE
 AMI_PARAMETER = '/aws/service/canonical/ubuntu/server/24.04/stable/current/amd64/hvm/ebs-gp3/ami-id'
 TAGS = [{'Key': 'a', 'Value': 'b'}]
 # Sends ApiVersions to HOST:PORT, and prints what became of it. The second argument is the timeout in seconds.
@@ -59,6 +60,7 @@ class Emulator(unittest.TestCase):
     def setUpClass(cls):
         os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
         aws.serve(cls)
+        cls.account.service_role()
         cls.account.session.events.unregister('after-call', aws.check_response)  # The responses are the emulator's.
         cls.client, cls.sqs = cls.account.client, cls.account.client('sqs')
 
@@ -127,6 +129,25 @@ class Emulator(unittest.TestCase):
         self.sqs.send_message(QueueUrl=queue, MessageBody='kept')
         until(lambda: 'FAILED' in functions.get_event_source_mapping(UUID=mapping).get('LastProcessingResult', ''), 'the invocation fails')
 
+    def test_a_function_that_lambda_would_reject_is_neither_created_nor_updated(self):
+        functions = self.client('lambda')
+        valid = {'FunctionName': 'checked', 'Role': ROLE, 'Runtime': 'python3.12', 'Handler': 'app.handle'}
+        functions.create_function(**valid, Code=archive())
+
+        for cause, change in {
+                'no runtime python9.9': {'Runtime': 'python9.9'},
+                'AWS_REGION is reserved': {'Environment': {'Variables': {'AWS_REGION': 'eu-west-1'}}},
+                'iam:CreateRole': {'Role': ROLE + '-missing'},
+                'trust policy': {'Role': create_role(self.account, 'untrusting', service='ec2')},
+                'ec2:CreateNetworkInterface': {'Role': create_role(self.account, 'weak', service='lambda'), 'VpcConfig': {'SubnetIds': aws.SUBNETS}},
+                "'subnet-none' does not exist": {'VpcConfig': {'SubnetIds': ['subnet-none']}}}.items():
+            self.assertIn(cause, expect_error(functions.create_function, **valid | change | {'FunctionName': 'wrong'}, Code=archive())[2])
+            self.assertIn(cause, expect_error(functions.update_function_configuration, **valid | change)[2])
+
+        missing = {'S3Bucket': 'none', 'S3Key': 'code.zip'}
+        self.assertIn('no code', expect_error(functions.update_function_code, FunctionName='checked', **missing)[2])
+        self.assertIn('no code', expect_error(functions.publish_layer_version, LayerName='empty', Content=missing)[2])
+
     def test_no_bucket_name_leads_to_another_service(self):
         s3 = self.client('s3')
         for bucket in 'iceberg-tables', 'health':
@@ -178,6 +199,21 @@ class Emulator(unittest.TestCase):
         self.addCleanup(opensearch.delete_domain, DomainName='search')
         self.assertRegex(endpoint, r'^placeholder\.invalid')
         self.assertEqual(self.placeholders(), [('AWS::OpenSearchService::Domain', 'search')])
+
+    def test_workspaces_and_any_database_version_are_placeholders_as_in_a_stack(self):
+        self.allow_placeholders()
+        grafana, prometheus, rds = map(self.client, ('grafana', 'amp', 'rds'))
+        dashboards = grafana.create_workspace(accountAccessType='CURRENT_ACCOUNT', authenticationProviders=['SAML'], permissionType='SERVICE_MANAGED')
+        metrics = prometheus.create_workspace(tags={'team': 'web'})
+        rds.create_db_cluster(DBClusterIdentifier='old', Engine='aurora-postgresql', EngineVersion='14.3', MasterUsername='me', MasterUserPassword='password')
+        self.assertEqual([kind for kind, _ in self.placeholders()], ['AWS::Grafana::Workspace', 'AWS::APS::Workspace', 'AWS::RDS::DBCluster'])
+        self.assertEqual(prometheus.list_tags_for_resource(resourceArn=metrics['arn'])['tags'], {'team': 'web'})
+
+        grafana.delete_workspace(workspaceId=dashboards['workspace']['id'])
+        prometheus.delete_workspace(workspaceId=metrics['workspaceId'])
+        rds.delete_db_cluster(DBClusterIdentifier='old', SkipFinalSnapshot=True)
+        self.assertEqual(expect_error(prometheus.describe_workspace, workspaceId=metrics['workspaceId'])[1], 'ResourceNotFoundException')
+        self.assertEqual(self.placeholders(), [])
 
     def test_only_cdks_repository_has_every_image(self):
         self.allow_placeholders()

@@ -59,7 +59,7 @@ class RealEmulator(unittest.TestCase):
             files.writestr('app.py', 'import boto3\ndef handler(event, context):\n'
                                      '    boto3.client("dynamodb").put_item(TableName="items", Item=event)\n    return "stored"\n')
         functions.create_function(FunctionName='store', Runtime='python3.12', Handler='app.handler', Timeout=60,
-                                  Role='arn:aws:iam::000000000000:role/store', Code={'ZipFile': archive.getvalue()})
+                                  Role=self.account.service_role(), Code={'ZipFile': archive.getvalue()})
         functions.get_waiter('function_active_v2').wait(FunctionName='store')
 
         item = {'id': {'S': 'a'}}
@@ -102,7 +102,7 @@ class Lifecycle(unittest.TestCase):
     def test_the_component_starts_only_when_needed_and_a_copied_state_needs_approval(self):
         with Folder() as root:
             with aws.Account(f'{root}/own') as account:
-                account.create('plain', Provisioned=forwarding.cluster_in('subnet-a', 'subnet-b'))
+                self.assertIn('does not exist', aws.expect_error(account.create, 'plain', Provisioned=forwarding.cluster_in('subnet-a', 'subnet-b'))[2])
                 self.assertEqual(len(account.client('ec2').describe_subnets(SubnetIds=aws.SUBNETS)['Subnets']), 3)
                 self.assertFalse(os.path.exists(f'{root}/own/aws-emulator'))
                 account.client('s3').create_bucket(Bucket='kept')

@@ -80,7 +80,7 @@ class FakeEmulator(http.server.BaseHTTPRequestHandler):
 
 def start_emulator(test_class):
     test_class.emulator = emulator = http.server.ThreadingHTTPServer(('127.0.0.1', 0), FakeEmulator)
-    emulator.requests, emulator.objects = [], {'/data': b''}
+    emulator.requests, emulator.objects = [], {'/data': b'', '/broker-logs': b''}
     threading.Thread(target=emulator.serve_forever, args=(0.01,), daemon=True).start()
     test_class.addClassCleanup(emulator.shutdown)
     return f'http://127.0.0.1:{emulator.server_port}'
@@ -342,7 +342,7 @@ class Forwarding(unittest.TestCase):
             with mock.patch.object(self.account, 'endpoint', f'http://127.0.0.1:{int(relay.stdout.readline())}'):
                 return getattr(self.account.client(service), operation)(**parameters)
 
-        function = {'FunctionName': 'f', 'Role': 'arn:aws:iam::000000000000:role/r', 'Code': {'ZipFile': b'zip'}}
+        function = {'FunctionName': 'f', 'Role': self.account.service_role(), 'Code': {'ZipFile': b'zip'}}
         call_as_other_user('s3', 'put_object', Bucket='data', Key='theirs')
         call_as_other_user('lambda', 'invoke', FunctionName='f')
 
@@ -366,7 +366,7 @@ class Forwarding(unittest.TestCase):
         self.assertEqual([request[0] for request in self.emulator.requests], ['lambda', 'lambda', 'lambda', 'ec2'])
 
     def test_a_cluster_uses_the_emulators_subnets_and_delivers_its_logs_to_the_bucket_and_the_stream(self):
-        role = 'arn:aws:iam::000000000000:role/on-aws'
+        role = self.account.service_role()
         self.account.client('firehose').create_delivery_stream(DeliveryStreamName='logs', ExtendedS3DestinationConfiguration={
             'RoleARN': role, 'BucketARN': 'arn:aws:s3:::data', 'Prefix': 'firehose/', 'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}})
         logs = {'S3': {'Enabled': True, 'Bucket': 'broker-logs', 'Prefix': 'p'}, 'Firehose': {'Enabled': True, 'DeliveryStream': 'logs'}}
@@ -382,7 +382,7 @@ class Forwarding(unittest.TestCase):
 
     def test_denials_go_to_the_destinations_of_authorizer_logs_and_not_to_the_broker_logs(self):
         self.account.client('firehose').create_delivery_stream(DeliveryStreamName='denials', ExtendedS3DestinationConfiguration={
-            'RoleARN': 'arn:aws:iam::000000000000:role/on-aws', 'BucketARN': 'arn:aws:s3:::data', 'Prefix': 'denials/',
+            'RoleARN': self.account.service_role(), 'BucketARN': 'arn:aws:s3:::data', 'Prefix': 'denials/',
             'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}})
         arn = self.account.create('audited', Provisioned=aws.provisioned(**aws.PLAIN))
         self.kafka.create_topic(ClusterArn=arn, TopicName='secret', PartitionCount=1, ReplicationFactor=2)
@@ -424,14 +424,25 @@ class Forwarding(unittest.TestCase):
 
             create(400, 'InvalidAction')
 
-    def test_strict_mode_checks_the_emulators_subnets_and_buckets(self):
-        self.account.call_raw('PutSettings', strict=True)
-        self.addCleanup(self.account.call_raw, 'PutSettings', strict=False)
-        refusal = lambda request: expect_error(self.kafka.create_cluster_v2, ClusterName='strict', Provisioned=request)[2]
-        self.assertIn('different Availability Zones', refusal(cluster_in('subnet-west', 'subnet-west2')))
+    def test_a_cluster_needs_subnets_and_a_log_bucket_that_exist(self):
+        refusal = lambda request: expect_error(self.kafka.create_cluster_v2, ClusterName='wrong', Provisioned=request)[2]
         self.assertIn("'subnet-none' does not exist", refusal(cluster_in('subnet-west', 'subnet-none')))
         logs = {'BrokerLogs': {'S3': {'Enabled': True, 'Bucket': 'no-bucket'}}}
         self.assertIn("'no-bucket' does not exist", refusal(cluster_in('subnet-west', 'subnet-east', LoggingInfo=logs)))
+
+        self.account.call_raw('PutSettings', strict=True)
+        self.addCleanup(self.account.call_raw, 'PutSettings', strict=False)
+        self.assertIn('different Availability Zones', refusal(cluster_in('subnet-west', 'subnet-west2')))
+
+    def test_log_delivery_needs_the_callers_rights_to_the_bucket(self):
+        kafka = self.account.client('kafka', self.user('logger', ('Allow', 'kafka:*', '*'), ('Allow', 's3:*BucketPolicy', 'arn:aws:s3:::broker-logs')))
+        own, foreign = ({'BrokerLogs': {'S3': {'Enabled': True, 'Bucket': bucket}}} for bucket in ('broker-logs', 'data'))
+        self.assertIn('BucketPolicy', expect_error(kafka.create_cluster_v2, ClusterName='logged', Provisioned=aws.provisioned(LoggingInfo=foreign))[2])
+
+        arn = kafka.create_cluster_v2(ClusterName='logged', Provisioned=aws.provisioned(LoggingInfo=own))['ClusterArn']
+        self.addCleanup(kafka.delete_cluster, ClusterArn=arn)
+        version = self.account.active(arn)['CurrentVersion']
+        self.assertIn('BucketPolicy', expect_error(kafka.update_monitoring, ClusterArn=arn, CurrentVersion=version, LoggingInfo=foreign)[2])
 
 
 class NoEmulator(unittest.TestCase):

@@ -174,7 +174,8 @@ class StackResources(unittest.TestCase):
         self.assertEqual(functions.get_event_source_mapping(UUID=ids['QueueMapping'])['BatchSize'], 10)
         self.assertNotIn('first/', str(firehose.describe_delivery_stream(DeliveryStreamName='shop')))
 
-        self.assertIn('Rename shop', self.refused_update('clusters', 'ClientSubnets: [subnet-a, subnet-b]\n', 'ClientSubnets: [subnet-a, subnet-c]\n'))
+        self.assertIn('Rename shop', self.refused_update('clusters', 'ClientSubnets: [subnet-00000000000000001, subnet-00000000000000002]\n',
+                                                         'ClientSubnets: [subnet-00000000000000001, subnet-00000000000000003]\n'))
         self.assertEqual(self.account.info(arn)['CurrentVersion'], cluster['CurrentVersion'])
 
 

@@ -68,7 +68,7 @@ class WithAccount(unittest.TestCase):
         return ctl_output(self.account.data_dir('shop'), *arguments, **options)
 
     def create(self, name, plugin, config, state='RUNNING', **changes):
-        request = msk_connect.connector_request(name, plugin, self.account.brokers(self.cluster, self.listener), config, bool(self.listener), **changes)
+        request = msk_connect.connector_request(self.account, name, plugin, self.account.brokers(self.cluster, self.listener), config, bool(self.listener), **changes)
         connector = settled(self.client, self.client.create_connector(**request)['connectorArn'])
         self.assertEqual(connector['connectorState'], state, connector.get('stateDescription'))
         return connector['connectorArn']
@@ -349,7 +349,7 @@ class FileSink(WithAccount):
     def test_a_failed_connector_delivers_its_logs_to_all_destinations(self):
         self.s3.create_bucket(Bucket='lake')
         self.account.client('firehose').create_delivery_stream(DeliveryStreamName='logs', ExtendedS3DestinationConfiguration={
-            'BucketARN': 'arn:aws:s3:::lake', 'RoleARN': 'arn:aws:iam::000000000000:role/a', 'Prefix': 'stream/',
+            'BucketARN': 'arn:aws:s3:::lake', 'RoleARN': self.account.service_role(), 'Prefix': 'stream/',
             'BufferingHints': {'IntervalInSeconds': 0, 'SizeInMBs': 1}})
 
         arn = self.create('sink', self.plugin, {**self.config, 'connector.class': 'example.Missing'}, 'FAILED', logDelivery={'workerLogDelivery': {

@@ -52,7 +52,7 @@ class MskConnect(unittest.TestCase):
         self.client = self.account.client('kafkaconnect')
 
     def request(self, name='refused', **changes):
-        return connector_request(name, self.plugin, **{'bootstrap': self.bootstrap, 'config': {'connector.class': FILE_SINK}, 'iam': True, **changes})
+        return connector_request(self.account, name, self.plugin, **{'bootstrap': self.bootstrap, 'config': {'connector.class': FILE_SINK}, 'iam': True, **changes})
 
     def assert_refused(self, status, text, call, **parameters):
         error = aws.expect_error(call, **parameters)
@@ -143,7 +143,7 @@ class MskConnect(unittest.TestCase):
             client = account.client('kafkaconnect')
             self.assert_refused(400, 'Strict mode', client.create_custom_plugin, name='p', contentType='ZIP', location=location('riparium-plugins', 'file'))
             bootstrap = account.brokers(account.create('shop', Provisioned=aws.provisioned(**aws.PLAIN)), '')
-            request = connector_request('old', create_plugin(client, 'p', 'java17.jar', 'plugins'), bootstrap, {'connector.class': 'example.Sink'},
+            request = connector_request(account, 'old', create_plugin(client, 'p', 'java17.jar', 'plugins'), bootstrap, {'connector.class': 'example.Sink'},
                                         kafkaConnectVersion='2.7.1', serviceExecutionRoleArn=create_role(account, 'role'))
             connector = settled(client, client.create_connector(**request)['connectorArn'])
             self.assertEqual(connector['connectorState'], 'FAILED')

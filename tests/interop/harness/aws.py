@@ -1,5 +1,6 @@
 """Runs `ripariumctl aws serve` with a current boto3, and validates every JSON response against boto3's service models."""
 import configparser
+import contextlib
 import json
 import os
 import sys
@@ -21,6 +22,7 @@ from botocore.exceptions import ClientError  # noqa: E402
 
 REGION = 'us-east-1'
 SUBNETS = [f'subnet-{number:017}' for number in (1, 2, 3)]
+SERVICE_ROLE = 'arn:aws:iam::000000000000:role/services'  # Exists after Account.service_role().
 PLAIN = {'EncryptionInfo': {'EncryptionInTransit': {'ClientBroker': 'PLAINTEXT', 'InCluster': False}}}
 SERVERLESS = {'VpcConfigs': [{'SubnetIds': SUBNETS}], 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}}
 TYPES = {'structure': dict, 'map': dict, 'list': list, 'string': str, 'blob': str, 'boolean': bool, 'integer': int, 'long': int,
@@ -141,6 +143,16 @@ class Account(Server):
 
     def brokers(self, arn, kind=''):
         return self.kafka.get_bootstrap_brokers(ClusterArn=arn)['BootstrapBrokerString' + kind]
+
+    def service_role(self):
+        """Creates SERVICE_ROLE if it is missing, and returns it. It allows everything, and every service may assume it."""
+        iam = self.client('iam')
+        services = [f'{name}.amazonaws.com' for name in ('firehose', 'kafka', 'kafkaconnect', 'lambda')]
+        trust = {'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': services}}]}
+        with contextlib.suppress(iam.exceptions.EntityAlreadyExistsException):
+            iam.create_role(RoleName='services', AssumeRolePolicyDocument=json.dumps(trust))
+            iam.put_role_policy(RoleName='services', PolicyName='all', PolicyDocument=policy(('Allow', '*', '*')))
+        return SERVICE_ROLE
 
     def secret(self, name, user, password):
         key = self.client('kms').create_key()['KeyMetadata']['Arn']

@@ -48,14 +48,14 @@ def create_plugin(client, name, key, bucket='riparium-plugins'):
                  'the plugin is copied')
 
 
-def connector_request(name, plugin, bootstrap, config, iam=False, **changes):
+def connector_request(account, name, plugin, bootstrap, config, iam=False, **changes):
     assert plugin['customPluginState'] == 'ACTIVE', plugin
     return {'connectorName': name, 'connectorConfiguration': config, 'capacity': fixed(1), 'kafkaConnectVersion': '3.7.x',
             'kafkaCluster': {'apacheKafkaCluster': {'bootstrapServers': bootstrap, 'vpc': {'subnets': aws.SUBNETS[1::-1]}}},
             'kafkaClusterClientAuthentication': {'authenticationType': 'IAM' if iam else 'NONE'},
             'kafkaClusterEncryptionInTransit': {'encryptionType': 'TLS' if iam else 'PLAINTEXT'},
             'plugins': [{'customPlugin': {'customPluginArn': plugin['customPluginArn'], 'revision': 1}}],
-            'serviceExecutionRoleArn': 'arn:aws:iam::000000000000:role/only-on-aws', **changes}
+            'serviceExecutionRoleArn': account.service_role(), **changes}
 
 
 def settled(client, arn):

@@ -102,7 +102,7 @@ class MskContract:
 
         ends = {'SourceKafkaClusterArn': self.arn, 'TargetKafkaClusterArn': target}
         flow = {'TopicsToReplicate': ['ord.*'], 'StartingPosition': {'Type': 'EARLIEST'}, 'TopicNameConfiguration': {'Type': 'IDENTICAL'}}
-        arn = self.call('CreateReplicator', ReplicatorName='copies', ServiceExecutionRoleArn='arn:aws:iam::000000000000:role/any',
+        arn = self.call('CreateReplicator', ReplicatorName='copies', ServiceExecutionRoleArn=self.account.service_role(),
                         KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': item}, 'VpcConfig': {'SubnetIds': SUBNETS}} for item in ends.values()],
                         ReplicationInfoList=[{**ends, 'TargetCompressionType': 'NONE', 'TopicReplication': flow,
                                               'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*']}}])['ReplicatorArn']

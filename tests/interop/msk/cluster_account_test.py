@@ -141,7 +141,7 @@ class ClusterAccount(unittest.TestCase):
 
         with account() as server:
             arn = kafka(server).create_cluster(ClusterName='shop', KafkaVersion='3.9.x', NumberOfBrokerNodes=2, BrokerNodeGroupInfo={
-                'InstanceType': 'kafka.m5.large', 'ClientSubnets': ['subnet-1', 'subnet-2']})['ClusterArn']
+                'InstanceType': 'kafka.m5.large', 'ClientSubnets': aws.SUBNETS[:2]})['ClusterArn']
             until(lambda: kafka(server).describe_cluster(ClusterArn=arn)['ClusterInfo']['State'] == 'ACTIVE', 'the cluster is ACTIVE')
         document, = (self.folder / 'account/clusters').glob('*.riparium')
         document.write_text(document.read_text().replace('{', '{"iam": {},', 1))

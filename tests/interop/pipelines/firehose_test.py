@@ -20,7 +20,6 @@ from harness.raw_client import ctl_output
 from harness.server import Folder, run_cli
 from harness.waiting import until
 
-ROLE = 'arn:aws:iam::000000000000:role/only-on-aws'
 snappy.snappy._crc32c = kafka.record.util.calc_crc32c  # Debian 12's own fails with Python 3.10 and later.
 NEWLINE = {'Type': 'AppendDelimiterToRecord'}
 
@@ -58,7 +57,7 @@ class Firehose(unittest.TestCase):
             self.upstream.buckets[name] = {}
         source = {'DeliveryStreamType': 'MSKAsSource', 'MSKSourceConfiguration': source} if source else {}
         self.firehose.create_delivery_stream(DeliveryStreamName=name, **source, ExtendedS3DestinationConfiguration={
-            'RoleARN': ROLE, 'BucketARN': f'arn:aws:s3:::{name}', 'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}, **destination})
+            'RoleARN': self.account.service_role(), 'BucketARN': f'arn:aws:s3:::{name}', 'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}, **destination})
 
     def put(self, name, *records):
         self.firehose.put_record_batch(DeliveryStreamName=name, Records=[{'Data': record} for record in records])
@@ -116,11 +115,12 @@ class Firehose(unittest.TestCase):
         self.assertEqual(expect_error(self.describe, 'cycle')[1], 'ResourceNotFoundException')
 
     def test_what_is_not_supported_is_rejected(self):
-        backup = {'RoleARN': ROLE, 'BucketARN': 'arn:aws:s3:::b'}
+        backup = {'RoleARN': self.account.service_role(), 'BucketARN': 'arn:aws:s3:::b'}
         for cause, request in {
                 'HttpEndpoint': {'HttpEndpointDestinationConfiguration': {'EndpointConfiguration': {'Url': 'https://a'}, 'S3Configuration': backup}},
                 'stream types': {'DeliveryStreamType': 'KinesisStreamAsSource', 'S3DestinationConfiguration': backup},
                 'dynamic partitioning': {'ExtendedS3DestinationConfiguration': {**backup, 'DynamicPartitioningConfiguration': {'Enabled': True}}},
+                'iam:CreateRole': {'S3DestinationConfiguration': {**backup, 'RoleARN': aws.SERVICE_ROLE + '-missing'}},
                 'Exactly one': {}}.items():
             _, code, message = expect_error(self.firehose.create_delivery_stream, DeliveryStreamName='no', **request)
             self.assertEqual(code, 'InvalidArgumentException')
@@ -197,7 +197,7 @@ class Firehose(unittest.TestCase):
 
     def test_nothing_is_lost_to_kill_9_or_a_recreated_topic(self):
         with Folder() as folder, Account(folder, '--upstream', self.upstream.url) as account:
-            self.firehose = account.client('firehose')
+            self.account, self.firehose = account, account.client('firehose')
             cluster = account.create('source', Provisioned=aws.provisioned(**aws.PLAIN))
             account.kafka.create_topic(ClusterArn=cluster, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
 
@@ -208,7 +208,7 @@ class Firehose(unittest.TestCase):
                 self.assertEqual(producer.flush(60), 0)
 
             produce(b'before')
-            source = {'MSKClusterARN': cluster, 'TopicName': 'orders', 'AuthenticationConfiguration': {'RoleARN': ROLE, 'Connectivity': 'PRIVATE'}}
+            source = {'MSKClusterARN': cluster, 'TopicName': 'orders', 'AuthenticationConfiguration': {'RoleARN': self.account.service_role(), 'Connectivity': 'PRIVATE'}}
             self.create('topic', source, has_bucket=False, ProcessingConfiguration=processors(NEWLINE))
             self.create('direct', has_bucket=False)
             self.assertEqual(expect_error(self.put, 'topic', b'x')[1], 'InvalidArgumentException')

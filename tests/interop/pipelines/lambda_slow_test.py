@@ -63,8 +63,13 @@ class Emulator(lambda_case.MappingTest):
         self.await_commit(2)
 
     def test_a_timeout_goes_to_sqs_once_the_role_may_send(self):
+        queue = self.create_queue()
+        self.assertIn('sqs:SendMessage', aws.expect_error(self.create_with_destination, queue)[2])
+
+        self.allow('kafka:*', 'sqs:SendMessage')
+        self.create_with_destination(queue)
+        self.allow('kafka:*')
         self.produce('hang', 'a')
-        self.create_with_destination(self.create_queue())
         self.await_problem('sqs:SendMessage')
         self.assertEqual(self.committed(), 0)
         self.allow('kafka:*', 'sqs:SendMessage')

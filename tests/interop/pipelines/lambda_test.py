@@ -398,10 +398,10 @@ class Iam(MappingTest):
         handler = self.handler(lambda event: (200, ''), '--role', role)
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='secret\n')
 
-        self.create()
-        self.await_problem('kafka:DescribeClusterV2')
+        self.assertIn('kafka:DescribeClusterV2', aws.expect_error(self.create)[2])
 
         iam.attach_role_policy(RoleName='reader', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
+        self.create()
         self.await_problem('SASL authentication failed')
 
         allow('kafka-cluster:Connect')
@@ -432,11 +432,14 @@ class Iam(MappingTest):
         role = iam.create_role(RoleName='wide', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
         iam.put_role_policy(RoleName='wide', PolicyName='own', PolicyDocument=aws.policy(('Allow', '*', '*')))
         secret = secrets.create_secret(Name='login', SecretString='{"username": "a", "password": "b"}')['ARN']
-        secrets.put_resource_policy(SecretId=secret, ResourcePolicy=json.dumps({'Version': '2012-10-17', 'Statement': [
-            {'Effect': 'Deny', 'Principal': {'AWS': role}, 'Action': 'secretsmanager:GetSecretValue', 'Resource': '*'}]}))
         self.handler(lambda event: (200, ''), '--role', role)
         self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', '127.0.0.1:1', '--scram-secret', secret).strip()
+        secrets.put_resource_policy(SecretId=secret, ResourcePolicy=json.dumps({'Version': '2012-10-17', 'Statement': [
+            {'Effect': 'Deny', 'Principal': {'AWS': role}, 'Action': 'secretsmanager:GetSecretValue', 'Resource': '*'}]}))
         self.await_problem('explicit deny in a resource-based policy')
+
+        access = [{'Type': 'SASL_SCRAM_512_AUTH', 'URI': secret}]
+        self.assertIn('explicit deny', aws.expect_error(self.create, SourceAccessConfigurations=access)[2])
 
 
 if __name__ == '__main__':

@@ -190,13 +190,13 @@ class Services(unittest.TestCase):
         self.account.client('firehose').create_delivery_stream(
             DeliveryStreamName='archive', DeliveryStreamType='MSKAsSource',
             MSKSourceConfiguration={'MSKClusterARN': source, 'TopicName': 'orders', 'ReadFromTimestamp': 1,
-                                    'AuthenticationConfiguration': {'RoleARN': ROLE + 'any', 'Connectivity': 'PRIVATE'}},
-            ExtendedS3DestinationConfiguration={'RoleARN': ROLE + 'any', 'BucketARN': 'arn:aws:s3:::archive',
+                                    'AuthenticationConfiguration': {'RoleARN': self.account.service_role(), 'Connectivity': 'PRIVATE'}},
+            ExtendedS3DestinationConfiguration={'RoleARN': self.account.service_role(), 'BucketARN': 'arn:aws:s3:::archive',
                                                 'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}})
         until(lambda: s3.list_objects_v2(Bucket='archive')['KeyCount'], 'the record is delivered')
 
         replicator = self.kafka.create_replicator(
-            ReplicatorName='copy', ServiceExecutionRoleArn=ROLE + 'any',
+            ReplicatorName='copy', ServiceExecutionRoleArn=self.account.service_role(),
             KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': arn}, 'VpcConfig': self.in_app} for arn in (source, target)],
             ReplicationInfoList=[{'SourceKafkaClusterArn': source, 'TargetKafkaClusterArn': target, 'TargetCompressionType': 'NONE',
                                   'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'}},

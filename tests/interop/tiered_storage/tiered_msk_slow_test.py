@@ -136,7 +136,7 @@ class TieredMskTest(unittest.TestCase):
 
         for target, enabled in (tiered, 'true'), (local, 'false'):
             self.account.kafka.create_replicator(
-                ReplicatorName=f'tiered-{enabled}', ServiceExecutionRoleArn='arn:aws:iam::000000000000:role/any',
+                ReplicatorName=f'tiered-{enabled}', ServiceExecutionRoleArn=self.account.service_role(),
                 KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': end.arn}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for end in (source, target)],
                 ReplicationInfoList=[{'SourceKafkaClusterArn': source.arn, 'TargetKafkaClusterArn': target.arn, 'TargetCompressionType': 'NONE',
                                       'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'},

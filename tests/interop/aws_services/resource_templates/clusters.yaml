@@ -20,7 +20,7 @@ Resources:
         Unauthenticated: !If [First, {Enabled: true}, !Ref AWS::NoValue]
       BrokerNodeGroupInfo:
         InstanceType: !If [First, kafka.m5.large, kafka.m5.xlarge]
-        ClientSubnets: [subnet-a, subnet-b]
+        ClientSubnets: [subnet-00000000000000001, subnet-00000000000000002]
         StorageInfo: {EBSStorageInfo: {VolumeSize: !If [First, 10, 20]}}
         ConnectivityInfo: !If [First, !Ref AWS::NoValue, {VpcConnectivity: {ClientAuthentication: {Sasl: {Iam: {Enabled: true}}}}}]
   Serverless:
@@ -28,7 +28,7 @@ Resources:
     Properties:
       ClusterName: copy
       ClientAuthentication: {Sasl: {Iam: {Enabled: true}}}
-      VpcConfigs: [{SubnetIds: [subnet-a, subnet-b], SecurityGroups: [sg-a]}]
+      VpcConfigs: [{SubnetIds: [subnet-00000000000000001, subnet-00000000000000002], SecurityGroups: [sg-a]}]
   Topic:
     Type: AWS::MSK::Topic
     Properties:
@@ -53,7 +53,7 @@ Resources:
         Statement: [{Sid: !Ref Stage, Effect: Allow, Principal: {Service: firehose.amazonaws.com}, Action: 'kafka:*', Resource: !Ref Cluster}]
   Connection:
     Type: AWS::MSK::VpcConnection
-    Properties: {TargetClusterArn: !Ref Cluster, Authentication: SASL_IAM, VpcId: vpc-a, ClientSubnets: [subnet-a, subnet-b], SecurityGroups: [sg-a]}
+    Properties: {TargetClusterArn: !Ref Cluster, Authentication: SASL_IAM, VpcId: vpc-a, ClientSubnets: [subnet-00000000000000001, subnet-00000000000000002], SecurityGroups: [sg-a]}
   Role:
     Type: AWS::IAM::Role
     Properties:
@@ -71,8 +71,8 @@ Resources:
       ReplicatorName: shop
       ServiceExecutionRoleArn: !GetAtt Role.Arn
       KafkaClusters:
-        - {AmazonMskCluster: {MskClusterArn: !Ref Cluster}, VpcConfig: {SubnetIds: [subnet-a, subnet-b]}}
-        - {AmazonMskCluster: {MskClusterArn: !Ref Serverless}, VpcConfig: {SubnetIds: [subnet-a, subnet-b]}}
+        - {AmazonMskCluster: {MskClusterArn: !Ref Cluster}, VpcConfig: {SubnetIds: [subnet-00000000000000001, subnet-00000000000000002]}}
+        - {AmazonMskCluster: {MskClusterArn: !Ref Serverless}, VpcConfig: {SubnetIds: [subnet-00000000000000001, subnet-00000000000000002]}}
       ReplicationInfoList:
         - SourceKafkaClusterArn: !Ref Cluster
           TargetKafkaClusterArn: !Ref Serverless

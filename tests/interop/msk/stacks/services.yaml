@@ -68,6 +68,11 @@ Resources:
     Type: AWS::SQS::QueuePolicy
     Properties: {Queues: [!Ref Queue], PolicyDocument: {Statement: [{Effect: Allow, Principal: '*', Action: 'sqs:SendMessage', Resource: '*'}]}}
 
+  Role:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument:
+        Statement: [{Effect: Allow, Action: 'sts:AssumeRole', Principal: {Service: lambda.amazonaws.com}}]
   Layer: {Type: AWS::Lambda::LayerVersion, Properties: {Content: handler}}
   Function:
     Type: AWS::Lambda::Function
@@ -75,7 +80,7 @@ Resources:
       Runtime: python3.12
       Handler: index.handle
       Timeout: 120
-      Role: arn:aws:iam::000000000000:role/any
+      Role: !GetAtt Role.Arn
       Layers: [!Ref Layer]
       ReservedConcurrentExecutions: !If [First, 0, !Ref AWS::NoValue]
       Environment: !If [First, {Variables: {DROPPED: set}}, !Ref AWS::NoValue]
