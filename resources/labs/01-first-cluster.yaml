@@ -13,13 +13,13 @@ lab:
   files:
     cluster.json: |
       {"clusterName": "shop", "kafkaVersion": "3.9.x.kraft", "numberOfBrokerNodes": 3,
-       "brokerNodeGroupInfo": {"instanceType": "kafka.m7g.large", "clientSubnets": ["subnet-a", "subnet-b", "subnet-c"]}}
+       "brokerNodeGroupInfo": {"instanceType": "kafka.m7g.large", "clientSubnets": ["subnet-00000000000000001", "subnet-00000000000000002", "subnet-00000000000000003"]}}
     create_cluster.py: |
       import boto3
 
       boto3.client('kafka').create_cluster(
           ClusterName='shop', KafkaVersion='3.9.x.kraft', NumberOfBrokerNodes=3,
-          BrokerNodeGroupInfo={'InstanceType': 'kafka.m7g.large', 'ClientSubnets': ['subnet-a', 'subnet-b', 'subnet-c']})
+          BrokerNodeGroupInfo={'InstanceType': 'kafka.m7g.large', 'ClientSubnets': ['subnet-00000000000000001', 'subnet-00000000000000002', 'subnet-00000000000000003']})
   questions:
     - question: >-
         A topic has 6 partitions and a replication factor of 3, on three brokers. How many of its replicas does each

@@ -64,7 +64,7 @@ lab:
     serverless.json: |
       {"clusterName": "trial",
        "serverless": {
-         "vpcConfigs": [{"subnetIds": ["subnet-a", "subnet-b"]}],
+         "vpcConfigs": [{"subnetIds": ["subnet-00000000000000001", "subnet-00000000000000002"]}],
          "clientAuthentication": {"sasl": {"iam": {"enabled": true}}}}}
   questions:
     - question: >-
