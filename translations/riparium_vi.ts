@@ -26500,10 +26500,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Role thực thi</translation>
     </message>
     <message>
-        <source>The replicator has the permissions of this IAM role. If the role does not exist and the account is not strict, it has the root&apos;s.</source>
-        <translation>Replicator có quyền của IAM role này. Nếu role không tồn tại và tài khoản không ở chế độ nghiêm ngặt, nó có quyền của root.</translation>
-    </message>
-    <message>
         <source>Starting position</source>
         <translation>Vị trí bắt đầu</translation>
     </message>
@@ -26542,6 +26538,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Enter a name.</source>
         <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
+        <source>The replicator has the permissions of this IAM role. The role msk-replicator is created if it is missing.</source>
+        <translation>Replicator có các quyền của IAM role này. Role msk-replicator sẽ được tạo nếu chưa có.</translation>
     </message>
 </context>
 <context>

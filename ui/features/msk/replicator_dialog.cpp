@@ -1,5 +1,6 @@
 #include "ui/features/msk/replicator_dialog.h"
 
+#include "aws/types/iam.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -86,6 +87,51 @@ QString replicatorPatternsHint() {
     return ReplicatorDialog::tr("Topics and groups are regular expressions, separated by commas.");
 }
 
+constexpr const char* defaultReplicatorRole = "msk-replicator";
+
+/// Creates the default role if `roleArn` names it, as MSK's console does. A role that exists is not changed.
+/// Errors are ignored here, because the replicator reports a role that it cannot use.
+void prepareReplicatorRole(AccountPage& page, QObject* context, const std::string& roleArn,
+                           const std::function<void()>& then) {
+    if (!roleArn.ends_with(std::string(":role/") + defaultReplicatorRole)) return then();
+
+    const aws::iam::CreateRole role{
+        .role_name = defaultReplicatorRole,
+        .assume_role_policy_document =
+            R"({"Version":"2012-10-17","Statement":[{"Effect":"Allow",)"
+            R"("Action":"sts:AssumeRole","Principal":{"Service":"kafka.amazonaws.com"}}]})"};
+    const aws::iam::PutRolePolicy policy{.role_name = defaultReplicatorRole,
+                                         .policy_name = "replication",
+                                         .policy_document =
+                                             R"({"Version":"2012-10-17","Statement":[{"Effect":"Allow",)"
+                                             R"("Action":"kafka-cluster:*","Resource":"*"}]})"};
+
+    const auto finish = [then](const auto&) { then(); };
+    const auto addPolicy = [=, &page](const auto&) {
+        page.cluster().account().call(policy, context, finish, finish);
+    };
+    page.cluster().account().call(role, context, addPolicy, finish);
+}
+
+void openWithReplicatorRequest(AccountPage& page, DialogFrame* dialog,
+                               const std::function<aws::kafka::CreateReplicator()>& makeRequest,
+                               const AccountPage::Done<aws::kafka::CreateReplicator>& done) {
+    const auto send = [=, &page] {
+        const aws::kafka::CreateReplicator request = makeRequest();
+        const DialogFrame::Completion conclude = dialog->beginWork();
+        const auto created = [=, &page](const aws::kafka::CreateReplicator::Response& response) {
+            conclude({});
+            if (done) done(response);
+            page.poll();
+        };
+        prepareReplicatorRole(page, dialog, request.service_execution_role_arn, [=, &page] {
+            page.cluster().account().call(request, dialog, created, conclude, page.region().toStdString());
+        });
+    };
+    QObject::connect(&page, &QObject::destroyed, dialog, &QDialog::reject);
+    dialog->openWithAction(page.cluster(), ReplicatorDialog::tr("Create"), send);
+}
+
 } // namespace
 
 aws::kafka::ReplicationInfoDescription replicationInfoOf(const ReplicatorDescription& replicator) {
@@ -126,12 +172,12 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
     QObject::connect(source, &Choice::changed, dialog, [=] { keepApart(source, target); });
     QObject::connect(target, &Choice::changed, dialog, [=] { keepApart(target, source); });
 
-    QLineEdit* role = dialog->form().addLine(
-        ReplicatorDialog::tr("Execution role"),
-        u"arn:aws:iam::%1:role/msk-replicator"_s.arg(qt(page.arn()).section(u':', 4, 4)));
-    role->setToolTip(
-        ReplicatorDialog::tr("The replicator has the permissions of this IAM role. If the role does "
-                             "not exist and the account is not strict, it has the root's."));
+    QLineEdit* role =
+        dialog->form().addLine(ReplicatorDialog::tr("Execution role"),
+                               u"arn:aws:iam::%1:role/%2"_s.arg(qt(page.arn()).section(u':', 4, 4),
+                                                                QLatin1StringView(defaultReplicatorRole)));
+    role->setToolTip(ReplicatorDialog::tr("The replicator has the permissions of this IAM role. The role "
+                                          "msk-replicator is created if it is missing."));
 
     Choice* position = withName(dialog->form().addChoice(ReplicatorDialog::tr("Starting position"),
                                                          {{ReplicatorDialog::tr("Latest"), u"LATEST"_s},
@@ -167,7 +213,7 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
         return in;
     };
 
-    page.change(dialog, ReplicatorDialog::tr("Create"), request, std::move(done));
+    openWithReplicatorRequest(page, dialog, request, done);
 }
 
 void openEditReplicatorDialog(AccountPage& page, const ReplicatorDescription& replicator) {
