@@ -4,12 +4,13 @@ import asyncio
 
 from ministack import app
 
-from riparium_aws import placeholders
 from riparium_aws.adapter import (
     cloudformation,
+    code_archives,
     event_sources,
     kinesis,
     networks,
+    placeholders,
     queues,
     routing,
     security_groups,
@@ -35,7 +36,7 @@ class Emulator:
 
         routing.install(app)
         cloudformation.install(app)
-        placeholders.scaling.install(app)
+        placeholders.add_services(app)
 
         self.unadapted = {module: service for service, module in app._state_map.items()}
         replaces(app, '_get_module')(self.load_service)
@@ -65,6 +66,7 @@ class Emulator:
                 queues.delete_only_handled_messages(module, self.state)
                 activate_restored_functions(module)
                 refuse_functions_that_cannot_run(module)
+                code_archives.install(module)
                 connect_functions(module, self.gateway)
             case 's3':
                 event_sources.accept_notifications(module, self.outbox)

@@ -5,9 +5,9 @@ import functools
 import ipaddress
 import re
 
+from riparium_aws.adapter.instances import to_xml
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.json_types import JsonObject
-from riparium_aws.placeholders.instances import to_xml
 
 
 def associate_network_acls(ec2: Module) -> None:
