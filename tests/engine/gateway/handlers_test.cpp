@@ -14,6 +14,9 @@ namespace {
 class OfflineAccount {
 public:
     OfflineAccount() {
+        // With an emulator that the user has installed, made-up subnets would be refused.
+        qputenv("XDG_CACHE_HOME", temporary.filePath("cache").toUtf8());
+
         gateway::AccountOptions options;
         options.folder = folder;
         options.listen = false;
