@@ -14,10 +14,18 @@ PYTHONS = ('3.10', '3.11', '3.12', '3.13', '3.14')
 MACHINES = ('x86_64', 'aarch64')
 # awslambdaric and boto3 are for Lambda functions and stacks, and the translator for SAM templates.
 # Hypercorn needs the others on Python 3.10, which pip only sees when it runs on 3.10.
-EXTRAS = ('awslambdaric', 'boto3', 'aws-sam-translator', 'exceptiongroup', 'taskgroup', 'tomli', 'typing_extensions')
+EXTRAS = (
+    'awslambdaric',
+    'boto3',
+    'aws-sam-translator',
+    'exceptiongroup',
+    'taskgroup',
+    'tomli',
+    'typing_extensions',
+)
 
 
-def download(folder, python, machine, *arguments):
+def download(folder: str, python: str, machine: str, *arguments: str) -> None:
     platforms = [f'--platform={tag}_{machine}' for tag in ('manylinux2014', 'manylinux_2_28')]
     subprocess.run(
         [
@@ -36,15 +44,15 @@ def download(folder, python, machine, *arguments):
     )
 
 
-def wheels_by_requirement(folder):
-    wheels = {}
+def wheels_by_requirement(folder: str) -> dict[str, list[pathlib.Path]]:
+    wheels: dict[str, list[pathlib.Path]] = {}
     for wheel in sorted(pathlib.Path(folder).glob('*.whl')):
         name, version = wheel.name.lower().split('-')[:2]
         wheels.setdefault(f'{name}=={version}', []).append(wheel)
     return wheels
 
 
-def main(version):
+def main(version: str) -> None:
     with tempfile.TemporaryDirectory() as folder:
         download(folder, PYTHONS[0], MACHINES[0], f'ministack=={version}', *EXTRAS)
         download(folder, PYTHONS[0], MACHINES[0], '--no-deps', 'cfn-lint')  # Only its schemas are read.
