@@ -311,7 +311,7 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftAllFaults&) 
     for (NodeHost* node : fleet_.all()) {
         if (node->being_removed()) continue;
         if (node->frozen()) frozen.push_back(node);
-        if (node->state() == NodeHost::State::down && !node->busy()) dead.push_back(node);
+        if (node->state() == NodeHost::State::down || node->busy()) dead.push_back(node);
     }
 
     const auto all_online = [this] {
@@ -332,8 +332,24 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftAllFaults&) 
         });
 
     for (NodeHost* node : frozen) thaw(*node, done);
-    for (NodeHost* node : dead) start(*node, done);
+    for (NodeHost* node : dead) start_when_idle(node->ref(), done);
     done({});
+}
+
+void NodeCommands::start_when_idle(api::NodeRef ref, Done done) {
+    const auto is_idle = [this, ref] {
+        const NodeHost* node = fleet_.node(ref);
+        return !node || !node->busy();
+    };
+    const auto start_if_down = [this, ref, done = std::move(done)](bool) {
+        NodeHost* node = fleet_.node(ref);
+        if (!node || node->busy() || node->being_removed() || node->state() != NodeHost::State::down)
+            return done({});
+        start(*node, done);
+    };
+
+    if (is_idle()) return start_if_down(true);
+    waits_.until(is_idle, node_start_timeout, start_if_down);
 }
 
 void NodeCommands::on_node_removed(api::NodeRef node) {

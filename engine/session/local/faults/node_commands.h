@@ -56,6 +56,8 @@ private:
     /// `gone` runs before the node is reported as offline, so that the cause's event precedes the effect.
     void stop(NodeHost& node, std::function<void()> gone, Done done);
     void launch(NodeHost& node, Done done);
+    /// Lets a stop or a start in progress end, and then starts the node if it is down.
+    void start_when_idle(api::NodeRef ref, Done done);
     void await_online(api::NodeRef ref, Done done);
     void kill(NodeHost& node, api::FaultKind kind, Done done);
     void thaw(NodeHost& node, Done done);
