@@ -125,20 +125,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n records. Counts that are too low: %1. Too high: %2.</source>
-        <translation>
-            <numerusform>%n record. Counts that are too low: %1. Too high: %2.</numerusform>
-            <numerusform>%n records. Counts that are too low: %1. Too high: %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records: %1 missing, %2 duplicated.</source>
-        <translation>
-            <numerusform>%n record: %1 missing, %2 duplicated.</numerusform>
-            <numerusform>%n records: %1 missing, %2 duplicated.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n records of aborted transactions have an output.</source>
         <translation>
             <numerusform>%n record of an aborted transaction has an output.</numerusform>
@@ -528,6 +514,20 @@
         <translation>
             <numerusform>Broker %1 keeps %n replica that ACLs hide. A plan for every topic needs Describe on all topics.</numerusform>
             <numerusform>Broker %1 keeps %n replicas that ACLs hide. A plan for every topic needs Describe on all topics.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The counts of %n keys are too low.</source>
+        <translation>
+            <numerusform>The count of %n key is too low.</numerusform>
+            <numerusform>The counts of %n keys are too low.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The counts of %n keys are too high.</source>
+        <translation>
+            <numerusform>The count of %n key is too high.</numerusform>
+            <numerusform>The counts of %n keys are too high.</numerusform>
         </translation>
     </message>
 </context>

@@ -5257,10 +5257,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Ứng dụng đã hủy một transaction rồi đi tiếp với các bản ghi sau. Sau khi hủy, hãy seek về các offset đã commit.</translation>
     </message>
     <message>
-        <source>The application loses its state in a restart or a rebalance, or commits offsets before the state is saved. Keep the state in a changelog topic or a database, and restore it when partitions are assigned.</source>
-        <translation>Ứng dụng mất trạng thái khi khởi động lại hoặc rebalance, hoặc commit offset trước khi lưu trạng thái. Hãy giữ trạng thái trong changelog topic hoặc cơ sở dữ liệu, và khôi phục khi được gán partition.</translation>
-    </message>
-    <message>
         <source>The consumer&apos;s offset was out of range, and it skipped to the end of the partition.</source>
         <translation>Offset của consumer nằm ngoài phạm vi, và nó đã nhảy tới cuối partition.</translation>
     </message>
@@ -5285,10 +5281,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Mỗi lần khởi động dùng một consumer group mới, chưa có offset nào được commit. Hãy cho mọi instance cùng một %1 cố định.</translation>
     </message>
     <message>
-        <source>The consumer does not commit its offsets. Commit or acknowledge each record after it is processed.</source>
-        <translation>Consumer không commit offset. Hãy commit hoặc xác nhận từng bản ghi sau khi xử lý.</translation>
-    </message>
-    <message>
         <source>The consumer commits offsets before it has fetched their records. Commit the last processed offset + 1, and continue exactly there.</source>
         <translation>Consumer commit offset trước khi fetch các bản ghi đó. Hãy commit offset đã xử lý cuối cùng + 1, và tiếp tục đúng từ đó.</translation>
     </message>
@@ -5299,10 +5291,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
     <message>
         <source>A commit moved the offset backwards. Commit in order and only for assigned partitions, and do not retry an old commit.</source>
         <translation>Một commit đã làm offset lùi lại. Hãy commit theo thứ tự, chỉ cho các partition được gán, và đừng thử lại commit cũ.</translation>
-    </message>
-    <message>
-        <source>The consumer has processed all records, but does not commit the last ones. Commit each partition, also when no more records arrive.</source>
-        <translation>Consumer đã xử lý mọi bản ghi nhưng không commit những bản ghi cuối. Hãy commit từng partition, kể cả khi không còn bản ghi nào tới.</translation>
     </message>
     <message>
         <source>The producer is not idempotent, and sent records again that were already written.</source>
@@ -5401,14 +5389,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Nó vẫn bị giới hạn tốc độ vì một yêu cầu vượt xa quota. Hãy dùng fetch và batch nhỏ hơn, hoặc tăng --recovery-timeout.</translation>
     </message>
     <message>
-        <source>The application still waits for a failed broker, or has given up on it. Lower %1, and retry after an error. List a broker of each AZ in %2 of every client.</source>
-        <translation>Ứng dụng vẫn chờ một broker đã hỏng, hoặc đã bỏ cuộc. Hãy giảm %1, và thử lại sau lỗi. Liệt kê một broker của mỗi AZ trong %2 của mọi client.</translation>
-    </message>
-    <message>
-        <source>The process runs, but its consumer or producer has stopped. Keep polling after an error or a rebalance, and restart a client or thread that has crashed.</source>
-        <translation>Tiến trình vẫn chạy nhưng consumer hoặc producer đã dừng. Hãy tiếp tục poll sau lỗi hoặc rebalance, và khởi động lại client hoặc luồng đã sập.</translation>
-    </message>
-    <message>
         <source>The consumer still works, but is too slow for the load. Process records in batches, lower --rate, or raise --recovery-timeout.</source>
         <translation>Consumer vẫn chạy nhưng quá chậm so với tải. Hãy xử lý theo batch, giảm --rate, hoặc tăng --recovery-timeout.</translation>
     </message>
@@ -5437,24 +5417,12 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Nguyên nhân này có khả năng đúng nhưng chưa được chứng minh.</translation>
     </message>
     <message>
-        <source>This machine was overloaded, which can explain the failure. Run the scenario again with fewer --jobs or a lower --rate.</source>
-        <translation>Máy này bị quá tải, và đó có thể là lý do thất bại. Hãy chạy lại kịch bản với --jobs hoặc --rate thấp hơn.</translation>
-    </message>
-    <message>
         <source>A member of the group %1 (PID %2) disappeared, although its command kept running. Use --instances to watch several processes.</source>
         <translation>Một thành viên của group %1 (PID %2) đã biến mất dù lệnh của nó vẫn chạy. Hãy dùng --instances để theo dõi nhiều tiến trình.</translation>
     </message>
     <message>
-        <source>The application stays alive</source>
-        <translation>Ứng dụng vẫn chạy</translation>
-    </message>
-    <message>
         <source>Instance %1 %2.</source>
         <translation>Instance %1 %2.</translation>
-    </message>
-    <message>
-        <source>Consumers leave their group at shutdown</source>
-        <translation>Consumer rời group khi tắt</translation>
     </message>
     <message>
         <source>Instance %1 did not leave its group after SIGTERM. In production its partitions then wait for the session timeout, which this run skipped.</source>
@@ -5465,32 +5433,8 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Hãy xử lý SIGTERM: hoàn tất các bản ghi hiện tại, commit offset của chúng và đóng consumer.</translation>
     </message>
     <message>
-        <source>The application keeps working</source>
-        <translation>Ứng dụng tiếp tục làm việc</translation>
-    </message>
-    <message>
         <source>It made no progress in the step &apos;%1&apos;.</source>
         <translation>Nó không tiến triển ở bước &apos;%1&apos;.</translation>
-    </message>
-    <message>
-        <source>client.id: %1</source>
-        <translation>client.id: %1</translation>
-    </message>
-    <message>
-        <source>The lag returns to zero</source>
-        <translation>Lag trở về không</translation>
-    </message>
-    <message>
-        <source>No consumer group was running at the end.</source>
-        <translation>Không có consumer group nào chạy lúc kết thúc.</translation>
-    </message>
-    <message>
-        <source>It took %1 s.</source>
-        <translation>Mất %1 giây.</translation>
-    </message>
-    <message>
-        <source>Topics accept writes while one broker is down</source>
-        <translation>Topic vẫn nhận ghi khi một broker ngừng chạy</translation>
     </message>
     <message>
         <source>%1-%2 accepted no writes while broker %3 was down for %4 s.</source>
@@ -5501,56 +5445,12 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>%1 cần tất cả replica của nó.</translation>
     </message>
     <message>
-        <source>No acknowledged record is lost</source>
-        <translation>Không mất bản ghi nào đã được xác nhận</translation>
-    </message>
-    <message>
         <source>%1 is written with acks=%2, so a broker failure can lose records.</source>
         <translation>%1 được ghi với acks=%2, nên sự cố broker có thể làm mất bản ghi.</translation>
     </message>
     <message>
-        <source>Each output appears only once</source>
-        <translation>Mỗi đầu ra chỉ xuất hiện một lần</translation>
-    </message>
-    <message>
-        <source>Each input appears exactly once</source>
-        <translation>Mỗi đầu vào xuất hiện đúng một lần</translation>
-    </message>
-    <message>
-        <source>Each input appears, and no retry repeats it</source>
-        <translation>Mỗi đầu vào đều xuất hiện, và không bị lặp do thử lại</translation>
-    </message>
-    <message>
-        <source>Each input appears at least once</source>
-        <translation>Mỗi đầu vào xuất hiện ít nhất một lần</translation>
-    </message>
-    <message>
-        <source>To fail on such duplicates, pass --delivery %1.</source>
-        <translation>Để coi các bản lặp này là thất bại, hãy truyền --delivery %1.</translation>
-    </message>
-    <message>
         <source>The records were not compared.</source>
         <translation>Các bản ghi không được so sánh.</translation>
-    </message>
-    <message>
-        <source>The dead letter topic has exactly the bad records</source>
-        <translation>Dead letter topic có đúng các bản ghi hỏng</translation>
-    </message>
-    <message>
-        <source>The records of each key stay in order</source>
-        <translation>Bản ghi của mỗi key giữ đúng thứ tự</translation>
-    </message>
-    <message>
-        <source>There is no rebalance storm</source>
-        <translation>Không có bão rebalance</translation>
-    </message>
-    <message>
-        <source>If records are missing: %1</source>
-        <translation>Nếu thiếu bản ghi: %1</translation>
-    </message>
-    <message>
-        <source>If records are repeated: %1</source>
-        <translation>Nếu bản ghi bị lặp: %1</translation>
     </message>
     <message>
         <source>The client %1 fails to authenticate (%2).</source>
@@ -5576,18 +5476,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <source>The cluster lost %n acknowledged records.</source>
         <translation>
             <numerusform>Cluster đã mất %n bản ghi đã được xác nhận.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records. Counts that are too low: %1. Too high: %2.</source>
-        <translation>
-            <numerusform>%n bản ghi. Số đếm quá thấp: %1. Quá cao: %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records: %1 missing, %2 duplicated.</source>
-        <translation>
-            <numerusform>%n bản ghi: thiếu %1, lặp %2.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5959,10 +5847,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Bài thực hành đã xong. Số câu đúng: %1/%2.</translation>
     </message>
     <message>
-        <source>Refuse writes, if commits do not wait for them</source>
-        <translation>Từ chối các lần ghi nếu commit không chờ chúng</translation>
-    </message>
-    <message>
         <source>Make a transaction fail</source>
         <translation>Làm một transaction thất bại</translation>
     </message>
@@ -6027,14 +5911,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Cần client Java hoặc librdkafka.</translation>
     </message>
     <message>
-        <source>It needs a consumer group and an idempotent producer.</source>
-        <translation>Cần một consumer group và một producer idempotent.</translation>
-    </message>
-    <message>
-        <source>No commit ran ahead of the writes.</source>
-        <translation>Không có commit nào đi trước các lần ghi.</translation>
-    </message>
-    <message>
         <source>It printed more than %1 million lines.</source>
         <translation>Lệnh đã in hơn %1 triệu dòng.</translation>
     </message>
@@ -6063,14 +5939,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Consumer chưa bao giờ đọc một trong các partition. Hãy subscribe topic thay vì gán partition cố định, và để client theo dõi các partition mới.</translation>
     </message>
     <message>
-        <source>Instance %1 ended after it was replaced or its transaction failed, which is correct.</source>
-        <translation>Instance %1 đã kết thúc sau khi bị thay thế hoặc transaction của nó thất bại, và điều đó là đúng.</translation>
-    </message>
-    <message>
-        <source>It stood still until the fault ended. To fail on that, pass --recovery-timeout 1min.</source>
-        <translation>Ứng dụng đứng yên cho đến khi sự cố kết thúc. Để coi đó là không đạt, hãy dùng --recovery-timeout 1min.</translation>
-    </message>
-    <message>
         <source>No key had several records to compare.</source>
         <translation>Không khóa nào có nhiều bản ghi để so sánh.</translation>
     </message>
@@ -6085,10 +5953,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>Only %1 of %2 inputs were compared, because records were deleted or compacted. Raise retention.ms or min.compaction.lag.ms, or pass --allow-no-comparison.</source>
         <translation>Chỉ %1 trong %2 đầu vào được so sánh, vì các bản ghi đã bị xóa hoặc compact. Hãy tăng retention.ms hoặc min.compaction.lag.ms, hoặc dùng --allow-no-comparison.</translation>
-    </message>
-    <message>
-        <source>The producer hangs in send_offsets_to_transaction, which librdkafka can do after it has lost a connection (its issue 5511). Use a version without that bug, or exit if the call does not return.</source>
-        <translation>Producer bị treo trong send_offsets_to_transaction; librdkafka có thể bị như vậy sau khi mất kết nối (issue 5511 của thư viện). Hãy dùng phiên bản không có lỗi này, hoặc thoát nếu lời gọi không trả về.</translation>
     </message>
     <message>
         <source>The role can still delete `orders`. Replace `*Topic` with the one action that it needs.</source>
@@ -8457,6 +8321,86 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     <message>
         <source>Let the client log in. An ACL for User:ANONYMOUS helps only while a listener accepts anonymous clients.</source>
         <translation>Hãy cho client đăng nhập. ACL cho User:ANONYMOUS chỉ có tác dụng khi còn listener chấp nhận client ẩn danh.</translation>
+    </message>
+    <message>
+        <source>Reject a write for good</source>
+        <translation>Từ chối hẳn một lần ghi</translation>
+    </message>
+    <message>
+        <source>Reject a dead letter for good</source>
+        <translation>Từ chối hẳn một dead letter</translation>
+    </message>
+    <message>
+        <source>The application did not get past the record, and was restarted.</source>
+        <translation>Ứng dụng không vượt qua được bản ghi này và đã được khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Application exits</source>
+        <translation>Việc ứng dụng tự thoát</translation>
+    </message>
+    <message>
+        <source>Instance %1 ended after it was replaced or its write failed, which is correct.</source>
+        <translation>Instance %1 đã kết thúc sau khi bị thay thế hoặc ghi thất bại, như vậy là đúng.</translation>
+    </message>
+    <message>
+        <source>Shutdown</source>
+        <translation>Quá trình tắt</translation>
+    </message>
+    <message>
+        <source>Availability</source>
+        <translation>Tính sẵn sàng</translation>
+    </message>
+    <message>
+        <source>Durability</source>
+        <translation>Độ bền dữ liệu</translation>
+    </message>
+    <message>
+        <source>%1 of %2 inputs are lost.</source>
+        <translation>%1 trong %2 đầu vào bị mất.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 inputs are still pending.</source>
+        <translation>%1 trong %2 đầu vào vẫn đang chờ xử lý.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 inputs are lost or still pending.</source>
+        <translation>%1 trong %2 đầu vào bị mất hoặc vẫn đang chờ xử lý.</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>Cách giao</translation>
+    </message>
+    <message>
+        <source>Dead letters</source>
+        <translation>Các dead letter</translation>
+    </message>
+    <message>
+        <source>A dead letter was rejected, and its input is lost.</source>
+        <translation>Một dead letter bị từ chối và đầu vào của nó bị mất.</translation>
+    </message>
+    <message>
+        <source>Order of each key</source>
+        <translation>Thứ tự của từng key</translation>
+    </message>
+    <message>
+        <source>Rebalances</source>
+        <translation>Chia lại</translation>
+    </message>
+    <message numerus="yes">
+        <source>The counts of %n keys are too low.</source>
+        <translation>
+            <numerusform>Số đếm của %n key quá thấp.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The counts of %n keys are too high.</source>
+        <translation>
+            <numerusform>Số đếm của %n key quá cao.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some counts are too high, so a repeated record can hide a lost one. Count exactly once, or compare IDs instead of --count-field.</source>
+        <translation>Một vài số đếm quá cao, nên bản ghi lặp có thể che giấu bản ghi bị mất. Hãy đếm đúng một lần, hoặc so sánh ID thay cho --count-field.</translation>
     </message>
 </context>
 <context>
@@ -27914,8 +27858,8 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <translation>Chưa được kiểm tra</translation>
     </message>
     <message>
-        <source>%1. Expected: %2</source>
-        <translation>%1. Kỳ vọng: %2</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>

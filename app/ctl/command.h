@@ -41,6 +41,8 @@ struct Command {
     int (*run)(const Invocation&) = nullptr;
     std::vector<Option> options;
     std::string_view description; ///< Long description. Indented lines are examples, and come last.
+    /// If set, --help shows only this many of the first options. The man page has all.
+    std::optional<std::size_t> options_in_help{};
 };
 
 /// All commands, including the hidden ones.

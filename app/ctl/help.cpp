@@ -215,7 +215,12 @@ std::string help_text(const Command& command) {
     if (!subcommands.empty()) out += "\nSubcommands:\n" + subcommands;
 
     if (!examples.empty()) out += "\nExamples:\n" + examples;
-    if (!command.options.empty()) out += "\nOptions:\n" + option_lines(command, command.options);
+
+    std::vector<Option> shown = command.options;
+    shown.resize(command.options_in_help.value_or(shown.size()));
+    if (!shown.empty()) out += "\nOptions:\n" + option_lines(command, shown);
+    if (command.options_in_help) out += "\nFor all options, run 'ripariumctl man-page | man -l -'.\n";
+
     if (command.target == Target::no_cluster) return out;
 
     return out + fmt::format("\nSelect {}. See 'ripariumctl help options'.\n",

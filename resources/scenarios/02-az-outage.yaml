@@ -3,8 +3,6 @@ name: az-outage
 description: An availability zone stops responding, and returns later.
 needs: [azs]
 steps:
-  - name: Refuse writes, if commits do not wait for them
-    provoke: expired-writes
   - name: Cut off an AZ that the application depends on
     fault: az-cut
     az: $AZ1

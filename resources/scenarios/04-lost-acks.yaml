@@ -11,3 +11,5 @@ steps:
     times: 3
   - name: Make a transaction fail
     provoke: failed-transaction
+  - name: Reject a write for good
+    provoke: rejected-write

@@ -31,15 +31,6 @@ private slots:
         }
     }
 
-    void librdkafka_can_hang_in_a_transaction_after_partitions_were_added() {
-        Script script;
-        script.client.software = "librdkafka";
-        script.history.interventions = {{scenarios::History::Intervention::Kind::added_partitions}};
-        script.fetch(0).write(0).transaction(Txn::add).stall();
-
-        VERIFY_CONTAINS(adviceFor(script), "hangs in send_offsets_to_transaction");
-    }
-
     void a_topic_that_does_not_exist_is_named_beside_a_blocking_record() {
         for (const bool isCreated : {false, true}) {
             Script script;

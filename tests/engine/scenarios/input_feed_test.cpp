@@ -100,7 +100,7 @@ private slots:
         QTRY_COMPARE_GT_WITH_TIMEOUT(auditor.record_ends("orders")->at(0), 10, 60'000);
 
         rows = {"3", "7", "8", "8", "9"};
-        const auto found = auditor.await_outputs({});
+        const auto found = auditor.await_outputs({}, {});
         QVERIFY2(found, found.error().english().c_str());
         QCOMPARE(found->inputs, 5);
         QCOMPARE(found->excused, 2);

@@ -105,15 +105,6 @@ private slots:
         QVERIFY(traffic.has_fetched({{0, 10}, {1, 0}}));
         QVERIFY(!traffic.has_fetched({{0, 11}}));
     }
-
-    void overload_extends_a_wait_within_bounds() {
-        History history;
-        history.overloads = {{0, 5}, {8, 13}};
-        QCOMPARE(extended_deadline(history, 10, 20), 33.0);
-
-        history.overloads.push_back({14, 500});
-        QCOMPARE(extended_deadline(history, 10, 20), 70.0);
-    }
 };
 
 RIPARIUM_TEST(RunnerRulesTest)

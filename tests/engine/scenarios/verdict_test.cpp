@@ -151,22 +151,65 @@ private slots:
         });
     }
 
+    void each_input_is_delivered_pending_or_lost() {
+        verify_rows({
+            {"offsets in a database", {"delivery", passed}, [](Script& s) { s.fetch(0).write(0).lag(10); }},
+            {"committed", {"delivery", failed, "are lost"}, [](Script& s) { s.process(0).missing(5); }},
+            {"not committed",
+             {"delivery", failed, "pending", "lost"},
+             [](Script& s) { s.process(0).fetch(10).lag(10).missing(15); }},
+            {"no commits", {"delivery", failed, "pending", "lost"}, [](Script& s) { s.fetch(0).missing(5); }},
+            {"overtaken without commits",
+             {"delivery", failed, "are lost"},
+             [](Script& s) { s.fetch(0).missing(5).found().missing.samples[0].is_overtaken = true; }},
+            {"slow, with a bad record in its backlog",
+             {"delivery", invalid, "too slow", "lost"},
+             [](Script& s) {
+                 s.process(0).bad_record(corrupt, 12).fetch(10).lag(10).missing(15).found().is_advancing =
+                     true;
+             }},
+            {"slow, with a loss",
+             {"delivery", failed, "lost or still pending"},
+             [](Script& s) {
+                 s.process(0).lag(10).missing(5).missing(15).found().is_advancing = true;
+                 s.found().missing.samples[0].is_overtaken = true;
+             }},
+            {"lag without a comparison",
+             {"delivery", failed, "lag is 10"},
+             [](Script& s) { s.process(0).lag(10).history.findings.reset(); }},
+        });
+    }
+
+    void a_rejected_write_may_end_the_application_but_not_be_ignored() {
+        verify_rows({
+            {"an exit",
+             {"alive", passed, "write failed"},
+             [](Script& s) { s.broker_down(1).write(-1).refused(Error::invalid_record).exit(); }},
+            {"an exit without a fault",
+             {"alive", failed},
+             [](Script& s) { s.write(-1).refused(Error::invalid_record).exit(); }},
+            {"a commit",
+             {"delivery", failed, "ignores failed sends"},
+             [](Script& s) {
+                 s.fetch(0).write(-1).refused(Error::invalid_record).commit(10).restart().missing(5);
+             }},
+            {"a dead letter",
+             {"dead_letters", failed, "ignores failed sends"},
+             [](Script& s) {
+                 s.history.application.dead_letter_topic = s.batch.topic = "dead";
+                 s.fetch(0).write(-1).refused(Error::invalid_record).commit(10);
+             }},
+        });
+    }
+
     void a_loss_that_cannot_be_followed_gets_a_likely_cause_or_none() {
         verify_rows({
             {"a low count",
-             {"delivery", failed, "loses its state"},
+             {"delivery", failed, "is too low"},
              [](Script& s) { s.process(0).restart().process(10).violate(s.found().undercounted, 19); }},
             {"a killed service",
              {"delivery", failed, "accepts a request", "commits"},
              [](Script& s) { s.write(0).restart().write(10).found().missing = {1, {Violation()}}; }},
-            {"a failed command",
-             {"command", failed, "commits offsets before", "repeated"},
-             [](Script& s) {
-                 s.fetch(0).commit(10).restart().fetch(10).history.commands = {{Text(), failed}};
-             }},
-            {"a failed command without evidence",
-             {"command", failed, "cause is unknown"},
-             [](Script& s) { s.process(0).history.commands = {{Text(), failed}}; }},
             {"a gap",
              {"delivery", failed, "cause is unknown"},
              [](Script& s) { s.fetch(0).commit(10).restart().missing(5).history.gaps = {{0, 1}}; }},
@@ -190,7 +233,7 @@ private slots:
              {"delivery", failed, "that was new"},
              [](Script& s) { s.fetch_offset(-1).find_end(10).process(10).missing(5); }},
             {"a new partition without later records",
-             {"lag", failed, "auto.offset.reset"},
+             {"delivery", failed, "auto.offset.reset"},
              [](Script& s) { s.fetch_offset(-1).find_end(10).lag(10); }},
             {"a seek over fetched records",
              {"delivery", failed, "seeks to the end", "auto.offset.reset"},
@@ -208,34 +251,33 @@ private slots:
              {"delivery", failed, "before it has fetched"},
              [](Script& s) { s.fetch(0).write(0).commit(11).restart().process(11).missing(10); }},
             {"one too low",
-             {"lag", failed, "off by one"},
+             {"delivery", failed, "off by one"},
              [](Script& s) { s.fetch(0).write(0).commit(9).lag(1); }},
-            {"backwards", {"lag", failed, "backwards"}, [](Script& s) { s.process(0).commit(3).lag(7); }},
-            {"never",
-             {"lag", failed, "does not commit its offsets"},
-             [](Script& s) { s.fetch(0).write(0).lag(10); }},
-            {"not the last ones",
-             {"lag", failed, "the last ones"},
-             [](Script& s) { s.process(0).fetch(10).write(10).lag(10); }},
+            {"backwards",
+             {"delivery", failed, "backwards"},
+             [](Script& s) { s.process(0).commit(3).lag(7); }},
             {"a seek to the beginning",
-             {"delivery", warning, "seeks back"},
-             [](Script& s) { s.process(0).restart().fetch(0).write(10).duplicated(5); }},
+             {"delivery", failed, "seeks back"},
+             [](Script& s) {
+                 s.promise(Delivery::exactly_once);
+                 s.process(0).restart().fetch(0).write(10).duplicated(5);
+             }},
         });
     }
 
     void a_jump_is_found_among_lookups_that_measure_the_lag() {
         verify_rows({
             {"a consumer that has caught up",
-             {"lag", failed, "the last ones"},
+             {"delivery", passed},
              [](Script& s) { s.process(0).find_end(10).fetch(10).write(10).lag(10); }},
             {"a consumer that is behind",
-             {"lag", failed, "the last ones"},
+             {"delivery", passed},
              [](Script& s) { s.process(0).find_end(20).fetch(10).write(10).lag(10); }},
             {"a seek after a rebalance",
-             {"lag", failed, "seeks to the end"},
+             {"delivery", failed, "seeks to the end"},
              [](Script& s) { s.fetch(0).find_end(10).join().find_end(10).process(10).lag(10); }},
             {"a seek after 20,000 lookups",
-             {"lag", failed, "seeks to the end"},
+             {"delivery", failed, "seeks to the end"},
              [](Script& s) {
                  for (int offset = 0; offset < 200'000; offset += 10) s.fetch(offset).find_end(offset + 10);
                  s.find_end(200'050).process(200'050).lag(10);
@@ -245,26 +287,29 @@ private slots:
 
     void duplicates_fail_only_against_a_promise() {
         verify_rows({
-            {"a retry", {"delivery", warning, "Set enable.idempotence=true"}, [](Script& s) { lose_ack(s); }},
+            {"a retry", {"delivery", passed, "1 duplicated"}, [](Script& s) { lose_ack(s); }},
             {"a retry of an idempotent application",
              {"delivery", failed, "Set enable.idempotence=true"},
              [](Script& s) { lose_ack(s.promise(Delivery::idempotent)); }},
             {"a retry with acks=1",
-             {"delivery", warning, "idempotence=true. Set acks=all"},
+             {"delivery", failed, "idempotence=true. Set acks=all"},
              [](Script& s) {
+                 s.promise(Delivery::exactly_once);
                  s.batch.acks = 1;
                  lose_ack(s);
              }},
             {"a retry in KafkaJS with a client ID",
-             {"delivery", warning, "idempotent: true", "acks"},
+             {"delivery", failed, "idempotent: true", "acks"},
              [](Script& s) {
+                 s.promise(Delivery::exactly_once);
                  s.client.software.clear();
                  s.rebalance().history.rebalances[0].event.assignor = "RoundRobinAssigner";
                  lose_ack(s);
              }},
             {"a retry in kafka-python, whose consumer has the version",
-             {"delivery", warning, "enable_idempotence"},
+             {"delivery", failed, "enable_idempotence"},
              [](Script& s) {
+                 s.promise(Delivery::exactly_once);
                  s.client = {"kafka-python-2.2.4", "", "", 100};
                  s.join().client.id = "kafka-python-producer-1";
                  lose_ack(s);
@@ -275,29 +320,37 @@ private slots:
                  s.promise(Delivery::idempotent).fetch(0).write(0).unanswered().write(10).duplicated(5);
              }},
             {"a crash of an idempotent application",
-             {"delivery", warning, "one transaction"},
+             {"delivery", passed},
              [](Script& s) { crash_before_commit(s.promise(Delivery::idempotent)); }},
             {"a crash with exactly once",
              {"delivery", failed, "Set transactional.id", "idempotence"},
              [](Script& s) { crash_before_commit(s.promise(Delivery::exactly_once)); }},
             {"plain commits beside transactions",
-             {"delivery", warning, "outside its transactions", "transactional.id"},
-             [](Script& s) { crash_before_commit(s.transaction(Txn::init)); }},
-            {"a database",
-             {"delivery", warning, "upsert"},
+             {"delivery", failed, "outside its transactions", "transactional.id"},
              [](Script& s) {
+                 s.promise(Delivery::exactly_once);
+                 crash_before_commit(s.transaction(Txn::init));
+             }},
+            {"a database",
+             {"delivery", failed, "upsert"},
+             [](Script& s) {
+                 s.promise(Delivery::exactly_once);
                  s.history.application.list_outputs = "./rows";
                  crash_before_commit(s);
              }},
             {"a zombie",
-             {"delivery", warning, "not fenced"},
+             {"delivery", failed, "not fenced"},
              [](Script& s) {
+                 s.promise(Delivery::exactly_once);
                  s.transaction(Txn::init).fetch(0).event(frozen).as(1).fetch(0).write(0);
                  s.as(0).event(thawed).write(10).duplicated(5);
              }},
             {"no fault",
-             {"delivery", warning, "--outputs-per-input", "idempotence"},
-             [](Script& s) { s.process(0).write(10).duplicated(5); }},
+             {"delivery", failed, "--outputs-per-input", "idempotence"},
+             [](Script& s) {
+                 s.promise(Delivery::exactly_once);
+                 s.process(0).write(10).duplicated(5);
+             }},
             {"an aborted input",
              {"delivery", failed, "read_committed"},
              [](Script& s) { s.process(0).violate(s.found().aborted, 5); }},
@@ -386,7 +439,7 @@ private slots:
              {"alive", passed, "was replaced"},
              [](Script& s) { s.process(0).event(frozen).rebalance().event(thawed).exit(); }},
             {"a failed transaction",
-             {"alive", passed, "transaction failed"},
+             {"alive", passed, "write failed"},
              [](Script& s) { s.transaction(Txn::init).write(0).refused(Error::unknown_producer_id).exit(); }},
             {"the same error without a transaction",
              {"alive", failed},
@@ -426,52 +479,37 @@ private slots:
     void a_stall_gets_its_cause() {
         verify_rows({
             {"a tombstone",
-             {"progress", failed, "null value"},
+             {"delivery", failed, "null value"},
              [](Script& s) { s.process(0).bad_record(tombstone, 15).fetch(10).stall(); }},
             {"a stale token",
-             {"progress", failed, "refused its login"},
+             {"delivery", failed, "refused its login"},
              [](Script& s) { s.process(0).deny(Refusal::iam_refused).deny(Refusal::login_expired).stall(); }},
             {"an expired session",
-             {"progress", failed, "KIP-368"},
+             {"delivery", failed, "KIP-368"},
              [](Script& s) { s.process(0).deny(Refusal::login_expired).stall(); }},
             {"a denial that has ended",
-             {"progress", failed, "has stopped", "login"},
+             {"delivery", failed, "cause is unknown", "login"},
              [](Script& s) { s.deny(Refusal::iam_refused).process(0).stall(); }},
             {"another client's denial",
-             {"progress", failed, "has stopped", "login"},
+             {"delivery", failed, "cause is unknown", "login"},
              [](Script& s) { s.process(0).deny(Refusal::iam_refused, "other").stall(); }},
             {"a client without an ID",
-             {"progress", failed, "fresh token"},
+             {"delivery", failed, "fresh token"},
              [](Script& s) {
                  s.process(0).deny(Refusal::iam_refused, "").stall();
                  s.history.denials[0].event.process = s.client.process;
              }},
             {"a new client ID",
-             {"progress", failed, "fresh token"},
+             {"delivery", failed, "fresh token"},
              [](Script& s) { s.process(0).restart().deny(Refusal::iam_refused, "new").stall(); }},
             {"a quota",
-             {"progress", failed, "still throttled"},
+             {"delivery", failed, "still throttled"},
              [](Script& s) { s.process(0).stall().history.waits[0].is_throttled = true; }},
-            {"an outage",
-             {"progress", failed, "request.timeout.ms"},
-             [](Script& s) { s.process(0).broker_down(100).stall(); }},
             {"a partition that is not assigned",
-             {"lag", failed, "never read one", "too slow"},
+             {"delivery", failed, "never read one", "too slow"},
              [](Script& s) {
                  s.process(0).lag(5).missing(0).found().missing.samples[0].input->partition = 1;
              }},
-            {"a slow consumer",
-             {"lag", failed, "too slow"},
-             [](Script& s) { s.process(0).lag(50).missing(15); }},
-            {"an overloaded machine",
-             {"progress", invalid, "overloaded"},
-             [](Script& s) { s.process(0).stall().history.overloads = {{10, 40}}; }},
-            {"a brief overload",
-             {"progress", failed},
-             [](Script& s) { s.process(0).stall().history.overloads = {{10, 15}}; }},
-            {"a tombstone on an overloaded machine",
-             {"progress", failed, "tombstone"},
-             [](Script& s) { s.bad_record(tombstone, 5).fetch(0).stall().history.overloads = {{10, 40}}; }},
             {"no spare replica",
              {"availability", failed, "replication factor of 3", "replicas=2"},
              [](Script& s) {
@@ -585,17 +623,9 @@ private slots:
         for (const auto& [client, advice] : rows) {
             Script script;
             script.client = client;
-            lose_ack(script);
-            verify_check(script, {"delivery", warning, advice});
+            lose_ack(script.promise(Delivery::idempotent));
+            verify_check(script, {"delivery", failed, advice});
         }
-    }
-
-    void standing_still_until_a_fault_ends_is_a_warning() {
-        Script script;
-        script.process(0).broker_down(70).wait(70).process(10);
-        script.history.waits.push_back({.period = {1, 61}, .is_missed_failover = true});
-
-        verify_check(script, {"progress", warning, "waits for a failed broker"});
     }
 
     void an_order_without_pairs_of_records_does_not_pass() {
@@ -605,17 +635,6 @@ private slots:
 
             const std::vector<CheckResult> checks = judge(history).checks;
             QCOMPARE(state_name(std::ranges::find(checks, "order", &CheckResult::name)->state), state);
-        }
-    }
-
-    void a_known_hang_is_blamed_only_on_its_library() {
-        for (const auto& [software, advice] :
-             {std::pair("librdkafka", "5511"), std::pair("kgo", "has stopped")}) {
-            Script script;
-            script.client.software = software;
-            script.process(0).broker_down(5).wait(10).transaction(Txn::add).stall();
-
-            verify_check(script, {"progress", failed, advice});
         }
     }
 
@@ -645,6 +664,7 @@ private slots:
                  it.interventions = {{History::Intervention::Kind::deleted_records}};
                  it.findings->excused = 1;
              }},
+            {"can hide a lost one", [](History& it) { it.findings->overcounted.count = 1; }},
             {"--varying-outputs", [](History& it) { it.findings->has_unexplained_variation = true; }},
             {"All inputs went",
              [](History& it) {

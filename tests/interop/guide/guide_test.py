@@ -64,6 +64,8 @@ class Coverage(unittest.TestCase):
                 with self.subTest(page=page.name, command=line):
                     text = help_of(*name)
                     self.assertIsNotNone(text)
+                    if 'For all options' in text:
+                        text += ripariumctl('man-page').replace('\\-', '-').split(f'.SS {" ".join(name)} ')[1].split('.SS ')[0]
                     for word in name + [word for word in words if word.startswith('--')]:
                         self.assertIn(word, text + (shared_options if 'help options' in text else '--help'))
 

@@ -37,7 +37,7 @@ while True:
     for record in reversed(records) if now == 'reorder' else records:
         order = json.loads(record.value())
         for _ in range({'drop': 0, 'repeat': 2}.get(now, 1) if order['total'] < 50 else 1):
-            producer.produce('invoices', record.value(), record.key())
+            producer.produce('invoices', record.value(), record.key(), on_delivery=lambda error, _: error and os._exit(1))
     producer.flush()
     for record in records:
         consumer.store_offsets(record)

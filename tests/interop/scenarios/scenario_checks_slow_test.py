@@ -25,7 +25,7 @@ class Checks(ScenarioCase):
     def test_a_refused_login_is_named_as_the_cause_of_a_stall(self):
         name = self.file([{'run': 'user delete app --yes'}, {'wait': '1s'}, {'app': 'await', 'timeout': '1s'}])
         command = 'while sleep 0.2; do echo 1 | kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -Pt invoices; done'
-        check = self.run_scenario(name, '--listeners', 'scram', *TOPICS[2:], '--', 'sh', '-c', command, code=1)['progress']
+        check = self.run_scenario(name, '--listeners', 'scram', *TOPICS[2:], '--', 'sh', '-c', command, code=1)['delivery']
         self.assertIn('fresh token or password', check['advice'])
         self.assertIn('rdkafka fails to authenticate', check['detail'])
 
@@ -34,12 +34,12 @@ class Checks(ScenarioCase):
         for step, advice in (('acl deny --principal User:* --operation write --topic invoices', 'Allow it in the ACLs'),
                              ('quota set --client-id rdkafka producer_byte_rate=1', 'still throttled')):
             name = self.file([{'run': step}, {'wait': '2s'}, {'app': 'await', 'timeout': '1s'}])
-            self.assertIn(advice, self.run_scenario(name, *TOPICS[2:], '--', 'sh', '-c', command, code=1)['progress']['advice'])
+            self.assertIn(advice, self.run_scenario(name, *TOPICS[2:], '--', 'sh', '-c', command, code=1)['delivery']['advice'])
 
     def test_the_refused_login_of_a_restarted_application_with_a_new_client_id_is_named(self):
         name = self.file([{'app': 'kill'}, {'run': 'user delete app --yes'}, {'wait': '1s'}, {'app': 'start'}, {'app': 'await', 'timeout': '1s'}])
         command = 'while sleep 0.2; do echo 1 | kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X client.id=app-$$ -Pt invoices; done'
-        check = self.run_scenario(name, '--listeners', 'scram', *TOPICS[2:], '--', 'sh', '-c', command, code=1)['progress']
+        check = self.run_scenario(name, '--listeners', 'scram', *TOPICS[2:], '--', 'sh', '-c', command, code=1)['delivery']
         self.assertIn('fresh token or password', check['advice'])
 
     def test_a_denial_that_has_ended_is_not_taken_for_the_cause(self):
@@ -53,16 +53,16 @@ class Checks(ScenarioCase):
         other = 'while sleep 0.2; do kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X sasl.password=wrong -X client.id=other -Lm 1 || true; done'
         steps = [{'background': other}, {'shell': 'ripariumctl cluster events | grep password_wrong', 'until': 'success'},
                  *MISBEHAVE, {'app': 'kill'}, {'app': 'start'}, {'app': 'await', 'timeout': '1s'}]
-        self.assertNotIn('login', self.misbehave('hang', '--listeners', 'plaintext,scram', steps=steps)['progress']['advice'])
+        self.assertNotIn('login', self.misbehave('hang', '--listeners', 'plaintext,scram', steps=steps)['delivery']['advice'])
 
     def test_a_consumer_without_a_group_must_keep_reading(self):
         command = 'kcat -qb $KAFKA_BOOTSTRAP_SERVERS -Ct orders & echo $! > pid; sleep 600'
         name = self.file([{'shell': 'kill $(cat pid)'}, {'wait': '2s'}], checks={'lag': '1s'})
-        self.assertEqual(list(self.run_scenario(name, *TOPICS[:2], '--', 'sh', '-c', command, code=1)), ['progress'])
+        self.assertEqual(list(self.run_scenario(name, *TOPICS[:2], '--', 'sh', '-c', command, code=1)), ['delivery'])
 
     def test_a_hung_consumer_that_assigns_its_partitions_has_lag(self):
         name = self.file([{'run': 'group list', 'until': '$[0]'}, *MISBEHAVE], checks={'lag': '1s'})
-        self.assertEqual(list(self.run_scenario(name, *TOPICS[:2], '--topic', 'invoices:1', '--', *APP, 'assign', code=1)), ['lag'])
+        self.assertEqual(list(self.run_scenario(name, *TOPICS[:2], '--topic', 'invoices:1', '--', *APP, 'assign', code=1)), ['delivery'])
 
     def test_a_flood_of_output_ends_the_application_and_is_escaped(self):
         self.assertIn('printed more than', self.misbehave('flood', steps=[*MISBEHAVE, {'wait': '5min'}])['alive']['detail'])
@@ -154,7 +154,7 @@ class RunningCluster(RunningClusterCase):
     def test_a_producer_that_was_already_running_must_still_write_at_the_end(self):
         ripariumctl('workload', 'produce', 'invoices', '--name', 'mine', '-d', self.data)
         name = self.file([{'run': 'workload stop mine'}], checks={'lag': '1s'})
-        self.assertEqual(list(self.run_scenario(name, '--data-dir', self.data, *TOPICS[2:], code=1)), ['progress'])
+        self.assertEqual(list(self.run_scenario(name, '--data-dir', self.data, *TOPICS[2:], code=1)), ['delivery'])
 
     def test_faults_aim_at_a_partition_in_use_and_another_writer_makes_the_run_invalid(self):
         used = max(self.listing('topic', 'describe', 'invoices')[0]['partition_details'], key=lambda partition: partition['leader'])

@@ -17,7 +17,7 @@ RUNS = int(os.environ.get('SCENARIO_RUNS', 20))
 PARALLEL_RUNS = 9  # A run mostly waits.
 # The scenario that finds each application's bug, exactly the checks that fail, and a part of their advice.
 BUGS = {PEERS / 'ignored_errors.py': ('az-outage', ['delivery'], 'Check the result of each send'),
-        PEERS / 'one_bootstrap.js': ('broker-failure', ['progress'], 'a broker of each AZ in bootstrap.servers'),
+        PEERS / 'one_bootstrap.js': ('broker-failure', ['delivery'], 'a broker of each AZ in bootstrap.servers'),
         EXAMPLES / 'acks_one.py': ('broker-failure', ['no_loss', 'delivery'], 'Set acks=all'),
         PEERS / 'early_commit.js': ('app-crash', ['delivery'], 'commits offsets before their outputs'),
         PEERS / 'no_idempotence.py': ('lost-acks', ['delivery'], 'enable.idempotence=true'),
@@ -70,7 +70,7 @@ class Proof(unittest.TestCase):
                 self.assertEqual((run.code, [it['name'] for it in failed]), (1, checks), run.text)
                 for check in failed:
                     self.assertIn(advice, check['advice'])
-                    if check['name'] != 'progress':
+                    if 'no progress' not in check['detail']:
                         self.assertRegex(check['record'], r'(orders|invoices).* offset \d+')
 
     def test_each_fixed_application_always_passes(self):

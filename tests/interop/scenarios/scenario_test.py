@@ -17,7 +17,7 @@ class Checks(ScenarioCase):
     def test_a_correct_application_survives_a_freeze_and_a_kill_and_leaves_no_cluster(self):
         steps = [{'app': 'freeze'}, {'wait': '500ms'}, {'app': 'thaw'}, {'run': 'fault bad-record duplicate orders'}, {'app': 'kill'}, {'app': 'start'}]
         self.misbehave('correct', '--check', 'test -f test.json', code=0, steps=steps)
-        self.assertLessEqual({'alive', 'lag', 'no_loss', 'delivery', 'order', 'rebalances', 'command'},
+        self.assertLessEqual({'alive', 'no_loss', 'delivery', 'order', 'rebalances', 'command'},
                              {name for name, check in self.checks.items() if check['state'] != 'skipped'})
         self.assertEqual(list(self.folder.glob('riparium-run-*')), [])
 
@@ -31,6 +31,10 @@ class Checks(ScenarioCase):
             self.assertIn('order_id', ripariumctl('consume', 'invoices', '-d', kept))
         self.misbehave('drop', '--where', '$.total >= 50', code=0)
 
+    def test_an_exit_after_a_rejected_write_is_correct(self):
+        self.misbehave('correct', code=0, steps=[{'provoke': 'rejected-write'}])
+        self.assertIn('write failed', self.checks['alive']['detail'])
+
     def test_reordered_records_fail(self):
         self.assertEqual(list(self.misbehave('reorder', '--rate', '500')), ['order'])
 
@@ -40,7 +44,7 @@ class Checks(ScenarioCase):
         self.assertIn('offset', failed['alive']['record'])
 
     def test_a_hung_application_and_its_children_are_ended(self):
-        self.assertIn('lag', self.misbehave('hang', lag='1s'))
+        self.assertNotIn('lost', self.misbehave('hang', lag='1s')['delivery']['detail'])
         for pid in (self.folder / 'pids').read_text().split():
             until(lambda pid=pid: not os.path.exists(f'/proc/{pid}/exe'), 'the process has ended')
 
@@ -59,9 +63,9 @@ class InvalidRuns(ScenarioCase):
             self.run_scenario('all', *TOPICS, *words.split(), code=2)
             self.expect_reason(reason)
 
-    def test_a_run_of_several_scenarios_ends_with_a_summary(self):
+    def test_a_run_of_several_scenarios_prints_one_line_for_each(self):
         output = run_cli('scenario', 'run', 'all', '--jobs=2', '--timings=fast', *TOPICS, '--', 'false', code=2, **self.where).stdout
-        self.assertRegex(output, r'Summary:\n +invalid  patching')
+        self.assertRegex(output, r'^ +invalid  patching +The application exited.*\n +invalid  az-outage')
 
     def test_a_listing_command_that_fails(self):
         self.run_scenario(self.file([{'wait': '1s'}]), *TOPICS[:2], '--topic', 'invoices:1', '--list-outputs', 'echo NO TABLE | tr A-Z a-z >&2; exit 4',
@@ -163,6 +167,13 @@ class RunningCluster(RunningClusterCase):
             refusal = ripariumctl('scenario', 'run', 'patching', '-d', self.data, '--input-topic', topic, *TOPICS[2:], '--start-timeout=1ms',
                                   code=2, **self.where)
             self.assertIn(f'The topic {topic} has records', refusal)
+
+    def test_healing_starts_a_broker_that_was_still_stopping(self):
+        ripariumctl('fault', 'disk', 'slow', '2', '-d', self.data)
+        with subprocess.Popen([CTL, 'broker', 'stop', '2', '-d', self.data], stderr=subprocess.DEVNULL, preexec_fn=die_with_parent):
+            until(lambda: self.listing('status')['brokers'][1]['state'] != 'online', 'it is stopping')
+            ripariumctl('fault', 'heal', '-d', self.data)
+        self.assertEqual(self.listing('status')['faults'], [])
 
     def test_a_second_run_is_refused(self):
         steps = [{'shell': 'ripariumctl scenario run throttling -d $RIPARIUM_DATA_DIR --start-timeout 1ms 2>&1 | grep "Another scenario"'}]

@@ -26,10 +26,14 @@ class Faults(BillingCase):
     def test_a_crash_repeats_outputs_which_fails_only_exactly_once(self):
         self.assertIn('transaction', self.judge('app-crash', '', '--delivery=exactly-once', code=1)['delivery']['advice'])
         self.judge('app-crash', '', code=0)
-        self.assertIn('warning', [check['state'] for check in self.checks.values()])
+        self.assertNotIn('warning', [check['state'] for check in self.checks.values()])
 
-    def test_unchecked_writes_expire(self):
-        self.assertIn('result of each send', self.judge('az-outage', 'unchecked', code=1)['delivery']['advice'])
+    def test_a_rejected_dead_letter_must_not_be_ignored(self):
+        self.judge('bad-records', 'dead-letters', '--dead-letter-topic=dead', code=0)
+        self.assertEqual(list(self.judge('bad-records', 'dead-letters unchecked', '--dead-letter-topic=dead', code=1)), ['dead_letters'])
+
+    def test_an_unchecked_write_that_is_rejected_is_lost(self):
+        self.assertIn('result of each send', self.judge('lost-acks', 'unchecked', code=1)['delivery']['advice'])
 
     def test_an_abort_without_a_rewind_loses_records(self):
         self.assertRegex(self.judge('lost-acks', 'unchecked no-rewind', code=1)['delivery']['advice'], '(?i)rewind|seek')
@@ -91,8 +95,11 @@ class Comparison(BillingCase):
         self.assertEqual(set(self.verdicts().values()), {'invalid'})
 
     def test_several_outputs_for_one_input_are_not_duplicates(self):
-        self.judge('lost-acks', 'per-item', code=0)
-        self.assertEqual(self.checks['delivery']['state'], 'passed')
+        self.judge(self.file([{'provoke': 'lost-ack', 'times': 3}]), 'per-item', code=0)
+        self.assertIn(' 0 duplicated', self.checks['delivery']['detail'])
+
+    def test_a_sink_needs_no_commits(self):
+        self.judge('app-crash', 'database no-commits', topics=DATABASE, code=0)
 
     def test_a_key_in_several_partitions_is_not_in_order(self):
         self.assertIn('partition', self.judge('lost-acks', 'round-robin', code=1)['order']['detail'])

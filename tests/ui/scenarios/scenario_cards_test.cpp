@@ -127,9 +127,8 @@ private slots:
 
         cluster.go(u"topics"_s);
         f.renewWindow();
-        for (const auto part :
-             {"14 of 2400"_L1, "enable.auto.offset.store"_L1, "committed offset 215"_L1, "<b>urgent</b>"_L1,
-              "Warning. Expected: No output"_L1, "uses no transactions"_L1})
+        for (const auto part : {"14 of 2400"_L1, "enable.auto.offset.store"_L1, "committed offset 215"_L1,
+                                "<b>urgent</b>"_L1, "Warning: No output"_L1, "uses no transactions"_L1})
             VERIFY_CONTAINS(textIn(ui::scenarioDockOf(f.window())), part);
         QCOMPARE(support::inaccessibleControls(f.window()), QStringList());
 

@@ -178,7 +178,7 @@ private slots:
         QVERIFY(!QFile::exists(dir_.filePath(u"ran"_s)));
 
         QVERIFY(press("approveFile"));
-        QVERIFY(shows("Failed. Expected: Totals"));
+        QVERIFY(shows("Failed: Totals"));
         QVERIFY(shows("code 7"));
         QVERIFY(hasReport());
         QVERIFY(QFile::exists(dir_.filePath(u"ran"_s)));

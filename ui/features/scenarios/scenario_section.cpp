@@ -145,7 +145,7 @@ void ScenarioSection::addFinding(const scenarios::CheckResult& check) {
     const bool hasFailed = check.state == scenarios::State::failed;
     hasWarning_ |= !hasFailed;
 
-    const QString heading = tr("%1. Expected: %2").arg(stateTitle(check.state), translated(check.title));
+    const QString heading = tr("%1: %2").arg(stateTitle(check.state), translated(check.title));
     QFrame* box = makeCardBox(heading, hasFailed ? u"bad"_s : u"warning"_s, body_);
     (hasFailed ? failures_ : notes_)->addWidget(box);
 

@@ -8,7 +8,7 @@ namespace ctl {
 /// Whole lines, or nothing. They can contain the control characters of records and commands.
 std::string scenario_event_text(const scenarios::Event& event);
 
-/// One line for each scenario of a run, with the checks that failed or warned. Empty for a single scenario.
-std::string scenario_summary_text(const std::vector<scenarios::ScenarioResult>& results);
+/// All that a run of several scenarios prints about one. Only the reason of an invalid run can add lines.
+std::string scenario_summary_line(const scenarios::ScenarioResult& result);
 
 } // namespace ctl

@@ -244,29 +244,26 @@ std::vector<Option> scenario_run_options() {
          "Get the IDs that a service accepted from this shell command, one in each line"},
         {"--list-outputs", "TEXT",
          "Get the IDs that a database holds from this shell command, one in each line"},
-
         {"--id-field", "FIELD",
          "Identify a record in both topics by this JSON path, or by its key with `key` (default: "
          "$.order_id)"},
-        {"--output-id-field", "FIELD", "Identify an output by this field instead of --id-field"},
-        {"--count-field", "FIELD", "Expect the number of each key's inputs in this field of its last output"},
-        {"--outputs-per-input", "N", "Expect exactly N outputs for each input"},
-        {"--varying-outputs", "", "Accept any number of outputs for an input, but at least one"},
         {"--where", "EXPRESSION", "Expect an output only for the inputs that match this filter"},
         {"--delivery", "none|at-least-once|idempotent|exactly-once",
          "Check this guarantee instead of the scenario's"},
         {"--ignore-order", "", "Let the records of a key change places or partitions"},
+        {"--rate", "N", "Produce N input records per second (default: 100)"},
+        {"--instances", "N", "Run N instances of COMMAND, numbered in RIPARIUM_INSTANCE (default: 1)"},
+        {"--restart", "", "Restart an instance that exits, as an orchestrator would"},
+        {"--output-id-field", "FIELD", "Identify an output by this field instead of --id-field"},
+        {"--count-field", "FIELD", "Expect the number of each key's inputs in this field of its last output"},
+        {"--outputs-per-input", "N", "Expect exactly N outputs for each input"},
+        {"--varying-outputs", "", "Accept any number of outputs for an input, but at least one"},
         {"--check", "TEXT", "Also require that this shell command succeeds at the end", true},
         {"--allow-no-comparison", "", "Let a run pass although it compared no records"},
-
-        {"--rate", "N", "Produce N input records per second (default: 100)"},
         template_option,
         {"--value-subject", "NAME",
          "Produce random records of this subject's schema instead of sample orders"},
         {"--no-load", "", "Start no load generators, because you produce the input yourself"},
-
-        {"--instances", "N", "Run N instances of COMMAND, numbered in RIPARIUM_INSTANCE (default: 1)"},
-        {"--restart", "", "Restart an instance that exits, as an orchestrator would"},
         {"--seed", "N", "Repeat the schedule of faults of an earlier run (default: random)"},
         {"--jobs", "N",
          "Run the scenarios of `all` on N clusters at once, numbered in RIPARIUM_JOB (default: 1)"},
@@ -274,9 +271,8 @@ std::vector<Option> scenario_run_options() {
          "Wait the 15 minutes until an IAM token expires, instead of changing the application's clock"},
         {"--start-timeout", "TIME", "Wait this long for the application's first record (default: 1min)"},
         {"--recovery-timeout", "TIME",
-         "Wait this long for the application to work again, and for its lag to reach zero (default: "
+         "Wait this long for the application to work again, and to finish its pending inputs (default: "
          "2min)"},
-
         {"--report", "DIR",
          "Write report.html, junit.xml, timeline.txt and application.log here (default: scenario-report)"},
         {"--data-dir", "DIR", "Use this running local cluster instead of a temporary one"},

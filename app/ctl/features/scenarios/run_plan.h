@@ -22,7 +22,9 @@ struct RunPlan {
     const scenarios::ApplicationSpec& application() const { return scenario_list.front().application; }
 };
 
+/// The first `main_scenario_options` of them describe most applications.
 std::vector<Option> scenario_run_options();
+inline constexpr std::size_t main_scenario_options = 12;
 /// It reads the scenario's file, and can ask for its approval.
 base::Result<RunPlan> read_run_plan(const Invocation& call);
 

@@ -48,9 +48,24 @@ base::Result<std::filesystem::path> prepare_report_folder(const Invocation& call
     return folder;
 }
 
-void print_scenario_event(const Invocation& call, const scenarios::Event& event) {
-    print_or_interrupt(call.wants_json() ? scenarios::encode_event(event) + '\n'
-                                         : printable_lines(scenario_event_text(event)));
+void print_scenario_event(const Invocation& call, const RunPlan& plan, const scenarios::Event& event) {
+    if (call.wants_json())
+        print_or_interrupt(scenarios::encode_event(event) + '\n');
+    else if (plan.scenario_list.size() == 1)
+        print_or_interrupt(printable_lines(scenario_event_text(event)));
+    else if (const auto* ended = std::get_if<scenarios::ScenarioEnded>(&event))
+        print_or_interrupt(printable_lines(scenario_summary_line(ended->result)));
+}
+
+std::string end_of_run_text(const scenarios::RunReport& run, const std::string& page) {
+    const api::Text& warning = run.results.front().warning; // It is the same for all.
+    std::string text =
+        run.results.size() > 1 && !warning.empty() ? "Warning: " + warning.english() + '\n' : "";
+
+    text += fmt::format("Result: {}\nReport: {}\n", scenarios::state_name(run.state), page);
+    for (const std::string& folder : run.kept_folders)
+        text += "The cluster was kept. Open it with: riparium " + folder + '\n';
+    return printable_lines(text);
 }
 
 std::string quoted_if_needed(const std::string& word) {
@@ -104,14 +119,10 @@ std::string joined_application_logs(const std::vector<JobOutcome>& jobs) {
 
 /// Returns the exit code.
 int print_end_of_run(const Invocation& call, const scenarios::RunReport& run, const std::string& page) {
-    if (!call.wants_json()) print_or_interrupt(printable_lines(scenario_summary_text(run.results)));
-
-    const std::string first_kept = run.kept_folders.empty() ? "" : run.kept_folders.front();
-    print_scenario_event(call, scenarios::RunEnded{run.state, page, first_kept});
-    for (const std::string& folder : run.kept_folders) {
-        if (!call.wants_json())
-            print_or_interrupt("The cluster was kept. Open it with: riparium " + printable(folder) + '\n');
-    }
+    const scenarios::RunEnded ended{run.state, page,
+                                    run.kept_folders.empty() ? "" : run.kept_folders.front()};
+    print_or_interrupt(call.wants_json() ? scenarios::encode_event(ended) + '\n'
+                                         : end_of_run_text(run, page));
 
     if (run.state == scenarios::State::passed) return 0;
     return run.state == scenarios::State::failed ? exit_failed : exit_invalid;
@@ -129,7 +140,7 @@ int scenario_run(const Invocation& call) {
     const std::vector<JobOutcome> jobs = run_planned_jobs(call, *plan, [&](const scenarios::Event& event) {
         if (const auto* ended = std::get_if<scenarios::ScenarioEnded>(&event))
             run.results.push_back(ended->result);
-        print_scenario_event(call, event);
+        print_scenario_event(call, *plan, event);
     });
 
     std::set<std::string> errors;
@@ -206,7 +217,8 @@ Commands scenario_commands() {
          "for example because the application never connected, a fault had no effect, or no records were "
          "compared. "
          "After a failure, the cluster's folder is kept.\n"
-         "  ripariumctl scenario run az-outage --input-topic orders --output-topic invoices -- ./billing"},
+         "  ripariumctl scenario run az-outage --input-topic orders --output-topic invoices -- ./billing",
+         main_scenario_options},
 
         {"lab describe",
          "LAB",

@@ -71,7 +71,7 @@ struct AppStep {
         start,
         restart,        ///< SIGTERM, and a start.
         await,          ///< Waits until the application processes records.
-        await_failover, ///< The same during a fault. After a minute, the run goes on with a warning.
+        await_failover, ///< The same during a fault. After a minute, the run goes on anyway.
         scale_out,      ///< Adds an instance while records are in flight.
         scale_in,       ///< Stops one with SIGTERM while records are in flight.
         deploy,         ///< Replaces each instance in turn, with SIGTERM while records are in flight.
@@ -101,23 +101,25 @@ constexpr auto enum_names(CrashStep::Moment) {
 /// `provoke: INCIDENT` causes an incident that must be timed by the application's requests.
 struct ProvokeStep {
     enum class Incident {
-        unreplicated_write,  ///< $BROKER stores a write that no follower gets, and is killed. It stays down.
-        refused_connection,  ///< Each leader in use restarts before it has told its clients of its successor.
-        lost_ack,            ///< A write is stored, and its response is lost.
-        overtaken_write,     ///< A write is refused, and those that were sent after it are not.
-        failed_transaction,  ///< A write gets an error after which its transaction must be aborted.
-        expired_writes,      ///< Writes are refused for a long time, if commits do not wait for them.
-        backlog,             ///< A quota slows the application down, while its input surges.
-        expired_credentials, ///< SASL sessions end, and IAM tokens expire.
-        added_partitions,    ///< The input gets a partition that has records before it is noticed.
-        offset_out_of_range, ///< The committed offsets expire from the log while the application is down.
+        unreplicated_write, ///< $BROKER stores a write that no follower gets, and is killed. It stays down.
+        refused_connection, ///< Each leader in use restarts before it has told its clients of its successor.
+        lost_ack,           ///< A write is stored, and its response is lost.
+        overtaken_write,    ///< A write is refused, and those that were sent after it are not.
+        failed_transaction, ///< A write gets an error after which its transaction must be aborted.
+        rejected_write,     ///< A write gets an error that no client retries.
+        rejected_dead_letter, ///< The same for the dead letter of a corrupt input.
+        backlog,              ///< A quota slows the application down, while its input surges.
+        expired_credentials,  ///< SASL sessions end, and IAM tokens expire.
+        added_partitions,     ///< The input gets a partition that has records before it is noticed.
+        offset_out_of_range,  ///< The committed offsets expire from the log while the application is down.
     };
     Incident incident = Incident::unreplicated_write;
 };
 constexpr auto enum_names(ProvokeStep::Incident) {
-    return std::array{"unreplicated-write", "refused-connection", "lost-ack", "overtaken-write",
-                      "failed-transaction", "expired-writes",     "backlog",  "expired-credentials",
-                      "added-partitions",   "offset-out-of-range"};
+    return std::array{
+        "unreplicated-write", "refused-connection",   "lost-ack", "overtaken-write",     "failed-transaction",
+        "rejected-write",     "rejected-dead-letter", "backlog",  "expired-credentials", "added-partitions",
+        "offset-out-of-range"};
 }
 
 /// `bad_record: KIND` writes one to the input, and waits until the application has got past it.

@@ -240,22 +240,26 @@ base::Result<Findings, Text> Auditor::compare() {
     return found;
 }
 
-base::Result<Findings, Text> Auditor::await_outputs(base::Duration quiet) {
+base::Result<Findings, Text> Auditor::await_outputs(base::Duration quiet, base::Duration limit) {
     // An open transaction hides later outputs until it times out, by default after a minute.
     constexpr int open_transaction_factor = 6;
 
+    const base::Instant deadline = std::chrono::steady_clock::now() + limit;
     base::Instant improved_at;
     for (std::int64_t fewest = INT64_MAX;;) {
         const base::Instant now = std::chrono::steady_clock::now();
         auto found = state_->compare();
         if (!found) return found;
 
-        if (found->awaited() < fewest) improved_at = now;
+        const bool has_improved = found->awaited() < fewest;
+        if (has_improved) improved_at = now;
+        found->is_advancing = has_improved && fewest != INT64_MAX && now > deadline;
         fewest = std::min(fewest, found->awaited());
 
         const base::Duration idle_timeout =
             state_->has_open_transaction ? quiet * open_transaction_factor : quiet;
-        if (found->is_complete() || found->inputs == 0 || now >= improved_at + idle_timeout) {
+        if (found->is_complete() || found->inputs == 0 || found->is_advancing ||
+            now >= improved_at + idle_timeout) {
             if (!found->mismatch.empty()) return found->mismatch;
             state_->describe(*found);
             return found;

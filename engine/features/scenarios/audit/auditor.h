@@ -41,8 +41,8 @@ public:
     /// REQUIRES: the application has outputs. Without inputs, they are compared with each other.
     base::Result<Findings, Text> compare();
     /// Repeats compare() until the findings are complete, or have not improved for `quiet`, because outputs
-    /// can follow their commits. A mismatch is an error.
-    base::Result<Findings, Text> await_outputs(base::Duration quiet = std::chrono::seconds(15));
+    /// can follow their commits. An improvement after `limit` also ends it. A mismatch is an error.
+    base::Result<Findings, Text> await_outputs(base::Duration quiet, base::Duration limit);
     /// Later findings leave out what has been compared.
     void advance();
 

@@ -156,8 +156,6 @@ private:
         }
 
         for (const Period& gap : history_.gaps) add_period(gap, "gap", "observations may be missing");
-        for (const Period& overload : history_.overloads)
-            add_period(overload, "overload", "the machine was too busy");
     }
 
     void add_violations(const char* kind, const Violations& found) {

@@ -3,6 +3,8 @@
 #include "analysis/partition_state.h"
 #include "api/commands/fault_commands.h"
 #include "features/scenarios/run/fault_command.h"
+#include "features/scenarios/run/input_steps.h"
+#include "features/scenarios/run/instance_steps.h"
 #include "features/scenarios/run/quota_changes.h"
 #include "features/scenarios/run/recent_traffic.h"
 #include "features/scenarios/run/run_context.h"
@@ -119,20 +121,27 @@ bool is_cluster_ready(RunContext& run, AwaitStep::Condition condition) {
     return run.recorder.unused_rule().empty();
 }
 
+/// Adds a rule for one write, and returns its keys once it has caught that write.
+std::vector<api::FaultKey> catch_next_write(RunContext& run, api::FaultRule rule,
+                                            const std::function<void()>& cause_write) {
+    rule.api = wire::ProduceRequest::api.key;
+    rule.when = api::FaultRule::When::nth;
+    std::vector<api::FaultKey> keys = add_fault(run, {.kind = api::FaultKind::rule, .rule = rule});
+
+    cause_write();
+    run.recorder.poll(true);
+    run.await_application([&] { return run.recorder.unused_rule().empty(); });
+    return keys;
+}
+
 /// Applies the rule to the next write of an output topic, and calls `meanwhile` once it has caught that
 /// write.
 StepOutcome fail_next_write(RunContext& run, const Round& round, api::FaultRule rule,
                             const std::function<void()>& meanwhile) {
     const std::vector<std::string> outputs = written_outputs(run);
     if (outputs.empty()) return StepOutcome::skipped(Text("The application writes to no topic."));
-    rule.api = wire::ProduceRequest::api.key;
     rule.topic = round.pick(outputs);
-    rule.when = api::FaultRule::When::nth;
-
-    const std::vector<api::FaultKey> keys = add_fault(run, {.kind = api::FaultKind::rule, .rule = rule});
-    run.burst(1s);
-    run.recorder.poll(true);
-    run.await_application([&] { return run.recorder.unused_rule().empty(); });
+    const std::vector<api::FaultKey> keys = catch_next_write(run, rule, [&] { run.burst(1s); });
     meanwhile();
 
     for (const api::FaultKey key : keys) lift_fault(run, key);
@@ -158,15 +167,30 @@ std::optional<kafka::ErrorCode> abortable_write_error(const History& history) {
     return std::nullopt;
 }
 
-/// Whether the application commits its input while the brokers hold its writes to this topic.
-bool commits_ahead_of_writes(RunContext& run, const std::string& topic) {
-    HeldRequests writes(run, {.trigger = api::activity::Breakpoint::Trigger::produce, .topic = topic});
-    if (!writes.await_hit(auto_commit_wait)) return false;
+/// Makes the next write to the topic fail for good. The application may send it again, exit, or stand still:
+/// each of these leaves the input pending. The audit finds out whether it went on without the record.
+StepOutcome reject_write(RunContext& run, const std::string& topic,
+                         const std::function<void()>& cause_write) {
+    if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
+    run.await_first_commits();
 
-    run.wait(1s); // The ends must include the input of the held write.
+    api::FaultRule rule{.error = kafka::ErrorCode::invalid_record};
+    rule.topic = topic;
+    for (const api::FaultKey key : catch_next_write(run, rule, cause_write)) lift_fault(run, key);
+    run.wait(1s); // The ends must include the input of that write.
+
+    const double start = run.now();
     const std::string& input = run.application.input_topic;
     const PartitionOffsets ends = run.recorder.ends_of(input);
-    return run.wait_until(auto_commit_wait, [&] { return run.recorder.lag(input, ends) == 0; });
+    const auto has_gone_on = [&] {
+        return run.recorder.has_worked_since(start) &&
+               (!run.commits_offsets() || run.recorder.lag(input, ends) == 0);
+    };
+    if (run.wait_until(2 * auto_commit_wait + run.series.start_time, has_gone_on)) return {};
+
+    control_application(run, AppStep::Action::restart, {});
+    run.await_work();
+    return {.detail = Text("The application did not get past the record, and was restarted.")};
 }
 
 void set_links_of(RunContext& run, const std::string& az, api::LinkState state) {
@@ -345,26 +369,19 @@ StepOutcome fail_transaction(RunContext& run, const Round& round) {
     return fail_next_write(run, round, {.error = *error}, [&] { run.wait(3s); });
 }
 
-/// The loss of a broker stops the input too, so the application may have nothing to send until the failover.
-StepOutcome expire_writes(RunContext& run, const Round& round) {
+StepOutcome reject_output(RunContext& run, const Round& round) {
     const std::vector<std::string> outputs = written_outputs(run);
     if (outputs.empty()) return StepOutcome::skipped(Text("The application writes to no topic."));
+    return reject_write(run, round.pick(outputs), [&] { run.burst(1s); });
+}
 
-    // Without idempotence, the retries would change the order, which is the subject of overtake_write().
-    if (run.application.input_topic.empty() || !run.has_group() ||
-        RecentTraffic(run.history, 0).totals().has_plain_writes)
-        return StepOutcome::skipped(Text("It needs a consumer group and an idempotent producer."));
+StepOutcome reject_dead_letter(RunContext& run) {
+    const std::string& topic = run.application.dead_letter_topic;
+    if (topic.empty()) return StepOutcome::skipped(Text("%1 is not set.", "--dead-letter-topic"));
+    if (!run.recorder.written_topics().contains(topic))
+        return StepOutcome::not_covered(Text("The application wrote no record to %1.", topic));
 
-    api::FaultRule rule{.api = wire::ProduceRequest::api.key, .error = kafka::ErrorCode::not_enough_replicas};
-    rule.topic = round.pick(outputs);
-    if (run.recorder.last(Progress::transacted) || !commits_ahead_of_writes(run, rule.topic))
-        return StepOutcome::skipped(Text("No commit ran ahead of the writes."));
-
-    const std::vector<api::FaultKey> keys = add_fault(run, {.kind = api::FaultKind::rule, .rule = rule});
-    run.wait(35s); // A shortened delivery.timeout.ms is often 30 seconds.
-    for (const api::FaultKey key : keys) lift_fault(run, key);
-    run.await_work();
-    return {};
+    return reject_write(run, topic, [&] { send_bad_record(run, BadRecordStep::Kind::corrupt); });
 }
 
 StepOutcome build_backlog(RunContext& run, const Round& round) {

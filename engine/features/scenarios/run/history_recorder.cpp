@@ -91,9 +91,6 @@ void HistoryRecorder::update(std::chrono::milliseconds wait) {
         is_running_ && read_journal(wait) && session_.rows().cluster.state == api::ClusterState::running;
     if (!is_running_) return;
 
-    const Period delay{start + std::chrono::duration<double>(wait).count(), seconds()};
-    if (delay.length() > 1) history_.overloads.push_back(delay);
-
     record_rules();
     record_events();
     cluster_->on_rows_changed(seconds());

@@ -90,10 +90,7 @@ Text why_input_is_fixed(RunContext& run) {
 
 } // namespace
 
-StepOutcome write_bad_record(RunContext& run, BadRecordStep::Kind kind) {
-    if (run.application.input_topic.empty())
-        return StepOutcome::skipped(Text("%1 is not set.", "$INPUT_TOPIC"));
-    if (Text why = why_excluded(run, kind); !why.empty()) return StepOutcome::not_covered(std::move(why));
+std::optional<RecordPlace> send_bad_record(RunContext& run, BadRecordStep::Kind kind) {
     if (!run.feed()) return {};
 
     // The application can die of the record before its acknowledgement arrives.
@@ -106,6 +103,18 @@ StepOutcome write_bad_record(RunContext& run, BadRecordStep::Kind kind) {
 
     // Many applications commit a skipped record only with the next good one.
     run.burst(100ms, place->partition);
+    return *place;
+}
+
+StepOutcome write_bad_record(RunContext& run, BadRecordStep::Kind kind) {
+    if (run.application.input_topic.empty())
+        return StepOutcome::skipped(Text("%1 is not set.", "$INPUT_TOPIC"));
+    if (Text why = why_excluded(run, kind); !why.empty()) return StepOutcome::not_covered(std::move(why));
+
+    const double start = run.now();
+    const std::optional<RecordPlace> place = send_bad_record(run, kind);
+    if (!place) return {};
+
     const PartitionOffsets past{{place->partition, place->offset + 1}};
     RecentTraffic traffic(run.history, start);
     run.await_application([&] { return traffic.has_fetched(past); });
@@ -166,8 +175,7 @@ StepOutcome expire_committed_offsets(RunContext& run) {
 
     // The application stops with nothing in flight, so that only its reset can lose records.
     run.await_first_commits();
-    if (!run.recorder.last(Progress::committed))
-        return StepOutcome::inapplicable(Text("The application commits no offsets."));
+    if (!run.commits_offsets()) return StepOutcome::inapplicable(Text("The application commits no offsets."));
     run.drain_input();
     stop_instances(run, run.deployment.running());
 

@@ -49,13 +49,10 @@ void await_failover(RunContext& run) {
     constexpr base::Duration usual_failover = 1min;
     const double start = run.now();
 
-    if (run.limit <= usual_failover) {
+    if (run.limit <= usual_failover)
         run.await_work();
-    } else if (!run.wait_until(usual_failover, [&] { return run.recorder.has_worked_since(start); }) &&
-               run.should_continue()) {
-        run.history.waits.push_back(
-            {.step = run.stage, .period = {start, run.now()}, .is_missed_failover = true});
-    }
+    else
+        run.wait_until(usual_failover, [&] { return run.recorder.has_worked_since(start); });
 }
 
 /// Returns when the instance is in the middle of a burst: `writes` holds its first output, or else it has
@@ -266,7 +263,7 @@ bool kill_before_write(RunContext& run, int victim) {
     run.burst(1s);
     if (!writes.await_hit(longest_commit_interval)) return false;
 
-    run.wait(run.recorder.last(Progress::committed) ? auto_commit_wait : 2s);
+    run.wait(run.commits_offsets() ? auto_commit_wait : 2s);
     if (!run.should_continue()) return false;
     run.deployment.kill(victim, CrashStep::Moment::before_write);
     writes.release(Disposition::discard, victim);
@@ -286,7 +283,7 @@ bool commits_in_transactions(const History& history) {
 bool kill_at_commit(RunContext& run, int victim, CrashStep::Moment moment, const Round& round) {
     using enum Breakpoint::Trigger;
     // A transactional producer may still commit its offsets through the consumer. Its next commit shows how.
-    if (run.recorder.last(Progress::transacted) && run.recorder.last(Progress::committed))
+    if (run.recorder.last(Progress::transacted) && run.commits_offsets())
         run.wait_until(longest_commit_interval, [&] { return run.recorder.last(Progress::committed) > 0.0; });
 
     Breakpoint::Trigger trigger = end_transaction;

@@ -107,11 +107,4 @@ PartitionOffsets starting_offsets(const History& history) {
     return starts;
 }
 
-double extended_deadline(const History& history, double start, double limit) {
-    double overloaded = 0;
-    for (const Period& overload : history.overloads)
-        overloaded += std::max(0.0, overload.end - std::max(start, overload.start));
-    return start + limit + std::min(overloaded, 2 * limit);
-}
-
 } // namespace scenarios

@@ -50,7 +50,4 @@ private:
 /// the latest offset, while none is committed, starts anew. A partition without a position is left out.
 PartitionOffsets starting_offsets(const History& history);
 
-/// The end of a wait of `limit` seconds. An overloaded machine extends it, to at most three times its length.
-double extended_deadline(const History& history, double start, double limit);
-
 } // namespace scenarios

@@ -31,7 +31,7 @@ void restore_preferred_leaders(RunContext& run) {
     run.wait(1s);
 }
 
-/// Without a group there is no lag, so only its traffic shows that the application has recovered.
+/// Without commits there is no lag, so only its traffic shows that the application has recovered.
 void await_traffic(RunContext& run) {
     run.wait(1s); // Requests that were already on their way show nothing.
     const double start = run.now();
@@ -63,23 +63,36 @@ void await_final_commits(RunContext& run) {
     // A consumer that commits the offset of its last record, instead of the next one, never gets further.
     RecentTraffic traffic(run.history, start);
     const base::Duration limit = run.limit + run.deployment.start_allowance(run.series.start_time);
-    run.wait_until(limit, [&] { return lag_without_last(1) == 0 || traffic.is_stuck(); });
+    std::int64_t lowest = lag_without_last(1);
+    double advanced_at = start;
+    const bool has_settled = run.wait_until(limit, [&] {
+        const std::int64_t lag = lag_without_last(1);
+        if (lag < lowest) advanced_at = run.now();
+        lowest = std::min(lowest, lag);
+        return lag == 0 || traffic.is_stuck();
+    });
+    const bool is_advancing = !has_settled && advanced_at > (start + run.now()) / 2;
+
     if (lag_without_last(1) == 0) {
         run.wait_until(std::min<base::Duration>(limit, longest_commit_interval),
                        [&] { return lag_without_last(0) == 0; });
     }
 
-    if (run.should_continue()) run.history.recovery = {{start, run.now()}, lag_without_last(0)};
+    if (run.should_continue()) run.history.recovery = {{start, run.now()}, lag_without_last(0), is_advancing};
 }
 
-/// Whether a correct application can still hold outputs after its recovery. Without a group, no commit shows
-/// that its retries have ended. Behind a repartition topic, Kafka Streams flushes one commit later.
-bool may_write_late(RunContext& run) {
+/// How long a correct application can write nothing, although it still has pending inputs.
+base::Duration longest_silence(RunContext& run) {
+    const auto& recovery = run.history.recovery;
+    if (recovery && recovery->lag > 0) return std::min<base::Duration>(run.limit, 5s); // It has had its time.
+    if (!recovery && run.scenario.checks.lag)
+        return run.limit; // No commit shows that its retries have ended.
+
+    // Behind a repartition topic, Kafka Streams flushes one commit later.
     const auto is_repartition = [](const std::string& topic) {
         return topic.find("repartition") != std::string::npos;
     };
-    return (run.scenario.checks.lag && !run.history.recovery) ||
-           std::ranges::any_of(run.recorder.written_topics(), is_repartition);
+    return std::ranges::any_of(run.recorder.written_topics(), is_repartition) ? longest_commit_interval : 15s;
 }
 
 } // namespace
@@ -90,7 +103,7 @@ base::Result<> heal_everything(RunContext& run) {
     if (run.recorder.poll(true) && run.rows().cluster.maintenance)
         (void)session.request(api::StopMaintenance{});
 
-    // The recorder would take a long silence for an overloaded machine.
+    // The journal ends after a long silence.
     const auto lifted = session.wait_for(api::LiftAllFaults{}, [&] { return run.recorder.poll(); });
     if (const auto restored = restore_quotas(session, run.setup.data_dir); !restored) return restored;
     if (!lifted) return lifted.error();
@@ -111,12 +124,14 @@ void await_recovery(RunContext& run, ScenarioLoad& load) {
     if (is_alive) run.require(run.deployment.start_all()); // A step may have killed it.
 
     run.limit = lag_limit.value_or(run.limit);
-    if (is_alive && lag_limit && run.recorder.consumed_topics().empty()) await_traffic(run);
+    const bool follows_inputs =
+        run.application.has_outputs() && run.scenario.checks.delivery != Delivery::none;
+    if (lag_limit && !follows_inputs && run.has_group() && !run.commits_offsets()) run.await_first_commits();
+    if (is_alive && lag_limit && !run.commits_offsets()) await_traffic(run);
 
     run.history.steps.end = run.now();
     if (run.should_continue()) load.stop_input();
-    if (run.should_continue() && lag_limit && !run.recorder.consumed_topics().empty())
-        await_final_commits(run);
+    if (run.should_continue() && lag_limit && run.commits_offsets()) await_final_commits(run);
 }
 
 void audit_outputs(RunContext& run) {
@@ -128,10 +143,9 @@ void audit_outputs(RunContext& run) {
 
     Auditor& auditor = *run.series.auditor;
     const bool is_behind = run.history.recovery && run.history.recovery->lag > 0;
-    const auto findings = !expects_outputs      ? auditor.compare()
-                          : is_behind           ? auditor.await_outputs(0s)
-                          : may_write_late(run) ? auditor.await_outputs(longest_commit_interval)
-                                                : auditor.await_outputs();
+    const base::Duration limit = is_behind ? base::Duration() : run.limit;
+    const auto findings =
+        expects_outputs ? auditor.await_outputs(longest_silence(run), limit) : auditor.compare();
     if (findings && !findings->mismatch.empty()) return auditor.advance(); // An aggregate has no IDs.
     if (!findings && run.should_continue()) {
         run.series.why_abandoned =
@@ -159,9 +173,10 @@ void run_check_commands(RunContext& run) {
 
         // A command is opaque, so old damage cannot be distinguished from new.
         const auto [first, is_new] = run.series.failed_checks.try_emplace(index, run.scenario.name);
+        if (!is_new) check.state = State::invalid;
         const Text earlier("It has failed since %1, so run this scenario alone to confirm it.",
                            first->second);
-        check.detail = Text::join({outcome.error(), is_new ? Text() : earlier}, "\n");
+        check.detail = Text::join({is_new ? Text() : earlier, outcome.error()}, "\n");
     }
 }
 

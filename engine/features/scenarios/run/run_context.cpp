@@ -70,7 +70,7 @@ bool RunContext::wait_until(base::Duration time, const Condition& condition) {
     for (const double start = now(); should_continue();) {
         const base::Instant next_attempt = std::chrono::steady_clock::now() + 20ms;
         if (condition()) return true;
-        if (now() >= extended_deadline(history, start, std::chrono::duration<double>(time).count())) break;
+        if (now() >= start + std::chrono::duration<double>(time).count()) break;
         std::this_thread::sleep_until(next_attempt);
     }
     return false;
@@ -115,9 +115,8 @@ void RunContext::await_first_commits() {
     if (!recorder.last(Progress::fetched) || std::exchange(series.has_awaited_commits, true)) return;
 
     const PartitionOffsets ends = recorder.ends_of(application.input_topic);
-    wait_until(recorder.groups().empty() ? auto_commit_wait : longest_commit_interval, [&] {
-        return recorder.last(Progress::committed) && recorder.lag(application.input_topic, ends) == 0;
-    });
+    wait_until(recorder.groups().empty() ? auto_commit_wait : longest_commit_interval,
+               [&] { return commits_offsets() && recorder.lag(application.input_topic, ends) == 0; });
 }
 
 bool RunContext::feeds_input() const {
@@ -156,7 +155,7 @@ void RunContext::drain_input() {
     const auto ends = series.auditor->record_ends(application.input_topic);
     if (!require(ends)) return;
 
-    wait_until(recorder.last(Progress::committed) ? longest_commit_interval : auto_commit_wait,
+    wait_until(commits_offsets() ? longest_commit_interval : auto_commit_wait,
                [&] { return recorder.lag(application.input_topic, *ends) == 0; });
 }
 

@@ -69,7 +69,7 @@ public:
     /// Sends the command, and waits for it within `limit`. An error stops the run.
     std::optional<api::ResponseBody> send(api::Command command);
 
-    /// Returns false after `time`. An overloaded machine gets longer.
+    /// Returns false after `time`.
     bool wait_until(base::Duration time, const Condition& condition);
     void wait(base::Duration time);
     /// Waits for something that a working application does. After `limit`, or once the application is stuck,
@@ -99,6 +99,8 @@ public:
     const api::RowStore& rows() const { return setup.session.rows(); }
     /// Whether the application is a member of a consumer group.
     bool has_group() const;
+    /// Whether it has ever committed an offset to Kafka. It may keep them elsewhere.
+    bool commits_offsets() const { return recorder.last(Progress::committed).has_value(); }
     /// Adds an intervention that ends now to the history.
     void note(History::Intervention::Kind kind, double start);
 

@@ -154,9 +154,7 @@ void execute_scenario(RunContext& run, ScenarioLoad& load, ScenarioResult& resul
 void update_series(RunContext& run) {
     ScenarioRunner::Series& series = run.series;
     const History& history = run.history;
-    const bool is_stuck = std::ranges::any_of(history.waits, &History::Wait::timed_out) ||
-                          (history.recovery && history.recovery->lag > 0);
-
+    const bool is_stuck = has_pending_inputs(history);
     series.stuck_in_a_row = is_stuck ? series.stuck_in_a_row + 1 : 0;
     if (series.stuck_in_a_row > 1) {
         series.why_abandoned = Text("The application got stuck in both %1 and %2. Fix that first.",

@@ -50,8 +50,10 @@ struct StepExecutor {
             return overtake_write(run, round);
         case failed_transaction:
             return fail_transaction(run, round);
-        case expired_writes:
-            return expire_writes(run, round);
+        case rejected_write:
+            return reject_output(run, round);
+        case rejected_dead_letter:
+            return reject_dead_letter(run);
         case backlog:
             return build_backlog(run, round);
         case added_partitions:

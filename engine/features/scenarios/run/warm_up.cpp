@@ -117,7 +117,7 @@ bool catch_up(RunContext& run, RecentTraffic& traffic) {
                    [&] { return has_caught_up() || run.recorder.last(Progress::committed) > 0.0; });
     if (run.recorder.last(Progress::committed) > 0.0)
         run.wait_until(run.setup.start_timeout, [&] { return has_caught_up() || traffic.is_stuck(); });
-    return has_caught_up();
+    return has_caught_up() || (!run.commits_offsets() && traffic.has_fetched(*ends));
 }
 
 /// The offsets from which the inputs of the warm-up are compared. None are after a failed scenario, or if the

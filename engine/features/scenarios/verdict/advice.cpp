@@ -179,10 +179,6 @@ Text Adviser::on_loss() const {
     case Cause::no_rewind_after_abort:
         return Text("The application aborted a transaction, and went on with the next records. After an "
                     "abort, seek back to the committed offsets.");
-    case Cause::state_lost:
-        return Text("The application loses its state in a restart or a rebalance, or commits offsets before "
-                    "the state is saved. Keep the state in a changelog topic or a database, and restore it "
-                    "when partitions are assigned.");
     default:
         return {};
     }
@@ -210,9 +206,6 @@ Text Adviser::on_offsets() const {
         return Text("Each start uses a new consumer group, which has no committed offsets. Give all "
                     "instances the same fixed %1.",
                     spell(consumer_, Setting::group_id));
-    case Cause::no_commits:
-        return Text("The consumer does not commit its offsets. Commit or acknowledge each record after it is "
-                    "processed.");
     case Cause::commit_too_high:
         return Text("The consumer commits offsets before it has fetched their records. Commit the last "
                     "processed offset + 1, and continue exactly there.");
@@ -222,9 +215,6 @@ Text Adviser::on_offsets() const {
     case Cause::commit_backwards:
         return Text("A commit moved the offset backwards. Commit in order and only for assigned partitions, "
                     "and do not retry an old commit.");
-    case Cause::uncommitted_tail:
-        return Text("The consumer has processed all records, but does not commit the last ones. Commit each "
-                    "partition, also when no more records arrive.");
     default:
         return {};
     }
@@ -345,18 +335,6 @@ Text Adviser::on_delays() const {
     case Cause::unread_partition:
         return Text("The consumer never read one of the partitions. Subscribe to the topic instead of "
                     "assigning fixed partitions, and let the client watch for new ones.");
-    case Cause::waits_for_broker:
-        return Text("The application still waits for a failed broker, or has given up on it. Lower %1, and "
-                    "retry after an error. List a broker of each AZ in %2 of every client.",
-                    spell(consumer_, Setting::request_timeout), spell(consumer_, Setting::bootstrap_servers));
-    case Cause::hangs_sending_offsets:
-        return Text(
-            "The producer hangs in send_offsets_to_transaction, which librdkafka can do after it has lost a "
-            "connection (its issue 5511). Use a version without that bug, or exit if the call does not "
-            "return.");
-    case Cause::stopped_working:
-        return Text("The process runs, but its consumer or producer has stopped. Keep polling after an error "
-                    "or a rebalance, and restart a client or thread that has crashed.");
     case Cause::too_slow:
         return Text("The consumer still works, but is too slow for the load. Process records in batches, "
                     "lower --rate, or raise --recovery-timeout.");
@@ -379,10 +357,9 @@ Text Adviser::on_delays() const {
     }
 }
 
-/// An application that waits for a topic looks as if it could not get past its record, or had stopped.
+/// An application that waits for a topic looks as if it could not get past its record.
 Text missing_topic_note(const Evidence& seen, Cause cause) {
-    constexpr std::array resembling{Cause::poison_record, Cause::tombstone, Cause::stopped_working};
-    if (std::ranges::count(resembling, cause) == 0) return {};
+    if (cause != Cause::poison_record && cause != Cause::tombstone) return {};
 
     for (const History::Request& request : seen.history.requests) {
         for (const activity::Action& action : request.actions) {

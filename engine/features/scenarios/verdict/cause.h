@@ -21,7 +21,6 @@ enum class Cause {
     dropped_batch, ///< Good records are dropped together with a bad one.
     skipped_by_handler,
     no_rewind_after_abort,
-    state_lost,
 
     // A consumer continues at the wrong offset.
     reset_out_of_range,
@@ -29,11 +28,9 @@ enum class Cause {
     seek_to_end,
     seek_back,
     new_group_id,
-    no_commits,
     commit_too_high,
     commit_too_low,
     commit_backwards,
-    uncommitted_tail,
 
     // Records are repeated or misplaced.
     no_idempotence,
@@ -66,9 +63,6 @@ enum class Cause {
     no_spare_replica,
     throttled,
     unread_partition,
-    waits_for_broker,
-    hangs_sending_offsets,
-    stopped_working,
     too_slow,
 
     // Its group rebalances.

@@ -2,6 +2,7 @@
 
 #include "analysis/json_names.h"
 #include "features/scenarios/verdict/advice.h"
+#include "features/scenarios/verdict/inputs.h"
 #include "features/scenarios/verdict/members.h"
 #include "features/scenarios/verdict/record_causes.h"
 #include "features/scenarios/verdict/record_trace.h"
@@ -40,7 +41,7 @@ public:
         const bool is_in_settings = !diagnosis.topic.empty();
         if (seen_.history.gaps.empty() || is_in_settings) diagnosis_ = diagnosis;
         result_.advice = advise(seen_, diagnosis_);
-        result_.time = diagnosis_.time;
+        if (diagnosis_.time) result_.time = diagnosis_.time;
 
         if (is_one_of(diagnosis_, {Cause::refused_login, Cause::no_reauthentication, Cause::denied_request}))
             result_.detail = Text::join({denial_text(seen_), result_.detail}, "\n");
@@ -58,25 +59,9 @@ public:
         if (result_.record.empty() && !violation.outputs.empty())
             result_.record = record_place_text(violation.outputs.back());
 
+        if (result_.record.empty() && violation.input) result_.record = record_place_text(*violation.input);
         result_.story = trace_record(seen_, violation);
         if (!result_.time && !result_.story.empty()) result_.time = result_.story.front().time;
-        return *this;
-    }
-
-    /// Makes a failure invalid if an overload in this period can explain it. Call because() first.
-    Check& timed(Period period) {
-        using enum Cause;
-        const bool depends_on_speed = is_one_of(
-            diagnosis_, {unknown, too_slow, stopped_working, waits_for_broker, one_bootstrap_address,
-                         uncommitted_tail, poll_interval_exceeded, missed_heartbeats, fatal_temporary_error,
-                         fatal_commit_error, transaction_timeout});
-        if (result_.state == State::failed && depends_on_speed && seen_.was_overloaded(period)) {
-            result_.state = State::invalid;
-            result_.advice = Text("This machine was overloaded, which can explain the failure. Run the "
-                                  "scenario again with fewer --jobs or a lower --rate.");
-        }
-
-        if (!result_.time) result_.time = period.end;
         return *this;
     }
 
@@ -114,13 +99,11 @@ Check check_members_alive(const Evidence& seen, Check check) {
     const Text detail("A member of the group %1 (PID %2) disappeared, although its command kept running. Use "
                       "--instances to watch several processes.",
                       vanished->group, action.process());
-    return check.set(vanished->is_certain ? State::failed : State::warning, detail)
-        .because(cause)
-        .timed({action.time(), seen.history.end});
+    return check.set(vanished->is_certain ? State::failed : State::warning, detail).because(cause);
 }
 
 Check check_alive(const Evidence& seen) {
-    Check check(seen, "alive", Text("The application stays alive"));
+    Check check(seen, "alive", Text("Application exits"));
     if (!seen.history.has_command) return check.set(State::skipped, Text("No command was given."));
 
     std::vector<InstanceEvent> exits;
@@ -128,10 +111,9 @@ Check check_alive(const Evidence& seen) {
         if (event.kind != InstanceEvent::Kind::exited) continue;
 
         if (was_forced_to_exit(seen, event)) {
-            check.set(
-                State::passed,
-                Text("Instance %1 ended after it was replaced or its transaction failed, which is correct.",
-                     event.instance + 1));
+            check.set(State::passed,
+                      Text("Instance %1 ended after it was replaced or its write failed, which is correct.",
+                           event.instance + 1));
         } else {
             exits.push_back(event);
         }
@@ -148,15 +130,13 @@ Check check_alive(const Evidence& seen) {
 
     const State state =
         restarts && !is_crash_loop(seen, exits.size(), cause) ? State::warning : State::failed;
-    return check.set(state, Text::join({summary, Text::verbatim(first.last_output)}, "\n"))
-        .because(cause)
-        .timed({first.time - reaction_time, first.time});
+    return check.set(state, Text::join({summary, Text::verbatim(first.last_output)}, "\n")).because(cause);
 }
 
 /// The runner removes such a member at once, which must not hide what it costs in production.
 CheckResult missing_leave_warning(const InstanceEvent& stop) {
     return {.name = "shutdown",
-            .title = Text("Consumers leave their group at shutdown"),
+            .title = Text("Shutdown"),
             .state = State::warning,
             .detail = Text("Instance %1 did not leave its group after SIGTERM. In production its partitions "
                            "then wait for the session timeout, which this run skipped.",
@@ -164,40 +144,6 @@ CheckResult missing_leave_warning(const InstanceEvent& stop) {
             .advice = Text(
                 "Handle SIGTERM: finish the current records, commit their offsets, and close the consumer."),
             .time = stop.time};
-}
-
-Check check_progress(const Evidence& seen) {
-    Check check(seen, "progress", Text("The application keeps working"));
-    if (const History::Wait* wait =
-            first_of(seen.history.waits, [](const auto& it) { return it.timed_out; })) {
-        return check.set(State::failed, Text("It made no progress in the step '%1'.", wait->step))
-            .because(cause_of_stall(seen, *wait))
-            .timed(wait->period);
-    }
-
-    if (const auto* wait =
-            first_of(seen.history.waits, [](const auto& it) { return it.is_missed_failover; })) {
-        const Text detail(
-            "It stood still until the fault ended. To fail on that, pass --recovery-timeout 1min.");
-        return check.set(State::warning, detail).because(cause_of_stall(seen, *wait));
-    }
-
-    constexpr std::size_t max_ids = 10;
-    std::vector<Text> ids;
-    for (const std::string& id : seen.client_ids)
-        if (ids.size() < max_ids) ids.push_back(Text::verbatim(fmt::format("{:.100}", id)));
-    return check.set(State::passed, Text("client.id: %1", Text::join(ids, ", ")));
-}
-
-Check check_lag(const Evidence& seen) {
-    Check check(seen, "lag", Text("The lag returns to zero"));
-    const auto& recovery = seen.history.recovery;
-    if (!recovery) return check.set(State::skipped, Text("No consumer group was running at the end."));
-    if (recovery->lag == 0) return check.set(State::passed, Text("It took %1 s.", recovery->period.length()));
-
-    const Text detail = Text::plural(recovery->lag, "After %1 s, the lag is %n record.",
-                                     "After %1 s, the lag is %n records.", recovery->period.length());
-    return check.set(State::failed, detail).because(cause_of_lag(seen)).timed(recovery->period);
 }
 
 /// A topic with one replica has no leader that could refuse a write, so it is enough that the broker had it.
@@ -210,7 +156,7 @@ bool is_blocked_by(const Evidence& seen, const Write& write, const History::Faul
 }
 
 Check check_availability(const Evidence& seen) {
-    Check check(seen, "availability", Text("Topics accept writes while one broker is down"));
+    Check check(seen, "availability", Text("Availability"));
     std::set<std::int32_t> brokers;
     for (const History::Request& it : seen.history.requests) brokers.insert(it.broker);
 
@@ -239,7 +185,7 @@ Check check_availability(const Evidence& seen) {
 }
 
 Check check_loss(const Evidence& seen) {
-    Check check(seen, "no_loss", Text("No acknowledged record is lost"));
+    Check check(seen, "no_loss", Text("Durability"));
     std::int64_t lost = 0;
     for (const History::Loss& loss : seen.history.losses) lost += acknowledged_records(seen, loss);
 
@@ -259,36 +205,51 @@ Check check_loss(const Evidence& seen) {
         .because({Cause::weak_acks, {}, weak->body->topic});
 }
 
-Text delivery_title(const History& history) {
-    if (!history.application.has_inputs()) return Text("Each output appears only once");
-    if (history.checks.delivery == Delivery::exactly_once) return Text("Each input appears exactly once");
-    if (history.checks.delivery == Delivery::idempotent)
-        return Text("Each input appears, and no retry repeats it");
-    return Text("Each input appears at least once");
+/// Only samples are classified, so a mixture has one number for both states.
+Text undelivered_text(const Findings& found, const InputStates& inputs) {
+    if (found.missing.count == 0)
+        return Text::plural(found.undercounted.count, "The count of %n key is too low.",
+                            "The counts of %n keys are too low.");
+    if (inputs.pending.empty()) return Text("%1 of %2 inputs are lost.", found.missing.count, found.inputs);
+    if (inputs.lost.empty())
+        return Text("%1 of %2 inputs are still pending.", found.missing.count, found.inputs);
+    return Text("%1 of %2 inputs are lost or still pending.", found.missing.count, found.inputs);
 }
 
-Text delivery_detail(const History& history, const Findings& found) {
-    if (!history.application.count_field.empty()) {
-        return Text::plural(found.inputs, "%n record. Counts that are too low: %1. Too high: %2.",
-                            "%n records. Counts that are too low: %1. Too high: %2.",
-                            found.undercounted.count, found.overcounted.count);
+/// A slow application has done nothing wrong, but its run cannot exclude a loss.
+Check check_pending(const Evidence& seen, const InputStates& inputs, Check check) {
+    const History& history = seen.history;
+    const State state = inputs.why_pending.cause == Cause::too_slow ? State::invalid : State::failed;
+
+    if (const auto* wait = first_of(history.waits, [](const auto& it) { return it.timed_out; })) {
+        check.set(state, Text("It made no progress in the step '%1'.", wait->step));
+    } else if (!inputs.pending.empty()) {
+        check.set(state, undelivered_text(*history.findings, inputs)).showing(inputs.pending.front());
+    } else {
+        check.set(state,
+                  Text::plural(history.recovery->lag, "After %1 s, the lag is %n record.",
+                               "After %1 s, the lag is %n records.", history.recovery->period.length()));
     }
-    if (!history.application.has_inputs()) {
-        return Text::plural(found.inputs, "%n record: %1 duplicated.", "%n records: %1 duplicated.",
-                            found.duplicated.count);
-    }
-    return Text::plural(found.inputs, "%n record: %1 missing, %2 duplicated.",
-                        "%n records: %1 missing, %2 duplicated.", found.missing.count,
-                        found.duplicated.count);
+    return check.because(inputs.why_pending);
 }
 
 Check check_duplicates(const Evidence& seen, const Findings& found, Check check) {
+    const Text detail = found.overcounted.count > 0
+                            ? Text::plural(found.overcounted.count, "The count of %n key is too high.",
+                                           "The counts of %n keys are too high.")
+                            : Text::plural(found.inputs, "%n record: %1 duplicated.",
+                                           "%n records: %1 duplicated.", found.duplicated.count);
+
     const Delivery promise = seen.history.checks.delivery;
-    const Text detail = delivery_detail(seen.history, found);
-    const State state = promise == Delivery::exactly_once ? State::failed : State::warning;
-    if (found.overcounted.count > 0)
-        return check.set(state, detail).because(cause_of_duplicate(seen, {})).showing(found.overcounted);
-    if (found.duplicated.count == 0) return check.set(State::passed, detail);
+    if (promise == Delivery::exactly_once && found.overcounted.count > 0)
+        return check.set(State::failed, detail)
+            .because(cause_of_duplicate(seen, {}))
+            .showing(found.overcounted);
+    if (promise == Delivery::exactly_once && found.duplicated.count > 0) {
+        return check.set(State::failed, detail)
+            .because(prevailing_cause(seen, found.duplicated.samples, cause_of_duplicate))
+            .showing(found.duplicated);
+    }
 
     if (promise == Delivery::idempotent && seen.history.gaps.empty()) {
         for (const Violation& sample : found.duplicated.samples) {
@@ -297,32 +258,25 @@ Check check_duplicates(const Evidence& seen, const Findings& found, Check check)
             }
         }
     }
-
-    check.showing(found.duplicated);
-    const Diagnosis cause = prevailing_cause(seen, found.duplicated, cause_of_duplicate);
-    if (state == State::failed) return check.set(state, detail).because(cause);
-
-    const bool is_retry = promise != Delivery::idempotent &&
-                          is_one_of(cause, {Cause::no_idempotence, Cause::resent_by_application});
-    const Text hint("To fail on such duplicates, pass --delivery %1.",
-                    is_retry ? "idempotent" : "exactly-once");
-    return check.set(state, Text::join({detail, hint})).because(cause);
+    return check.set(State::passed, detail);
 }
 
-Check check_delivery(const Evidence& seen, const Findings* found) {
-    const History& history = seen.history;
-    Check check(seen, "delivery", delivery_title(history));
-    if (!found) return check.set(State::skipped, Text("The records were not compared."));
+Check check_delivery(const Evidence& seen) {
+    Check check(seen, "delivery", Text("Delivery"));
+    const Findings* found = delivery_findings(seen.history);
+    const InputStates inputs = classify_inputs(seen);
 
-    if (found->missing.count + found->undercounted.count > 0) {
-        check.set(State::failed, delivery_detail(history, *found));
-        if (found->missing.count > 0)
-            check.because(prevailing_cause(seen, found->missing, cause_of_missing)).showing(found->missing);
-        else
-            check.because(cause_of_low_count(seen)).showing(found->undercounted);
-        return check.timed(history.recovery ? history.recovery->period
-                                            : Period{history.steps.end, history.end});
+    if (!inputs.lost.empty()) {
+        // A count does not show which of its key's inputs it lacks.
+        const Diagnosis cause = found->missing.count > 0
+                                    ? prevailing_cause(seen, inputs.lost, cause_of_missing)
+                                    : cause_of_missing(seen, {});
+        return check.set(State::failed, undelivered_text(*found, inputs))
+            .because(cause)
+            .showing(inputs.lost.front());
     }
+    if (inputs.has_pending) return check_pending(seen, inputs, check);
+    if (!found) return check.set(State::skipped, Text("The records were not compared."));
 
     if (found->aborted.count > 0) {
         const bool reads_all =
@@ -338,8 +292,19 @@ Check check_delivery(const Evidence& seen, const Findings* found) {
 }
 
 Check check_dead_letters(const Evidence& seen, const Findings& found) {
-    Check check(seen, "dead_letters", Text("The dead letter topic has exactly the bad records"));
-    if (found.dead_lettered.count > 0) {
+    Check check(seen, "dead_letters", Text("Dead letters"));
+
+    // A dead letter need not have an ID, so only the requests show that it was never sent again.
+    const Write* last = last_of(seen.writes, [&](const Write& it) {
+        return it->topic == seen.history.application.dead_letter_topic;
+    });
+    if (last && is_rejected(*last) && !classify_inputs(seen).has_pending) {
+        return check.set(State::failed, Text("A dead letter was rejected, and its input is lost."))
+            .because({Cause::ignored_send_error, last->time()})
+            .showing(found.dropped);
+    }
+
+    if (found.dead_lettered.count > 0 && !first_of(seen.failed_writes, is_rejected)) {
         return check
             .set(State::warning, Text::plural(found.dead_lettered.count,
                                               "It has %n good record. Retry temporary errors instead.",
@@ -355,7 +320,7 @@ Check check_dead_letters(const Evidence& seen, const Findings& found) {
 }
 
 Check check_order(const Evidence& seen, const Findings& found) {
-    Check check(seen, "order", Text("The records of each key stay in order"));
+    Check check(seen, "order", Text("Order of each key"));
     const auto spread_text = [](const Violations& keys) {
         return Text::plural(keys.count,
                             "%n key is spread over several partitions, so no reader gets it in order.",
@@ -371,7 +336,7 @@ Check check_order(const Evidence& seen, const Findings& found) {
         const Text detail = Text::plural(found.reordered.count, "%n record came after a later one.",
                                          "%n records came after a later one.");
         return check.set(State::failed, detail)
-            .because(prevailing_cause(seen, found.reordered, cause_of_reordering))
+            .because(prevailing_cause(seen, found.reordered.samples, cause_of_reordering))
             .showing(found.reordered);
     }
 
@@ -394,7 +359,7 @@ Diagnosis cause_of_storm(const Evidence& seen, Period period) {
 }
 
 Check check_rebalances(const Evidence& seen) {
-    Check check(seen, "rebalances", Text("There is no rebalance storm"));
+    Check check(seen, "rebalances", Text("Rebalances"));
     for (const auto& [group, times] : unforced_rebalances(seen)) {
         for (const double start : times) {
             const Period minute{start, std::min(start + 60, seen.history.end)};
@@ -403,7 +368,7 @@ Check check_rebalances(const Evidence& seen) {
 
             const Text detail = Text::plural(count, "The group %1 had %n rebalance within a minute.",
                                              "The group %1 had %n rebalances within a minute.", group);
-            return check.set(State::failed, detail).because(cause_of_storm(seen, minute)).timed(minute);
+            return check.set(State::failed, detail).because(cause_of_storm(seen, minute));
         }
     }
 
@@ -420,26 +385,7 @@ Check check_rebalances(const Evidence& seen) {
         evictions.size() == 1 && first_of(seen.writes, blocks) ? State::warning : State::failed;
     const Text detail = Text::plural(evictions.size(), "A running consumer lost its partitions %n time.",
                                      "A running consumer lost its partitions %n times.");
-    return check.set(state, detail).because(evictions.front()).timed(busy);
-}
-
-/// What the command has found is not known, so the advice covers each kind of damage that has evidence.
-CheckResult check_command(const Evidence& seen, const History::CommandCheck& command) {
-    CheckResult result{"command", command.name, command.state, command.detail};
-    if (command.state != State::failed) return result;
-
-    Diagnosis loss = cause_of_missing(seen, {}), repeat = cause_of_duplicate(seen, {});
-    loss.is_certain = repeat.is_certain = false;
-    if ((!loss && !repeat) || !seen.history.gaps.empty()) {
-        result.advice = advise(seen, {});
-        return result;
-    }
-
-    result.time = loss ? loss.time : repeat.time;
-    result.advice = Text::join({loss ? Text("If records are missing: %1", advise(seen, loss)) : Text(),
-                                repeat ? Text("If records are repeated: %1", advise(seen, repeat)) : Text()},
-                               "\n");
-    return result;
+    return check.set(state, detail).because(evictions.front());
 }
 
 } // namespace
@@ -454,14 +400,16 @@ bool was_forced_to_exit(const Evidence& seen, const InstanceEvent& exit) {
         return is_fenced(it) && it.request->instance == exit.instance && recently.contains(it.sent());
     });
 
-    // The next start aborts the failed transaction, and continues at the committed offsets.
-    const auto fails_transaction = [&](const Write& it) {
+    // The next start aborts a failed transaction, and continues at the committed offsets.
+    const auto fails_for_good = [&](const Write& it) {
+        if (it.request->instance != exit.instance || !recently.contains(it.sent())) return false;
+        if (is_rejected(it)) return seen.fault_in({it.sent() - 1, it.time() + 1}) != nullptr;
+
         const bool needs_abort =
             it.error == ErrorCode::unknown_producer_id || it.error == ErrorCode::out_of_order_sequence_number;
-        return needs_abort && !it->transactional_id.empty() && it.request->instance == exit.instance &&
-               recently.contains(it.sent());
+        return needs_abort && !it->transactional_id.empty();
     };
-    if (first_of(seen.failed_writes, fails_transaction)) return true;
+    if (first_of(seen.failed_writes, fails_for_good)) return true;
 
     // A client can notice by its own clock that its group has moved on.
     const InstanceEvent* freeze = seen.last_event(frozen, life, exit.instance);
@@ -487,22 +435,18 @@ Text denial_text(const Evidence& seen) {
 
 std::vector<CheckResult> evaluate_checks(const Evidence& seen) {
     const History& history = seen.history;
-    const bool is_comparable =
-        history.findings && history.findings->mismatch.empty() && history.other_writer.empty();
-    const Findings* found = is_comparable ? &*history.findings : nullptr;
+    const Findings* found = valid_findings(history);
+
     std::vector<CheckResult> results;
     const auto add = [&](const Check& check) { results.push_back(check.result()); };
 
     if (history.checks.alive) add(check_alive(seen));
-    if (!history.waits.empty()) add(check_progress(seen));
-    if (history.checks.lag) add(check_lag(seen));
     const bool may_be_unavailable =
         !seen.writes.empty() || lacks_spare_replica(seen, history.application.input_topic);
     if (may_be_unavailable && first_of(history.faults, stops_broker)) add(check_availability(seen));
 
     if (history.checks.no_loss) add(check_loss(seen));
-    if (history.checks.delivery != Delivery::none || !history.application.count_field.empty())
-        add(check_delivery(seen, found));
+    add(check_delivery(seen));
     if (found && !history.application.dead_letter_topic.empty()) add(check_dead_letters(seen, *found));
     const bool has_topics =
         !history.application.input_topic.empty() && !history.application.output_topics.empty();
@@ -513,7 +457,7 @@ std::vector<CheckResult> evaluate_checks(const Evidence& seen) {
         results.push_back(missing_leave_warning(*stop));
 
     for (const History::CommandCheck& command : history.commands)
-        results.push_back(check_command(seen, command));
+        results.push_back({"command", command.name, command.state, command.detail});
     return results;
 }
 

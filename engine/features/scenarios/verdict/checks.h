@@ -6,8 +6,7 @@
 
 namespace scenarios::judging {
 
-/// Returns the checks that the scenario has turned on and that apply. One is `invalid` if an overloaded
-/// machine explains it.
+/// Returns the checks that the scenario has turned on and that apply.
 std::vector<CheckResult> evaluate_checks(const Evidence& seen);
 
 /// See is_forced_exit() and lasting_denial_text() in verdict.h.

@@ -25,6 +25,10 @@ bool is_fenced(const SeenAction& action) {
     return std::ranges::count(codes, action.error) > 0;
 }
 
+bool is_rejected(const Write& write) {
+    return write.error == ErrorCode::invalid_record || write.error == ErrorCode::message_too_large;
+}
+
 Evidence::Evidence(const History& recorded) : history(recorded) {
     std::vector<SeenAction> requests;
     for (const History::Request& request : history.requests) requests.push_back({&request});
@@ -173,14 +177,6 @@ const History::Rebalance* Evidence::rebalance_in(Period period) const {
 
 bool Evidence::has_intervention(History::Intervention::Kind kind) const {
     return std::ranges::count(history.interventions, kind, &History::Intervention::kind) > 0;
-}
-
-bool Evidence::was_overloaded(Period period) const {
-    constexpr double shortest_timeout = 3, tolerated_share = 0.2;
-    double seconds = 0;
-    for (const Period& it : history.overloads)
-        seconds += std::max(0.0, std::min(it.end, period.end) - std::max(it.start, period.start));
-    return seconds > std::max(shortest_timeout, tolerated_share * period.length());
 }
 
 } // namespace scenarios::judging

@@ -66,6 +66,8 @@ bool is_unreadable(const History::BadRecord& record);
 bool stops_broker(const History::Fault& fault);
 /// Whether another client has taken over its transactional.id or group.instance.id.
 bool is_fenced(const SeenAction& action);
+/// Whether the write failed for good, so that the client reports it to the application.
+bool is_rejected(const Write& write);
 
 struct Evidence {
     /// The history must outlive it.
@@ -91,6 +93,11 @@ struct Evidence {
     bool is_output(const std::string& topic) const;
     bool has_worked_after(double time) const { return !work.empty() && work.back() > time; }
     bool has_lag() const { return history.recovery && history.recovery->lag > 0; }
+    /// Whether it was still working off its input when the run ended.
+    bool is_advancing() const {
+        return (history.recovery && history.recovery->is_advancing) ||
+               (history.findings && history.findings->is_advancing);
+    }
     RecordPlace place_of(const History::BadRecord& record) const;
     Period period_of(const History::Fault& fault) const {
         return {fault.start, fault.end.value_or(history.end)};
@@ -110,8 +117,6 @@ struct Evidence {
     const History::Fault* fault_in(Period period) const;
     const History::Rebalance* rebalance_in(Period period) const;
     bool has_intervention(History::Intervention::Kind kind) const;
-    /// Whether the machine was busy enough to explain a timeout in this period.
-    bool was_overloaded(Period period) const;
 
 private:
     void add(const History::Request& request, const activity::Action& action);

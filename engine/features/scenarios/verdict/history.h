@@ -103,13 +103,13 @@ struct History {
         Period period{};
         bool timed_out = false;
         bool is_connected = true, is_throttled = false; ///< The state when the wait ended.
-        bool is_missed_failover = false; ///< It did no work during a fault, and the run went on.
     };
 
     /// The final wait for the application's groups to commit all input.
     struct Recovery {
         Period period{};
-        std::int64_t lag = 0; ///< The lag when the wait ended.
+        std::int64_t lag = 0;      ///< The lag when the wait ended.
+        bool is_advancing = false; ///< The lag was still falling.
     };
 
     struct CommandCheck {
@@ -134,8 +134,6 @@ struct History {
     std::vector<Sample> samples;
     std::string other_writer; ///< The ID of another application's client that wrote to an output topic.
     std::vector<Period> gaps; ///< Requests or events of these periods may be missing.
-    /// The machine was so busy that a poll of the cluster took more than a second.
-    std::vector<Period> overloads;
 
     // What the runner did and found.
     Period steps; ///< From the first step until the input stopped.
@@ -144,7 +142,7 @@ struct History {
     std::vector<Intervention> interventions;
     std::vector<BadRecord> bad_records;
     std::vector<Wait> waits;
-    std::optional<Recovery> recovery; ///< Unset without a consumer group.
+    std::optional<Recovery> recovery; ///< Unset if the application commits no offsets to Kafka.
     std::optional<Findings> findings; ///< Unset if no records were compared.
     std::vector<CommandCheck> commands;
     std::vector<Text> not_covered;

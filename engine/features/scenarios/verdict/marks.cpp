@@ -1,5 +1,6 @@
 #include "features/scenarios/verdict/marks.h"
 
+#include "features/scenarios/verdict/inputs.h"
 #include "kafka/capture/rules.h"
 
 #include <cmath>
@@ -194,10 +195,9 @@ std::vector<ChartMark> chart_marks(const Evidence& seen, const std::vector<Check
     if (const auto idle = longest_stall(seen); idle && idle->length() > 1)
         marks.push_back({stall, Text("Longest stall"), idle->start, idle->end});
 
-    const bool misses_outputs =
-        history.findings && history.findings->missing.count + history.findings->undercounted.count > 0;
+    const bool has_lost_inputs = !classify_inputs(seen).lost.empty();
     for (const CheckResult& it : checks) {
-        const bool is_loss = it.name == "no_loss" || (it.name == "delivery" && misses_outputs);
+        const bool is_loss = it.name == "no_loss" || (it.name == "delivery" && has_lost_inputs);
         if (is_loss && it.state == State::failed && it.time)
             marks.push_back({loss, Text("Records are lost"), *it.time, it.time});
     }

@@ -150,7 +150,6 @@ Diagnosis cause_of_any_jump(const Evidence& seen) {
 Diagnosis cause_of_stale_offsets(const Evidence& seen) {
     if (seen.fetches.empty()) return {};
     if (const Diagnosis changed = changed_group(seen)) return changed;
-    if (seen.commits.empty() && seen.failed_commits.empty()) return {Cause::no_commits};
     if (seen.has_lag() && commits_one_too_low(seen)) return {Cause::commit_too_low};
     if (const Commit* commit = backward_commit(seen)) return {Cause::commit_backwards, commit->time()};
     return {};

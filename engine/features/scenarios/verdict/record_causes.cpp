@@ -60,6 +60,11 @@ Diagnosis cause_of_drop(const Evidence& seen, const Fetch& fetch, double passed_
     if (abort) return {Cause::no_rewind_after_abort, abort->time()};
 
     const Period sending{held.start - batch_time, held.end + batch_time};
+    const auto is_its_rejection = [&](const Write& it) {
+        return is_rejected(it) && sending.contains(it.sent());
+    };
+    if (const Write* write = first_of(seen.failed_writes, is_its_rejection))
+        return cause_in_sending(seen, write->time());
     if (const Write* write = abandoned_write(seen, fetch.process(), sending))
         return cause_in_sending(seen, write->time());
 
@@ -89,25 +94,10 @@ Diagnosis cause_of_drop(const Evidence& seen, const Fetch& fetch, double passed_
 }
 
 Diagnosis cause_of_unplaced_loss(const Evidence& seen) {
-    const Period steps = seen.history.steps;
     if (const Diagnosis jump = cause_of_any_jump(seen)) return jump;
-    if (seen.has_lag()) return cause_of_lag(seen);
-
-    if (const InstanceEvent* kill = seen.last_event(InstanceEvent::Kind::killed, steps)) {
-        if (seen.fetches.empty()) return likely(Cause::early_reply, kill->time);
-        if (!seen.commits.empty()) return likely(Cause::early_commit, kill->time);
-    }
-    if (const History::Fault* fault = seen.fault_in(steps); fault && !seen.writes.empty())
-        return cause_in_sending(seen, fault->start);
-    if (const InstanceEvent* stop = seen.last_event(InstanceEvent::Kind::terminated, steps))
-        return likely(Cause::no_flush_on_stop, stop->time);
-    if (!seen.failed_writes.empty()) return cause_in_sending(seen, seen.failed_writes.front().time());
-
-    if (const auto* record = first_of(seen.history.bad_records, is_unreadable))
-        return likely(Cause::dropped_batch, record->time);
-    if (const auto* rebalance = seen.rebalance_in(steps))
-        return likely(Cause::dropped_on_revocation, rebalance->time);
-    return {};
+    const auto can_lose = [](const Write& it) { return is_rejected(it) || it->acks == 0; };
+    if (const Write* write = first_of(seen.writes, can_lose)) return cause_in_sending(seen, write->time());
+    return {seen.fetches.empty() ? Cause::early_reply : Cause::unknown};
 }
 
 /// The second fetch of this input, or else the first fetch that repeats any input.
@@ -170,23 +160,9 @@ Diagnosis cause_of_missing(const Evidence& seen, const Violation& violation) {
     const Fetch* fetch = seen.last_fetch(input, commit ? commit->time() : seen.history.end);
     if (commit && !fetch) return likely(Cause::commit_too_high, commit->time());
     if (commit) return cause_of_drop(seen, *fetch, commit->sent());
-    if (!fetch || seen.has_lag()) return cause_of_lag(seen);
 
     // Without a commit, nothing shows that one came too early.
-    return seen.end_of(*fetch) ? Diagnosis() : cause_of_drop(seen, *fetch, fetch->time());
-}
-
-Diagnosis cause_of_low_count(const Evidence& seen) {
-    const Diagnosis loss = cause_of_missing(seen, {});
-    constexpr std::array moves_partitions{Cause::early_commit, Cause::no_flush_on_stop,
-                                          Cause::dropped_on_revocation};
-
-    // A later count makes up for a lost write, but not for lost state.
-    const bool has_restarted = seen.last_event(InstanceEvent::Kind::started, seen.history.steps) != nullptr;
-    if (std::ranges::count(moves_partitions, loss.cause) > 0 ||
-        (loss.cause == Cause::ignored_send_error && has_restarted))
-        return likely(Cause::state_lost, loss.time);
-    return loss;
+    return !fetch || seen.end_of(*fetch) ? Diagnosis() : cause_of_drop(seen, *fetch, fetch->time());
 }
 
 Diagnosis cause_of_retry(const Evidence& seen, const Violation& violation) {
@@ -242,13 +218,13 @@ Diagnosis cause_of_reordering(const Evidence& seen, const Violation& violation) 
     return likely(Cause::concurrent_key, late->time());
 }
 
-Diagnosis prevailing_cause(const Evidence& seen, const Violations& violations,
+Diagnosis prevailing_cause(const Evidence& seen, const std::vector<Violation>& samples,
                            Diagnosis (*cause_of)(const Evidence&, const Violation&)) {
     constexpr std::size_t max_votes = 25; // Each costs several passes over the history.
     std::vector<Diagnosis> found;
     std::map<Cause, int> votes;
-    for (std::size_t i = 0; i < violations.samples.size(); i += 1 + violations.samples.size() / max_votes) {
-        found.push_back(cause_of(seen, violations.samples[i]));
+    for (std::size_t i = 0; i < samples.size(); i += 1 + samples.size() / max_votes) {
+        found.push_back(cause_of(seen, samples[i]));
         ++votes[found.back().cause];
     }
 

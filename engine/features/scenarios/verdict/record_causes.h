@@ -13,14 +13,13 @@ std::int64_t acknowledged_records(const Evidence& seen, const History::Loss& los
 Diagnosis cause_of_cluster_loss(const Evidence& seen);
 
 Diagnosis cause_of_missing(const Evidence& seen, const Violation& violation);
-Diagnosis cause_of_low_count(const Evidence& seen);
 Diagnosis cause_of_duplicate(const Evidence& seen, const Violation& violation);
 /// Like cause_of_duplicate(), but only if the copy is the retry of a write.
 Diagnosis cause_of_retry(const Evidence& seen, const Violation& violation);
 Diagnosis cause_of_reordering(const Evidence& seen, const Violation& violation);
 
 /// The cause that most samples have, because one record can be near a fault by chance.
-Diagnosis prevailing_cause(const Evidence& seen, const Violations& violations,
+Diagnosis prevailing_cause(const Evidence& seen, const std::vector<Violation>& samples,
                            Diagnosis (*cause_of)(const Evidence&, const Violation&));
 
 } // namespace scenarios::judging

@@ -1,6 +1,5 @@
 #include "features/scenarios/verdict/stall_causes.h"
 
-#include "features/scenarios/verdict/client_library.h"
 #include "features/scenarios/verdict/members.h"
 #include "features/scenarios/verdict/offset_causes.h"
 
@@ -162,19 +161,6 @@ std::optional<double> last_advance(const Evidence& seen) {
     return time;
 }
 
-/// A record that a command has written is not known to be bad, but a retry loop fetches it again and again.
-const Fetch* endless_retry(const Evidence& seen) {
-    constexpr int tolerated_fetches = 3;
-    PartitionOffsets committed;
-    for (const Commit& it : seen.commits) committed[it->partition] = it->offset;
-
-    std::map<std::pair<std::int32_t, std::int64_t>, int> counts;
-    return first_of(seen.fetches, [&](const Fetch& it) {
-        return it->first_offset >= committed[it->partition] &&
-               ++counts[{it->partition, it->first_offset}] > tolerated_fetches;
-    });
-}
-
 /// Whether all missing inputs are in partitions that were never read, although others were.
 bool misses_only_unread_partitions(const Evidence& seen) {
     const auto& findings = seen.history.findings;
@@ -195,20 +181,6 @@ bool ignores_added_partition(const Evidence& seen) {
     const auto highest =
         std::ranges::max_element(seen.fetches, {}, [](const Fetch& it) { return it->partition; });
     return highest->time() < added->period.start && seen.has_worked_after(added->period.start);
-}
-
-/// Whether librdkafka added to its transaction after a fault, and then sent neither offsets nor records.
-bool hangs_in_transaction(const Evidence& seen, double now) {
-    if (seen.transactions.empty()) return false;
-
-    const auto& last = seen.transactions.back();
-    if (last->step != activity::Transaction::Step::add || last.time() > now - reaction_time) return false;
-    if (library_of(last.request->client) != Library::librdkafka) return false;
-
-    // Adding partitions also closes the clients' connections.
-    const bool was_disconnected = seen.fault_in({0, last.time()}) ||
-                                  seen.has_intervention(History::Intervention::Kind::added_partitions);
-    return was_disconnected && !seen.has_worked_after(last.time() + 1);
 }
 
 } // namespace
@@ -261,27 +233,19 @@ Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait) {
 
     if (wait.is_throttled) return {Cause::throttled, now};
     if (seen.fault_in({now, now}))
-        return likely(wait.is_connected ? Cause::waits_for_broker : Cause::one_bootstrap_address, now);
-    if (hangs_in_transaction(seen, now)) return likely(Cause::hangs_sending_offsets, last_work);
+        return wait.is_connected ? Diagnosis() : likely(Cause::one_bootstrap_address, now);
     if (const Diagnosis jump = cause_of_any_jump(seen)) return jump;
     if (ignores_added_partition(seen) || misses_only_unread_partitions(seen))
         return likely(Cause::unread_partition, now);
 
-    // A consumer that has stopped does not commit either.
-    const bool has_stopped = last_work < std::min(now, seen.history.steps.end) - reaction_time;
-    if (const Diagnosis stale = cause_of_stale_offsets(seen); stale && !has_stopped) return stale;
-    if (const Fetch* retry = endless_retry(seen)) return likely(Cause::poison_record, retry->time());
-    if (has_stopped) return likely(Cause::stopped_working, last_work);
-
-    if (seen.history.findings && seen.history.findings->is_complete())
-        return likely(Cause::uncommitted_tail, now);
-    if (last_advance(seen) > std::max(wait.period.start, now - reaction_time))
-        return likely(Cause::too_slow, now);
-    if (last_work < now - reaction_time) return likely(Cause::stopped_working, last_work);
+    if (const Diagnosis stale = cause_of_stale_offsets(seen)) return stale;
+    if (wait.timed_out && last_advance(seen) > (wait.period.start + now) / 2) return {Cause::too_slow, now};
     return {};
 }
 
 Diagnosis cause_of_lag(const Evidence& seen) {
+    if (seen.is_advancing()) return {Cause::too_slow};
+
     const History& history = seen.history;
     return cause_of_stall(seen, {.period = history.recovery ? history.recovery->period
                                                             : Period{history.steps.end, history.end}});

@@ -1,6 +1,7 @@
 #include "features/scenarios/verdict/verdict.h"
 
 #include "features/scenarios/verdict/checks.h"
+#include "features/scenarios/verdict/inputs.h"
 #include "features/scenarios/verdict/marks.h"
 
 namespace scenarios {
@@ -28,6 +29,10 @@ Text reason_against_comparison(const judging::Evidence& seen) {
     if (found.has_unexplained_variation) {
         return Text("Some inputs have fewer outputs than others, which may be a loss. If each needs the same "
                     "number, pass --outputs-per-input. If it depends on the data, pass --varying-outputs.");
+    }
+    if (found.overcounted.count > 0) {
+        return Text("Some counts are too high, so a repeated record can hide a lost one. Count exactly once, "
+                    "or compare IDs instead of --count-field.");
     }
     if (seen.history.application.allow_no_comparison) return {};
 
@@ -138,6 +143,10 @@ ScenarioResult judge(const History& history, ScenarioResult result) {
 
 bool is_forced_exit(const History& history, const History::InstanceEvent& exit) {
     return judging::was_forced_to_exit(judging::Evidence(history), exit);
+}
+
+bool has_pending_inputs(const History& history) {
+    return judging::classify_inputs(judging::Evidence(history)).has_pending;
 }
 
 Text lasting_denial_text(const History& history) {

@@ -13,6 +13,9 @@ ScenarioResult judge(const History& history, ScenarioResult result = {});
 /// start the instance again and go on.
 bool is_forced_exit(const History& history, const History::InstanceEvent& exit);
 
+/// Whether the application had stalled or was still behind when the scenario ended.
+bool has_pending_inputs(const History& history);
+
 /// Describes the refused login or denied request from which the application has not recovered, if any.
 Text lasting_denial_text(const History& history);
 

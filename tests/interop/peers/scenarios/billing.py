@@ -83,7 +83,7 @@ if 'no-rewind' in TRAITS:
 else:
     producer = Producer({**connection(), 'enable.idempotence': True, 'message.timeout.ms': 30_000 if 'unchecked' in TRAITS else 300_000})
 
-consumer = Consumer({**connection(), 'group.id': 'billing', 'enable.auto.offset.store': False,
+consumer = Consumer({**connection(), 'group.id': 'billing', 'enable.auto.offset.store': False, 'enable.auto.commit': 'no-commits' not in TRAITS,
                      'auto.offset.reset': 'latest' if 'latest' in TRAITS else 'earliest'})
 consumer.subscribe(['orders'])
 signal.signal(signal.SIGTERM, stop)
@@ -98,6 +98,8 @@ while not stopping.is_set():
         elif order:
             with contextlib.suppress(KafkaException if 'unchecked' in TRAITS else ()):
                 invoice(order, record.key())
+        elif 'dead-letters' in TRAITS:
+            producer.produce('dead', record.value(), on_delivery=None if 'unchecked' in TRAITS else exit_on_error)
 
     finish_writes()
     for record in records:

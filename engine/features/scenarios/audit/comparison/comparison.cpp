@@ -94,6 +94,7 @@ public:
         }
 
         findings_.missing = missing_.result();
+        mark_overtaken(findings_.missing);
         findings_.duplicated = duplicated_.result();
         findings_.aborted = aborted_.result();
         findings_.dead_lettered = dead_lettered_.result();
@@ -246,6 +247,20 @@ private:
         } else {
             missing_.add(index_.violation(entry));
         }
+    }
+
+    void mark_overtaken(Violations& missing) const {
+        if (missing.count == 0) return;
+
+        PartitionOffsets reached;
+        for (const LedgerEntry& entry : index_.entries) {
+            if (!entry.has_output()) continue;
+            std::int64_t& offset = reached[entry.input->partition];
+            offset = std::max(offset, entry.input->offset);
+        }
+
+        for (Violation& it : missing.samples)
+            it.is_overtaken = it.input && it.input->offset < reached[it.input->partition];
     }
 
     /// A new copy of an earlier input's output counts too.

@@ -26,6 +26,7 @@ struct Violation {
     std::vector<RecordPlace> outputs{}; ///< See the members of Findings.
     /// In the first sample: the record's place, key and value, or the listed ID.
     Text description{};
+    bool is_overtaken = false; ///< A later input of its partition has an output. Set for missing inputs.
 };
 
 struct Violations {
@@ -71,6 +72,8 @@ struct Findings {
     /// If not empty, the options do not fit the records, and the other members mean nothing. It makes the
     /// run invalid, unless a later comparison succeeds.
     Text mismatch{};
+
+    bool is_advancing = false; ///< Missing outputs were still arriving when the wait for them ended.
 
     /// The violations that later outputs can still remove.
     std::int64_t awaited() const { return missing.count + undercounted.count + dropped.count; }
