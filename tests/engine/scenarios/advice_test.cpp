@@ -9,7 +9,6 @@ class ScenarioAdviceTest : public QObject {
 
     using Script = scenarios::ScriptedHistory;
     using Error = kafka::ErrorCode;
-    using Txn = api::activity::Transaction::Step;
 
     static std::string adviceFor(Script& script) {
         std::string advice;
@@ -19,17 +18,6 @@ class ScenarioAdviceTest : public QObject {
     }
 
 private slots:
-    void a_producer_that_is_fenced_after_a_long_transaction_has_timed_out() {
-        for (const int seconds : {61, 1}) {
-            Script script;
-            script.client.software = "librdkafka";
-            script.transaction(Txn::commit).transaction(Txn::add).broker_down(70).wait(seconds);
-            script.transaction(Txn::abort).refused(Error::invalid_producer_epoch).exit();
-
-            const std::string advice = adviceFor(script);
-            QCOMPARE(advice.find("transaction.timeout.ms") != advice.npos, seconds > 60);
-        }
-    }
 
     void a_topic_that_does_not_exist_is_named_beside_a_blocking_record() {
         for (const bool isCreated : {false, true}) {

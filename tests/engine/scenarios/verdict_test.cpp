@@ -413,7 +413,7 @@ private slots:
              [](Script& s) { s.process(0).refused(Error::illegal_generation).exit(); }},
             {"an outage",
              {"alive", failed, "temporary error", "bootstrap"},
-             [](Script& s) { s.process(0).broker_down(5).exit(); }},
+             [](Script& s) { s.process(0).broker_down(5).write(10).unanswered().exit(); }},
             {"a start during an outage",
              {"alive", failed, "each AZ in bootstrap.servers"},
              [](Script& s) { s.process(0).broker_down(5).restart().exit(); }},
@@ -544,7 +544,7 @@ private slots:
     void only_unforced_rebalances_count() {
         verify_rows({
             {"a storm",
-             {"rebalances", failed, "Keep one consumer open"},
+             {"rebalances", failed, "11 rebalances"},
              [](Script& s) {
                  for (int i = 0; i < 11; ++i) s.leave().join().rebalance();
              }},

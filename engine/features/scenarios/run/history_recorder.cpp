@@ -103,6 +103,7 @@ void HistoryRecorder::update(std::chrono::milliseconds wait) {
     send_expiries();
     if (start >= sampled_at_ + 1) take_sample();
     polled_at_ = start;
+    history_.end = seconds(); // An exit is judged while the run goes on.
 }
 
 base::Result<> HistoryRecorder::read_journal(std::chrono::milliseconds wait) {

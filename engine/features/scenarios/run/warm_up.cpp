@@ -72,7 +72,6 @@ void stop_before_steps(RunContext& run, const ScenarioLoad& load) {
                                : run.setup.instances ? last_lines(run.setup.instances->output(0))
                                                      : "";
 
-    run.history.end = run.now();
     run.stop(Text::join(
         {why_not_working(run, load), lasting_denial_text(run.history), Text::verbatim(output)}, "\n"));
 }

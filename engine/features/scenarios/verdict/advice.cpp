@@ -164,18 +164,13 @@ Text Adviser::on_loss() const {
              seen_.commits.empty() ? Text()
                                    : Text("It also commits offsets before their outputs are stored."),
              commit_fix()});
-    case Cause::dropped_on_revocation:
-        return Text::join(
-            {Text("The application commits offsets before their outputs are stored, and drops its pending "
-                  "records in a rebalance. Flush them when partitions are revoked."),
-             commit_fix()});
     case Cause::dropped_batch:
         return Text::join(
             {Text("The application drops the rest of a batch that has a bad record."), bad_record_fix()});
     case Cause::skipped_by_handler:
-        return Text(
-            "The application fetched these records and went on without an output. Look for an error handler "
-            "that skips them, and retry instead. If it drops records on purpose, pass --where.");
+        return Text("The application fetched these records and went on without an output. Look for an "
+                    "ignored error, or for work that is dropped when partitions are revoked. If it drops "
+                    "records on purpose, pass --where.");
     case Cause::no_rewind_after_abort:
         return Text("The application aborted a transaction, and went on with the next records. After an "
                     "abort, seek back to the committed offsets.");
@@ -294,11 +289,6 @@ Text Adviser::on_errors() const {
         return Text("The consumer does not recover from OFFSET_OUT_OF_RANGE. It must continue at the start "
                     "of the log, as with %1.",
                     spell(consumer_, Setting::reset_earliest));
-    case Cause::transaction_timeout:
-        return Text("A transaction was open for longer than transaction.timeout.ms, so the coordinator "
-                    "aborted it and fenced the producer. A request to a failed broker can take that long, "
-                    "so lower %1. After that error, create a new producer, or exit and pass --restart.",
-                    spell(producer_, Setting::request_timeout));
     case Cause::shared_transactional_id:
     case Cause::shared_instance_id:
         return Text("The instances fence each other, because they share one %1. Give each its own, for "
@@ -349,9 +339,6 @@ Text Adviser::on_delays() const {
         return Text("The consumer sent no heartbeat while it was busy, and was removed from its group. Send "
                     "heartbeats during a long batch, do not block the event loop, or raise %1.",
                     spell(consumer_, Setting::session_timeout));
-    case Cause::reopened_consumer:
-        return Text("Members keep leaving and joining. Keep one consumer open across errors, and subscribe "
-                    "only once.");
     default:
         return {};
     }

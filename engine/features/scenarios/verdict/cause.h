@@ -17,7 +17,6 @@ enum class Cause {
     early_commit,
     early_reply, ///< A service accepts a request before its record is stored.
     no_flush_on_stop,
-    dropped_on_revocation,
     dropped_batch, ///< Good records are dropped together with a bad one.
     skipped_by_handler,
     no_rewind_after_abort,
@@ -53,7 +52,6 @@ enum class Cause {
     no_rejoin,
     fatal_temporary_error,
     fatal_out_of_range,
-    transaction_timeout,
     shared_transactional_id,
     shared_instance_id,
     one_bootstrap_address,
@@ -68,7 +66,6 @@ enum class Cause {
     // Its group rebalances.
     poll_interval_exceeded,
     missed_heartbeats,
-    reopened_consumer,
 };
 
 struct Diagnosis {

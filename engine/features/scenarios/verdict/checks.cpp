@@ -348,16 +348,6 @@ Check check_order(const Evidence& seen, const Findings& found) {
         .showing(found.unkeyed);
 }
 
-Diagnosis cause_of_storm(const Evidence& seen, Period period) {
-    const Diagnosis error = cause_of_exit(seen, {}, period.end);
-    if (error && error.is_certain) return error;
-
-    const auto leaves = [&](const Membership& it) {
-        return it->step == activity::Membership::Step::leave && period.contains(it.time());
-    };
-    return first_of(seen.memberships, leaves) ? likely(Cause::reopened_consumer, period.start) : Diagnosis();
-}
-
 Check check_rebalances(const Evidence& seen) {
     Check check(seen, "rebalances", Text("Rebalances"));
     for (const auto& [group, times] : unforced_rebalances(seen)) {
@@ -368,7 +358,7 @@ Check check_rebalances(const Evidence& seen) {
 
             const Text detail = Text::plural(count, "The group %1 had %n rebalance within a minute.",
                                              "The group %1 had %n rebalances within a minute.", group);
-            return check.set(State::failed, detail).because(cause_of_storm(seen, minute));
+            return check.set(State::failed, detail).because(cause_of_exit(seen, {}, minute.end));
         }
     }
 

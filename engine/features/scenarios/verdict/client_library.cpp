@@ -122,15 +122,6 @@ constexpr Spelling spellings[] = {
     {Setting::session_timeout, Library::sarama, "Consumer.Group.Session.Timeout"},
     {Setting::session_timeout, Library::franz_go, "kgo.SessionTimeout"},
 
-    {Setting::request_timeout, Library::java, "request.timeout.ms"},
-    {Setting::request_timeout, Library::librdkafka, "socket.timeout.ms"},
-    {Setting::request_timeout, Library::kafka_python, "request_timeout_ms"},
-    {Setting::request_timeout, Library::aiokafka, "request_timeout_ms"},
-    {Setting::request_timeout, Library::kafkajs, "requestTimeout"},
-    {Setting::request_timeout, Library::kafka_go, "ReadTimeout, WriteTimeout"},
-    {Setting::request_timeout, Library::sarama, "Net.ReadTimeout"},
-    {Setting::request_timeout, Library::franz_go, "kgo.RequestTimeoutOverhead"},
-
     {Setting::bootstrap_servers, Library::java, "bootstrap.servers"},
     {Setting::bootstrap_servers, Library::kafka_python, "bootstrap_servers"},
     {Setting::bootstrap_servers, Library::aiokafka, "bootstrap_servers"},

@@ -34,7 +34,6 @@ enum class Setting {
     poll_interval,
     poll_records,
     session_timeout,
-    request_timeout,
     bootstrap_servers,
     group_id,
 };

@@ -82,15 +82,7 @@ Diagnosis cause_of_drop(const Evidence& seen, const Fetch& fetch, double passed_
         return cause_of_lag(seen);
     if (seen.fault_in(sending) || seen.failed_write(fetch.process(), sending))
         return cause_in_sending(seen, held.start);
-    if (rejoin && buffered.contains(rejoin->time()))
-        return likely(Cause::dropped_on_revocation, rejoin->time());
-
-    // A throttled producer drops records when its queue is full or their time is up.
-    const auto is_throttled = [&](const Write& it) {
-        return it.request->throttle_ms > 0 && it.time() < sending.end;
-    };
-    if (first_of(seen.writes, is_throttled)) return likely(Cause::ignored_send_error, held.start);
-    return likely(Cause::skipped_by_handler, held.start);
+    return {Cause::skipped_by_handler, held.start};
 }
 
 Diagnosis cause_of_unplaced_loss(const Evidence& seen) {

@@ -56,7 +56,6 @@ Diagnosis cause_in_access(const Evidence& seen) {
     return {denial->event.operation ? Cause::denied_request : Cause::refused_login, denial->time};
 }
 
-/// A producer is fenced by another process with its ID, or by the timeout of its transaction.
 Diagnosis cause_in_fencing(const Evidence& seen, const Suspects& suspects) {
     const SeenAction* fenced =
         last_of(seen.errors, [&](const SeenAction& it) { return is_fenced(it) && suspects(it); });
@@ -74,13 +73,7 @@ Diagnosis cause_in_fencing(const Evidence& seen, const Suspects& suspects) {
             return {Cause::shared_transactional_id, fenced->time()};
     }
 
-    constexpr double shortest_default_timeout = 10; // That of Kafka Streams.
-    const auto* last_end = last_of(seen.transactions, [&](const auto& it) {
-        return it.process() == fenced->process() && it->step != activity::Transaction::Step::add &&
-               it.succeeded() && it.time() < fenced->time();
-    });
-    if (!last_end || last_end->time() > fenced->time() - shortest_default_timeout) return {};
-    return likely(Cause::transaction_timeout, fenced->time());
+    return {};
 }
 
 Diagnosis cause_in_bootstrap(const Evidence& seen, const Suspects& suspects) {
@@ -212,7 +205,7 @@ Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, doubl
     const Write* write = last_of(seen.failed_writes, suspects);
     if (commit && (!write || write->time() < commit->time()))
         return likely(Cause::fatal_commit_error, commit->time());
-    if (write || seen.fault_in(suspects.period)) return likely(Cause::fatal_temporary_error, time);
+    if (write) return likely(Cause::fatal_temporary_error, time);
 
     // A client that knows of a rebalance fails a commit without sending it.
     const auto reports_rebalance = [&](const SeenAction& it) {
