@@ -5241,16 +5241,8 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Nó cũng commit offset trước khi đầu ra được lưu.</translation>
     </message>
     <message>
-        <source>The application commits offsets before their outputs are stored, and drops its pending records in a rebalance. Flush them when partitions are revoked.</source>
-        <translation>Ứng dụng commit offset trước khi đầu ra được lưu, và bỏ các bản ghi đang chờ khi rebalance. Hãy flush chúng khi partition bị thu hồi.</translation>
-    </message>
-    <message>
         <source>The application drops the rest of a batch that has a bad record.</source>
         <translation>Ứng dụng bỏ phần còn lại của batch có bản ghi hỏng.</translation>
-    </message>
-    <message>
-        <source>The application fetched these records and went on without an output. Look for an error handler that skips them, and retry instead. If it drops records on purpose, pass --where.</source>
-        <translation>Ứng dụng đã fetch các bản ghi này rồi đi tiếp mà không có đầu ra. Hãy tìm chỗ xử lý lỗi bỏ qua chúng, và thử lại thay vì bỏ. Nếu nó cố ý bỏ bản ghi, hãy truyền --where.</translation>
     </message>
     <message>
         <source>The application aborted a transaction, and went on with the next records. After an abort, seek back to the committed offsets.</source>
@@ -5403,10 +5395,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
     <message>
         <source>The consumer sent no heartbeat while it was busy, and was removed from its group. Send heartbeats during a long batch, do not block the event loop, or raise %1.</source>
         <translation>Consumer không gửi heartbeat khi đang bận và bị loại khỏi group. Hãy gửi heartbeat trong batch dài, đừng chặn vòng lặp sự kiện, hoặc tăng %1.</translation>
-    </message>
-    <message>
-        <source>Members keep leaving and joining. Keep one consumer open across errors, and subscribe only once.</source>
-        <translation>Các thành viên liên tục rời đi rồi tham gia. Hãy giữ một consumer mở qua các lỗi, và chỉ subscribe một lần.</translation>
     </message>
     <message>
         <source>The cause is unknown: the recorded requests do not explain it. See the application&apos;s log.</source>
@@ -6019,10 +6007,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
     <message>
         <source>A fault ended before the scenario healed it.</source>
         <translation>Một sự cố đã kết thúc trước khi kịch bản khắc phục nó.</translation>
-    </message>
-    <message>
-        <source>A transaction was open for longer than transaction.timeout.ms, so the coordinator aborted it and fenced the producer. A request to a failed broker can take that long, so lower %1. After that error, create a new producer, or exit and pass --restart.</source>
-        <translation>Một transaction mở lâu hơn transaction.timeout.ms, nên coordinator đã hủy nó và fence producer. Một yêu cầu tới broker bị lỗi có thể kéo dài như vậy, nên hãy giảm %1. Sau lỗi đó, hãy tạo producer mới, hoặc thoát và dùng --restart.</translation>
     </message>
     <message>
         <source>It also asks for the topic %1, which does not exist. If it waits for that, name it with --dead-letter-topic or --output-topic, or declare it in --file.</source>
@@ -8401,6 +8385,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     <message>
         <source>Some counts are too high, so a repeated record can hide a lost one. Count exactly once, or compare IDs instead of --count-field.</source>
         <translation>Một vài số đếm quá cao, nên bản ghi lặp có thể che giấu bản ghi bị mất. Hãy đếm đúng một lần, hoặc so sánh ID thay cho --count-field.</translation>
+    </message>
+    <message>
+        <source>The application fetched these records and went on without an output. Look for an ignored error, or for work that is dropped when partitions are revoked. If it drops records on purpose, pass --where.</source>
+        <translation>Ứng dụng đã fetch các bản ghi này rồi đi tiếp mà không có đầu ra. Hãy tìm lỗi bị bỏ qua, hoặc công việc bị bỏ khi partition bị thu hồi. Nếu ứng dụng cố ý bỏ bản ghi, hãy dùng --where.</translation>
     </message>
 </context>
 <context>

@@ -170,7 +170,7 @@ class RunningCluster(RunningClusterCase):
 
     def test_healing_starts_a_broker_that_was_still_stopping(self):
         ripariumctl('fault', 'disk', 'slow', '2', '-d', self.data)
-        with subprocess.Popen([CTL, 'broker', 'stop', '2', '-d', self.data], stderr=subprocess.DEVNULL, preexec_fn=die_with_parent):
+        with subprocess.Popen([CTL, 'fault', 'broker', 'stop', '2', '-d', self.data], preexec_fn=die_with_parent):
             until(lambda: self.listing('status')['brokers'][1]['state'] != 'online', 'it is stopping')
             ripariumctl('fault', 'heal', '-d', self.data)
         self.assertEqual(self.listing('status')['faults'], [])
