@@ -207,9 +207,10 @@ Check check_loss(const Evidence& seen) {
 
 /// Only samples are classified, so a mixture has one number for both states.
 Text undelivered_text(const Findings& found, const InputStates& inputs) {
-    if (found.missing.count == 0)
+    if (found.missing.count == 0) {
         return Text::plural(found.undercounted.count, "The count of %n key is too low.",
                             "The counts of %n keys are too low.");
+    }
     if (inputs.pending.empty()) return Text("%1 of %2 inputs are lost.", found.missing.count, found.inputs);
     if (inputs.lost.empty())
         return Text("%1 of %2 inputs are still pending.", found.missing.count, found.inputs);
@@ -241,10 +242,11 @@ Check check_duplicates(const Evidence& seen, const Findings& found, Check check)
                                            "%n records: %1 duplicated.", found.duplicated.count);
 
     const Delivery promise = seen.history.checks.delivery;
-    if (promise == Delivery::exactly_once && found.overcounted.count > 0)
+    if (promise == Delivery::exactly_once && found.overcounted.count > 0) {
         return check.set(State::failed, detail)
             .because(cause_of_duplicate(seen, {}))
             .showing(found.overcounted);
+    }
     if (promise == Delivery::exactly_once && found.duplicated.count > 0) {
         return check.set(State::failed, detail)
             .because(prevailing_cause(seen, found.duplicated.samples, cause_of_duplicate))
