@@ -101,8 +101,10 @@ std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::s
     } else if (const GlueResource* registry = gateway.store().glue.find(resource)) {
         tags = to_json(registry->tags);
     } else if (!emulated_policy.empty()) {
-        if (auto parsed = iam::Policy::parse(emulated_policy, iam::Policy::Kind::resource))
-            policy = std::move(*parsed);
+        auto parsed = iam::Policy::parse(emulated_policy, iam::Policy::Kind::resource);
+        if (!parsed)
+            return fmt::format("The policy of {} cannot be evaluated. {}", resource, parsed.error().detail);
+        policy = std::move(*parsed);
     }
 
     const iam::Decision decision = gateway.identity_store().decide({.caller = session,
