@@ -141,7 +141,9 @@ void execute_scenario(RunContext& run, ScenarioLoad& load, ScenarioResult& resul
 
     const bool has_problem =
         std::ranges::any_of(result.checks, [](const CheckResult& it) { return it.state >= State::invalid; });
-    if (!end.why_inapplicable.empty() && history.incomplete.empty() && !has_problem) {
+    const bool may_hide_loss = history.findings && (history.findings->has_unexplained_variation ||
+                                                    history.findings->overcounted.count > 0);
+    if (!end.why_inapplicable.empty() && history.incomplete.empty() && !has_problem && !may_hide_loss) {
         result.state = State::skipped;
         result.reason = end.why_inapplicable;
         result.checks.clear();
