@@ -1,7 +1,6 @@
 """Connects MiniStack's Lambda service to the gateway."""
 
 import contextvars
-import http.client
 import json
 import time
 import urllib.parse
@@ -47,7 +46,7 @@ def connect_functions(lambda_svc: Module, gateway: Gateway | None) -> None:
 
         try:
             session = gateway.session(config) if gateway else NO_SESSION
-        except (GatewayError, OSError, http.client.HTTPException) as error:
+        except GatewayError as error:  # A stall is raised instead, so it uses up no retry of a mapping.
             return failure('Runtime.Unknown', str(error))
 
         layers = [code for code in map(lambda_svc._resolve_layer_zip, config.get('Layers') or []) if code]
