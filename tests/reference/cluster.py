@@ -147,7 +147,8 @@ def create_cluster():
     msk = boto3.client('kafka', 'us-east-1', endpoint_url=ENDPOINT, aws_access_key_id='any', aws_secret_access_key='any')
     arn = msk.create_cluster(
         ClusterName=NAME, KafkaVersion='3.9.x.kraft', NumberOfBrokerNodes=3, StorageMode='TIERED', Tags={'team': 'commerce'},
-        BrokerNodeGroupInfo={'InstanceType': 'kafka.m5.large', 'ClientSubnets': ['subnet-00000000000000001', 'subnet-00000000000000002', 'subnet-00000000000000003']},
+        BrokerNodeGroupInfo={'InstanceType': 'kafka.m5.large',
+                             'ClientSubnets': ['subnet-00000000000000001', 'subnet-00000000000000002', 'subnet-00000000000000003']},
         ClientAuthentication={'Unauthenticated': {'Enabled': True}, 'Sasl': {'Scram': {'Enabled': True}, 'Iam': {'Enabled': True}}},
         EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT', 'InCluster': True}})['ClusterArn']
     until(lambda: msk.describe_cluster(ClusterArn=arn)['ClusterInfo']['State'] == 'ACTIVE', 'the cluster is active', 300)

@@ -74,7 +74,7 @@ def layer_of(path):
 
 def library_folders(root):
     for folder in sorted((root / 'engine').iterdir()):
-        if folder.is_dir() and folder.name not in ('docs', 'java'):
+        if folder.is_dir() and folder.name not in ('docs', 'java', 'python'):
             yield from sorted(filter(pathlib.Path.is_dir, folder.iterdir())) if folder.name in structure.GROUPS else [folder]
 
 

@@ -85,7 +85,8 @@ class StackResources(unittest.TestCase):
         self.assert_permissions(iam, ids, 'first')
         self.assertEqual(key_status(), 'Inactive')
 
-        reasons = self.refused_update('identities', 'Description: !If [First, described, !Ref AWS::NoValue]', 'PermissionsBoundary: arn:aws:iam::000000000000:policy/missing')
+        reasons = self.refused_update('identities', 'Description: !If [First, described, !Ref AWS::NoValue]',
+                                      'PermissionsBoundary: arn:aws:iam::000000000000:policy/missing')
         self.assertIn('policy/missing', reasons)
         self.assert_permissions(iam, ids, 'first')
 

@@ -450,7 +450,8 @@ class Stacks(StackCase):
         self.delete('healing')
 
     def test_a_permission_to_renew_certificates_is_accepted_with_a_warning(self):
-        self.deploy('renewal', {'A': resource('ACMPCA::Permission', Actions=['IssueCertificate'], CertificateAuthorityArn=f'arn:aws:acm-pca:{aws.REGION}:{ACCOUNT}:certificate-authority/a',
+        self.deploy('renewal', {'A': resource('ACMPCA::Permission', Actions=['IssueCertificate'],
+                                              CertificateAuthorityArn=f'arn:aws:acm-pca:{aws.REGION}:{ACCOUNT}:certificate-authority/a',
                                               Principal='acm.amazonaws.com')})
         self.assertIn('has no effect', str(self.stacks.describe_stack_events(StackName='renewal')))
 

@@ -68,7 +68,8 @@ class WithAccount(unittest.TestCase):
         return ctl_output(self.account.data_dir('shop'), *arguments, **options)
 
     def create(self, name, plugin, config, state='RUNNING', **changes):
-        request = msk_connect.connector_request(self.account, name, plugin, self.account.brokers(self.cluster, self.listener), config, bool(self.listener), **changes)
+        request = msk_connect.connector_request(self.account, name, plugin, self.account.brokers(self.cluster, self.listener),
+                                                config, bool(self.listener), **changes)
         connector = settled(self.client, self.client.create_connector(**request)['connectorArn'])
         self.assertEqual(connector['connectorState'], state, connector.get('stateDescription'))
         return connector['connectorArn']

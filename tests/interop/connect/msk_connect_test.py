@@ -52,7 +52,8 @@ class MskConnect(unittest.TestCase):
         self.client = self.account.client('kafkaconnect')
 
     def request(self, name='refused', **changes):
-        return connector_request(self.account, name, self.plugin, **{'bootstrap': self.bootstrap, 'config': {'connector.class': FILE_SINK}, 'iam': True, **changes})
+        return connector_request(self.account, name, self.plugin,
+                                 **{'bootstrap': self.bootstrap, 'config': {'connector.class': FILE_SINK}, 'iam': True, **changes})
 
     def assert_refused(self, status, text, call, **parameters):
         error = aws.expect_error(call, **parameters)

@@ -57,7 +57,8 @@ class Firehose(unittest.TestCase):
             self.upstream.buckets[name] = {}
         source = {'DeliveryStreamType': 'MSKAsSource', 'MSKSourceConfiguration': source} if source else {}
         self.firehose.create_delivery_stream(DeliveryStreamName=name, **source, ExtendedS3DestinationConfiguration={
-            'RoleARN': self.account.service_role(), 'BucketARN': f'arn:aws:s3:::{name}', 'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}, **destination})
+            'RoleARN': self.account.service_role(), 'BucketARN': f'arn:aws:s3:::{name}',
+            'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}, **destination})
 
     def put(self, name, *records):
         self.firehose.put_record_batch(DeliveryStreamName=name, Records=[{'Data': record} for record in records])
@@ -208,7 +209,8 @@ class Firehose(unittest.TestCase):
                 self.assertEqual(producer.flush(60), 0)
 
             produce(b'before')
-            source = {'MSKClusterARN': cluster, 'TopicName': 'orders', 'AuthenticationConfiguration': {'RoleARN': self.account.service_role(), 'Connectivity': 'PRIVATE'}}
+            source = {'MSKClusterARN': cluster, 'TopicName': 'orders',
+                      'AuthenticationConfiguration': {'RoleARN': self.account.service_role(), 'Connectivity': 'PRIVATE'}}
             self.create('topic', source, has_bucket=False, ProcessingConfiguration=processors(NEWLINE))
             self.create('direct', has_bucket=False)
             self.assertEqual(expect_error(self.put, 'topic', b'x')[1], 'InvalidArgumentException')

@@ -2,7 +2,7 @@
 import logging
 import os
 import subprocess
-import time
+import threading
 
 logging.getLogger().setLevel(logging.INFO)
 
@@ -26,4 +26,4 @@ def handle(event, context):
         case 'exit':
             os._exit(0)
         case 'hang':
-            time.sleep(600)
+            threading.Event().wait()
