@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <span>
 
 namespace ctl {
 
@@ -64,7 +65,7 @@ std::string usage_of(const Command& command) {
     return text;
 }
 
-std::string option_lines(const Command& command, const std::vector<Option>& options) {
+std::string option_lines(const Command& command, std::span<const Option> options) {
     std::string out;
     for (const Option& option : options) {
         const char letter = short_flag_of(command, option);
@@ -216,8 +217,8 @@ std::string help_text(const Command& command) {
 
     if (!examples.empty()) out += "\nExamples:\n" + examples;
 
-    std::vector<Option> shown = command.options;
-    shown.resize(command.options_in_help.value_or(shown.size()));
+    const auto shown =
+        std::span(command.options).first(command.options_in_help.value_or(command.options.size()));
     if (!shown.empty()) out += "\nOptions:\n" + option_lines(command, shown);
     if (command.options_in_help) out += "\nFor all options, run 'ripariumctl man-page | man -l -'.\n";
 
