@@ -1,35 +1,36 @@
 """Keeps other programs and users from reaching the emulator without the gateway."""
 
-import collections
 import contextlib
 import errno
 import glob
 import os
 import socket
 import socketserver
+from collections.abc import Iterator
 from typing import Any
 
 
-def is_open_in_descendant(target: str) -> bool:
-    """Whether a descendant of this process has a descriptor that links to `target`."""
-    children = collections.defaultdict(list)
+def is_connected_from_session(session: int, client_port: int, server_port: int) -> bool:
+    """Whether a process of the session has the client's end of this loopback connection."""
+    ends = [f'0100007F:{port:04X}' for port in (client_port, server_port)]
+    with open('/proc/net/tcp') as table:
+        sockets = {f'socket:[{row[9]}]' for row in map(str.split, table) if row[1:3] == ends}
+
     for pid in filter(str.isdigit, os.listdir('/proc')):
-        with contextlib.suppress(OSError, IndexError), open(f'/proc/{pid}/stat', 'rb') as stat:
-            children[int(stat.read().rpartition(b')')[2].split()[1])].append(int(pid))
-
-    descendants = children.pop(os.getpid(), [])
-    for child in descendants:
-        descendants += children.pop(child, [])
-        for link in glob.glob(f'/proc/{child}/fd/*'):
-            with contextlib.suppress(OSError):
-                if os.readlink(link) == target:
-                    return True
-
+        with contextlib.suppress(OSError):
+            if os.getsid(int(pid)) == session and sockets.intersection(open_files(pid)):
+                return True
     return False
 
 
+def open_files(pid: str) -> Iterator[str]:
+    for link in glob.glob(f'/proc/{pid}/fd/*'):
+        with contextlib.suppress(OSError):
+            yield os.readlink(link)
+
+
 def restrict_ports() -> None:
-    """Refuses TCP ports, except those of Lambda's Runtime API, which then serves only functions."""
+    """Refuses TCP ports, except those of Lambda's Runtime API, which checks its own clients."""
     bind = socket.socket.bind
 
     def guarded_bind(self: socket.socket, address: Any) -> None:
@@ -37,13 +38,5 @@ def restrict_ports() -> None:
             raise OSError(errno.EACCES, 'Riparium does not let the AWS emulator open network ports')
         bind(self, address)
 
-    def is_function(server: socketserver.TCPServer, _request: object, client: Any) -> bool:
-        ends = [f'0100007F:{port:04X}' for port in (client[1], server.server_address[1])]
-        with open('/proc/net/tcp') as table:
-            return any(
-                row[1:3] == ends and is_open_in_descendant(f'socket:[{row[9]}]')
-                for row in map(str.split, table)
-            )
-
     setattr(socket.socket, 'bind', guarded_bind)
-    setattr(socketserver.TCPServer, 'verify_request', is_function)
+    setattr(socketserver.TCPServer, 'verify_request', lambda *_: False)

@@ -131,6 +131,11 @@ class FunctionRuntimes(unittest.TestCase):
         with self.assertRaisesRegex(OSError, 'reset|closed|Broken pipe'):
             urllib.request.urlopen(f'{api}/next', timeout=20)
 
+        self.functions.create_function(FunctionName='other', Role=self.role, Runtime='python3.12', Handler='app.handle', Timeout=60,
+                                       Code=archive({'app.py': 'import urllib.request\ndef handle(url, _): urllib.request.urlopen(url)'}))
+        error = json.load(self.functions.invoke(FunctionName='other', Payload=json.dumps(f'{api}/unknown'))['Payload'])
+        self.assertRegex(error['errorMessage'], 'reset|closed|Broken pipe')
+
     def test_a_recursive_loop_is_stopped(self):
         self.create('python3.12', {'app.py': RECURSIVE})
         functions = self.account.client('lambda')

@@ -120,6 +120,7 @@ class Environment:
                 start_new_session=True,
             )
 
+        self.api.serve(process.pid)
         watcher = threading.Thread(target=self.report_exit, args=(process.pid,), daemon=True)
         watcher.start()
 

@@ -9,6 +9,9 @@ import socket
 import socketserver
 import threading
 import time
+from typing import Any
+
+from riparium_aws.ports import is_connected_from_session
 
 PREFIX = '/2018-06-01/runtime'
 MAX_RESPONSE_BYTES = 6_291_556
@@ -51,7 +54,15 @@ class RuntimeApi(socketserver.ThreadingTCPServer):
         self.invocation: Invocation | None = None
         self.outcome: Outcome | None = None
         self.exit_error: Outcome | None = None
+        self.session = 0
+
+    def serve(self, session: int) -> None:
+        """Accepts only the processes of this session, so that no other can take or answer an invocation."""
+        self.session = session
         threading.Thread(target=self.serve_forever, args=(None,), daemon=True).start()
+
+    def verify_request(self, _request: object, client: Any) -> bool:
+        return is_connected_from_session(self.session, client[1], self.server_address[1])
 
     def invoke(self, invocation: Invocation) -> Outcome:
         seconds = invocation.timeout_seconds
@@ -89,8 +100,9 @@ class RuntimeApi(socketserver.ThreadingTCPServer):
             self.changed.notify_all()
 
     def close(self) -> None:
-        self.socket.shutdown(socket.SHUT_RDWR)  # Wakes serve_forever().
-        self.shutdown()
+        if self.session:
+            self.socket.shutdown(socket.SHUT_RDWR)  # Wakes serve_forever().
+            self.shutdown()
         self.server_close()
 
 
