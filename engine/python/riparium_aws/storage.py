@@ -2,6 +2,7 @@
 
 import contextvars
 import json
+import os
 import pathlib
 import re
 from html import escape
@@ -17,13 +18,23 @@ UNSAVED_ACTION = re.compile(
 write_errors: contextvars.ContextVar[list[object]] = contextvars.ContextVar('write_errors')
 
 
+def sync(path: pathlib.Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
 def write_atomically(path: pathlib.Path, text: str) -> None:
-    """Raises OSError, and then also fails the current request."""
+    """Returns once the file would survive a power loss. Raises OSError, and then also fails the request."""
     temporary = path.with_name(path.name + '.tmp')
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
         temporary.write_text(text)
+        sync(temporary)
         temporary.replace(path)
+        sync(path.parent)
     except OSError as error:
         write_errors.get([]).append(error)
         temporary.unlink(missing_ok=True)

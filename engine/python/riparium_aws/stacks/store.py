@@ -15,6 +15,7 @@ from collections.abc import Iterator
 from riparium_aws.adapter.cloudformation import engine
 from riparium_aws.adapter.cloudformation.engine import Stack
 from riparium_aws.json_types import JsonObject
+from riparium_aws.storage import write_atomically
 
 FOLDER = pathlib.Path(os.environ['STATE_DIR']).with_name('stacks')
 KEPT_EVENTS = 2000
@@ -47,24 +48,13 @@ def save(stack: Stack) -> None:
         {'stack': stack, 'events': events, 'change_sets': change_sets_of(stack)}, default=str
     )
 
-    path = FOLDER / hashlib.sha256(f'{stack["_region"]}/{stack["StackName"]}'.encode()).hexdigest()
+    name = hashlib.sha256(f'{stack["_region"]}/{stack["StackName"]}'.encode()).hexdigest()
     try:
-        FOLDER.mkdir(exist_ok=True)
-        with open(path, 'w') as file:
-            file.write(content)
-            file.flush()
-            os.fsync(file)
-        path.replace(path.with_suffix('.json'))
+        write_atomically(FOLDER / f'{name}.json', content)
     except OSError as error:
         raise OSError(
             f'The stack could not be saved: {error.strerror}. Free some disk space and try again.'
         ) from error
-
-    folder = os.open(FOLDER, os.O_RDONLY)
-    try:
-        os.fsync(folder)
-    finally:
-        os.close(folder)
 
 
 def save_if_possible(stack: Stack) -> None:
