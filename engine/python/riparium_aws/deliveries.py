@@ -31,6 +31,7 @@ class Attempt:
     response: Json
     has_failed: bool
     is_throttled: bool = False
+    is_recursive: bool = False  # It was dropped, because it belongs to a loop of invocations.
 
 
 class Targets(Protocol):
@@ -86,7 +87,8 @@ def outcome_events(event: Event, last: Attempt, condition: str, count: int) -> l
                 .decode(errors='ignore'),
             },
         }
-        events.append(Event(queue, json.dumps(payload_of(event)), source, role, attributes=attributes))
+        body = json.dumps(payload_of(event))
+        events.append(Event(queue, body, source, role, attributes=attributes, depth=event.depth + 1))
 
     destinations = last.settings.get('DestinationConfig') or {}
     destination = destinations.get('OnFailure' if last.has_failed else 'OnSuccess') or {}
@@ -105,9 +107,10 @@ def outcome_events(event: Event, last: Attempt, condition: str, count: int) -> l
             'responseContext': {'statusCode': status, 'executedVersion': last.config.get('Version'), **error},
             'responsePayload': last.response,
         }
-        events.append(Event(target, json.dumps(record), source, role, depth=event.depth))
+        events.append(Event(target, json.dumps(record), source, role, depth=event.depth + 1))
 
-    return events
+    # A topic or a function could continue the loop.
+    return [it for it in events if not last.is_recursive or service_of(it.target) == 'sqs']
 
 
 @dataclasses.dataclass
@@ -155,6 +158,8 @@ class Dispatcher:
 
             if not attempt.has_failed:
                 return outcome_events(event, attempt, 'Success', count)
+            if attempt.is_recursive:
+                return outcome_events(event, attempt, 'RecursiveInvocation', count)
             if count > attempt.settings.get('MaximumRetryAttempts', 2):
                 return outcome_events(event, attempt, 'RetriesExhausted', count)
             if time.time() - event.accepted_at > attempt.settings.get('MaximumEventAgeInSeconds', 21600):
@@ -165,7 +170,7 @@ class Dispatcher:
     def invoke(self, event: Event) -> Attempt:
         """A function needs the gateway, so its failure counts only if the gateway was and is answering."""
         unanswered = self.gateway.unanswered_calls
-        attempt = self.targets.invoke(event.target, payload_of(event), event.depth)
+        attempt = self.targets.invoke(event.target, payload_of(event), event.depth + 1)
 
         if attempt.has_failed:
             with contextlib.suppress(GatewayError):

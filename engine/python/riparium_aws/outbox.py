@@ -34,7 +34,7 @@ class Event:
     group_id: str = ''
     deduplication_id: str = ''
     subscription: str = ''  # Its ARN, if the sender is a topic.
-    depth: int = 0  # The length of the chain of invocations, for Lambda's detection of recursive loops.
+    depth: int = 0  # How many invocations have led to it, for Lambda's detection of recursive loops.
     accepted_at: float = dataclasses.field(default_factory=time.time)
 
 

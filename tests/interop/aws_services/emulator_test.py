@@ -446,6 +446,28 @@ class Emulator(unittest.TestCase):
         self.allow_role('reader', 'sqs:*', source)
         until(lambda: result().startswith('OK'), 'the backlog is delivered')
 
+    def test_a_loop_through_a_topic_and_a_bucket_ends_in_the_dead_letter_queue(self):
+        functions, sns, s3, queue = self.client('lambda'), self.client('sns'), self.client('s3'), self.queue('looping')
+        topic = sns.create_topic(Name='looping')['TopicArn']
+        function = self.function_with_role('looping', f"""
+            import boto3
+            if 's3' in event['Records'][0]:
+                boto3.client('sns').publish(TopicArn='{topic}', Message='again')
+            else:
+                boto3.client('s3').put_object(Bucket='looping', Key=context.aws_request_id)""")
+        self.allow_role('looping', '*', '*')
+        functions.update_function_configuration(FunctionName=function, DeadLetterConfig={'TargetArn': arn_of('sqs', 'looping')})
+        for service in 's3', 'sns':
+            functions.add_permission(FunctionName=function, StatementId=service, Action='lambda:InvokeFunction', Principal=f'{service}.amazonaws.com')
+        sns.subscribe(TopicArn=topic, Protocol='lambda', Endpoint=function)
+        s3.create_bucket(Bucket='looping')
+        s3.put_bucket_notification_configuration(Bucket='looping', NotificationConfiguration={
+            'LambdaFunctionConfigurations': [{'LambdaFunctionArn': function, 'Events': ['s3:ObjectCreated:*']}]})
+
+        sns.publish(TopicArn=topic, Message='first')
+        self.assertIn('again', until(lambda: self.take(queue), 'the 17th event'))
+        self.assertEqual(s3.list_objects_v2(Bucket='looping')['KeyCount'], 8)
+
     def kill_emulator(self):
         def process():
             return self.account.call_raw('ListComponents')['components'][0]['process']

@@ -1,15 +1,31 @@
 """Puts the events of S3, SNS and Lambda in the outbox. MiniStack would keep them only in a thread."""
 
+import contextvars
 import json
 
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.adapter.queues import dead_letter_queue_of
 from riparium_aws.deliveries import WRITE_ACTIONS
+from riparium_aws.functions.runner import depth_of
 from riparium_aws.json_types import Json, JsonObject
 from riparium_aws.outbox import Event, Outbox, service_of
 
+# The Event.depth of what the current request or delivery causes.
+current_depth = contextvars.ContextVar('current_depth', default=0)
+
+
+def read_depth_of_requests(service: Module) -> None:
+    @replaces(service, 'handle_request')
+    async def handle_request(
+        original: Original, method: str, path: str, headers: dict[str, str], *more: object, **options: object
+    ) -> Response:
+        current_depth.set(depth_of(headers.get('x-amzn-trace-id', '')))
+        return await original(method, path, headers, *more, **options)
+
 
 def accept_notifications(s3: Module, outbox: Outbox) -> None:
+    read_depth_of_requests(s3)
+
     @replaces(s3, '_fire_s3_event_async')
     def fire_at_once(_: Original, bucket: str, key: str, name: str, *more: Json, **options: Json) -> None:
         if bucket in s3._bucket_notifications:
@@ -18,12 +34,13 @@ def accept_notifications(s3: Module, outbox: Outbox) -> None:
     @replaces(s3, '_deliver_event_to_sqs', '_deliver_event_to_sns', '_deliver_event_to_lambda')
     def notify(_: Original, target: str, payload: JsonObject, _region: str, bucket_name: str = '') -> None:
         bucket = bucket_name or payload['Records'][0]['s3']['bucket']['name']
-        outbox.add(
-            Event(target, json.dumps(payload), f'arn:aws:s3:::{bucket}', subject='Amazon S3 Notification')
-        )
+        source, subject = f'arn:aws:s3:::{bucket}', 'Amazon S3 Notification'
+        outbox.add(Event(target, json.dumps(payload), source, subject=subject, depth=current_depth.get()))
 
 
 def accept_messages(sns: Module, outbox: Outbox) -> None:
+    read_depth_of_requests(sns)
+
     @replaces(sns, '_fanout')
     def publish(
         _: Original,
@@ -56,6 +73,7 @@ def accept_messages(sns: Module, outbox: Outbox) -> None:
                 attributes=attributes if is_raw else {},
                 group_id=message_group_id,
                 deduplication_id=message_dedup_id,
+                depth=current_depth.get(),
             )
             try:
                 outbox.add(event)
@@ -65,10 +83,12 @@ def accept_messages(sns: Module, outbox: Outbox) -> None:
 
 
 def accept_invocations(lambda_svc: Module, outbox: Outbox) -> None:
+    read_depth_of_requests(lambda_svc)
+
     @replaces(lambda_svc, 'invoke_async_with_retry')
     def invoke(_: Original, function: JsonObject, payload: Json) -> None:
         arn = function['config']['FunctionArn']
-        outbox.add(Event(arn, json.dumps(payload), depth=lambda_svc._invoke_depth.get()))
+        outbox.add(Event(arn, json.dumps(payload), depth=current_depth.get()))
 
     @replaces(lambda_svc, '_validate_async_destination_arn')
     def check_destination(original: Original, arn: str) -> Response | None:

@@ -7,6 +7,8 @@ import uuid
 
 from ministack.core import responses
 
+from riparium_aws.adapter.event_sources import current_depth
+from riparium_aws.adapter.functions import response_of
 from riparium_aws.adapter.state import State
 from riparium_aws.deliveries import Attempt, MissingTarget
 from riparium_aws.json_types import Json, JsonObject
@@ -18,18 +20,6 @@ def scope_of(arn: str) -> contextlib.AbstractContextManager[None]:
     if len(parts) < 6:
         raise MissingTarget
     return responses.request_scope(parts[4], parts[3])
-
-
-def response_of(result: JsonObject) -> Json:
-    body = result.get('body')
-    if isinstance(body, bytes):
-        body = body.decode(errors='replace')
-    elif not result.get('raw_payload'):
-        return body
-
-    with contextlib.suppress(ValueError):
-        return json.loads(body or 'null')
-    return body
 
 
 @dataclasses.dataclass
@@ -85,6 +75,8 @@ class EmulatedTargets:
 
         if not sns._topic_by_arn_any_scope(event.target):
             raise MissingTarget
+
+        current_depth.set(event.depth)
         sns._fanout(event.target, str(uuid.uuid4()), event.body, event.subject, '', event.attributes)
 
     def invoke(self, arn: str, payload: Json, depth: int) -> Attempt:
@@ -96,10 +88,12 @@ class EmulatedTargets:
             if not function or not version:
                 raise MissingTarget
 
-            lambda_svc._invoke_depth.set(depth)
-            result = lambda_svc._execute_function(
-                {**version, 'config': {**config, 'FunctionArn': arn}}, payload
-            )
+            is_recursive = lambda_svc._recursive_loop_drop(config['FunctionName'], function, depth) is not None
+            result = {'error': True, 'body': {'errorMessage': 'Lambda has stopped a recursive loop.'}}
+            if not is_recursive:
+                lambda_svc._invoke_depth.set(depth)
+                invoked = {**version, 'config': {**config, 'FunctionArn': arn}}
+                result = lambda_svc._execute_function(invoked, payload)
 
         # A shutdown also kills the function. The event loop then exits before that can count as a failure.
         self.state.on_loop(lambda: None)
@@ -111,6 +105,5 @@ class EmulatedTargets:
         )
 
         is_throttled = bool(result.get('throttle'))
-        return Attempt(
-            config, settings, response_of(result), is_throttled or bool(result.get('error')), is_throttled
-        )
+        has_failed = is_throttled or bool(result.get('error'))
+        return Attempt(config, settings, response_of(result), has_failed, is_throttled, is_recursive)

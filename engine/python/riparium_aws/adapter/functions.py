@@ -35,6 +35,11 @@ def result_of(outcome: Outcome) -> JsonObject:
     return {'body': body, 'error': outcome.failed, 'log': outcome.log}
 
 
+def response_of(result: JsonObject) -> Json:
+    body = result.get('body')
+    return body.decode(errors='replace') if isinstance(body, bytes) else body
+
+
 def connect_functions(lambda_svc: Module, gateway: Gateway | None) -> None:
     """Replaces all of MiniStack's executors with the one runner."""
     runner, logs = Runner(), gateway and FunctionLogs(gateway)

@@ -6,7 +6,7 @@ import json
 import time
 from collections.abc import Iterator
 
-from riparium_aws.adapter.event_targets import response_of
+from riparium_aws.adapter.functions import response_of
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.adapter.state import State
 from riparium_aws.deliveries import failed_messages, identity_of
