@@ -17,6 +17,7 @@ from riparium_aws.json_types import Json, JsonObject
 from riparium_aws.outbox import Event, service_of
 
 WRITE_ACTIONS = {'sqs': 'sqs:SendMessage', 'sns': 'sns:Publish', 'lambda': 'lambda:InvokeFunction'}
+MISSING = 'It does not exist.'
 BACKOFF_SECONDS = 1.0  # Lambda waits a minute before the first retry, and two before the second.
 
 
@@ -36,7 +37,7 @@ class Attempt:
 
 class Targets(Protocol):
     def policy_of(self, arn: str) -> tuple[str, str]:
-        """Returns the canonical ARN, and the resource policy or an empty string."""
+        """Returns the canonical ARN, and the resource policy or an empty string. Raises MissingTarget."""
 
     def send(self, event: Event) -> None:
         """Returns once the queue or the topic has saved the event. Raises MissingTarget."""
@@ -122,25 +123,27 @@ class Dispatcher:
     def deliver(self, event: Event) -> None:
         """Raises an exception if the event must be kept, as when the gateway stalls or the disk is full."""
         try:
-            if denial := self.denial(event):
-                self.reject(event, denial)
+            if problem := self.problem_of(event):
+                self.reject(event, problem)
             elif service_of(event.target) == 'lambda':
                 for outcome in self.invoke_with_retries(event):
                     self.accept(outcome)
             else:
                 self.targets.send(event)
         except MissingTarget:
-            self.reject(event, 'It does not exist.')
+            self.reject(event, MISSING)
 
-    def denial(self, event: Event) -> str:
-        action = WRITE_ACTIONS.get(service_of(event.target))
-        if not action:
-            raise MissingTarget
+    def problem_of(self, event: Event) -> str:
+        """Why the target would not take the event now, or an empty string. The event loop may call it."""
+        try:
+            arn, policy = self.targets.policy_of(event.target)
+        except MissingTarget:
+            return MISSING
         if not event.source:
             return ''
 
         role = {} if event.role is None else {'roleArn': event.role}
-        return self.gateway.denial(event.source, [action], *self.targets.policy_of(event.target), **role)
+        return self.gateway.denial(event.source, [WRITE_ACTIONS[service_of(arn)]], arn, policy, **role)
 
     def reject(self, event: Event, reason: str) -> None:
         if service_of(event.dead_letter_queue) == 'sqs':

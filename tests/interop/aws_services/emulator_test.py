@@ -410,12 +410,16 @@ class Emulator(unittest.TestCase):
         queue, queue_arn = self.sqs.create_queue(QueueName='private')['QueueUrl'], arn_of('sqs', 'private')
         topic = self.client('sns').create_topic(Name='private', Attributes={'Policy': service_policy('events', '*')})['TopicArn']
         function = self.function_with_role('failing', 'raise ValueError')
-        functions.put_function_event_invoke_config(FunctionName='failing', MaximumRetryAttempts=0,
-                                                   DestinationConfig={'OnFailure': {'Destination': queue_arn}})
+        destination = {'FunctionName': 'failing', 'MaximumRetryAttempts': 0, 'DestinationConfig': {'OnFailure': {'Destination': queue_arn}}}
+        self.assertIn('sqs:SendMessage', expect_error(functions.put_function_event_invoke_config, **destination)[2])
+        self.allow_role('failing', 'sqs:SendMessage', queue_arn)
+        functions.put_function_event_invoke_config(**destination)
+        self.allow_role('failing', 's3:GetObject', '*')
+
         targets = {'Queue': queue_arn, 'Topic': topic, 'LambdaFunction': function}
+        notifications = {f'{kind}Configurations': [{f'{kind}Arn': arn, 'Events': ['s3:ObjectCreated:*']}] for kind, arn in targets.items()}
         s3.create_bucket(Bucket='noisy')
-        s3.put_bucket_notification_configuration(Bucket='noisy', NotificationConfiguration={
-            f'{kind}Configurations': [{f'{kind}Arn': arn, 'Events': ['s3:ObjectCreated:*']}] for kind, arn in targets.items()})
+        s3.put_bucket_notification_configuration(Bucket='noisy', NotificationConfiguration=notifications, SkipDestinationValidation=True)
 
         s3.put_object(Bucket='noisy', Key='first')
         self.assertIsNone(self.take(queue))
@@ -425,23 +429,45 @@ class Emulator(unittest.TestCase):
         functions.add_permission(FunctionName='failing', StatementId='s', Action='lambda:InvokeFunction', Principal='s3.amazonaws.com',
                                  SourceArn=bucket, SourceAccount='000000000000')
         s3.put_object(Bucket='noisy', Key='second')
-        self.await_denial(function, queue_arn)
+        until(lambda: f'An event for {queue_arn} was dropped, as on AWS. User' in str(self.account.call_raw('GetComponentLog', name='aws-emulator')),
+              'the denied failure record')
 
         self.allow_role('failing', 'sqs:SendMessage', queue_arn)
         s3.put_object(Bucket='noisy', Key='third')
         failure = json.loads(until(lambda: self.take(queue), 'the failure record'))
         self.assertEqual(failure['requestPayload']['Records'][0]['s3']['object']['key'], 'third')
 
+    def test_a_delivery_to_a_missing_or_forbidden_target_cannot_be_configured(self):
+        s3, functions = self.client('s3'), self.client('lambda')
+        function, queue, missing = self.function_with_role('unconnected', 'pass'), arn_of('sqs', 'unconnected'), arn_of('sqs', 'missing')
+        self.sqs.create_queue(QueueName='unconnected', Attributes={'VisibilityTimeout': '59'})
+        s3.create_bucket(Bucket='unconnected')
+
+        for kind, target, cause in (('Queue', queue, 'does not allow'), ('Queue', missing, 'does not exist'),
+                                    ('LambdaFunction', function, 'does not allow'), ('LambdaFunction', function + '2', 'does not exist')):
+            notifications = {f'{kind}Configurations': [{f'{kind}Arn': target, 'Events': ['s3:ObjectCreated:*']}]}
+            self.assertIn(cause, expect_error(s3.put_bucket_notification_configuration, Bucket='unconnected', NotificationConfiguration=notifications)[2])
+
+        for target, cause in (queue, 'not authorized'), (missing, 'does not exist'):
+            self.assertIn(cause, expect_error(functions.update_function_configuration, FunctionName=function, DeadLetterConfig={'TargetArn': target})[2])
+            self.assertIn(cause, expect_error(functions.create_event_source_mapping, FunctionName=function, EventSourceArn=target)[2])
+
+        self.allow_role('unconnected', 'sqs:*', queue)
+        self.assertIn('visibility timeout', expect_error(functions.create_event_source_mapping, FunctionName=function, EventSourceArn=queue)[2])
+
     def test_a_mapping_delivers_its_backlog_once_the_role_may_read_it(self):
         functions, source = self.client('lambda'), arn_of('sqs', 'backlog')
-        function, queue = self.function_with_role('reader', 'pass'), self.sqs.create_queue(QueueName='backlog')['QueueUrl']
+        function = self.function_with_role('reader', 'pass')
+        queue = self.sqs.create_queue(QueueName='backlog', Attributes={'VisibilityTimeout': '60'})['QueueUrl']
+        self.allow_role('reader', 'sqs:*', source)
         mapping = functions.create_event_source_mapping(FunctionName=function, EventSourceArn=source)['UUID']
-        self.sqs.send_message(QueueUrl=queue, MessageBody='kept')
+        self.allow_role('reader', 's3:GetObject', '*')
 
         def result():
             return functions.get_event_source_mapping(UUID=mapping)['LastProcessingResult']
-        until(lambda: result() != 'No records processed', 'the first poll')
+        until(lambda: result() != 'No records processed', 'the denial')
         self.assertRegex(result(), 'PROBLEM: .* not authorized')
+        self.sqs.send_message(QueueUrl=queue, MessageBody='kept')
 
         self.allow_role('reader', 'sqs:*', source)
         until(lambda: result().startswith('OK'), 'the backlog is delivered')

@@ -7,6 +7,7 @@ from ministack import app
 from riparium_aws.adapter import (
     cloudformation,
     code_archives,
+    delivery_checks,
     event_sources,
     kinesis,
     networks,
@@ -33,6 +34,7 @@ class Emulator:
         self.gateway = gateway
         self.state = State(asyncio.get_running_loop())
         self.outbox = Outbox(FOLDER.with_name('outbox'))
+        self.dispatcher = gateway and Dispatcher(gateway, EmulatedTargets(self.state), self.outbox.add)
 
         routing.install(app)
         cloudformation.install(app)
@@ -68,9 +70,13 @@ class Emulator:
                 refuse_functions_that_cannot_run(module)
                 code_archives.install(module)
                 connect_functions(module, self.gateway)
+                if self.dispatcher:
+                    delivery_checks.check_destinations(module, self.dispatcher)
             case 's3':
                 event_sources.accept_notifications(module, self.outbox)
                 default_to_managed_key(module)
+                if self.dispatcher:
+                    delivery_checks.check_notifications(module, self.dispatcher)
             case 'sns':
                 event_sources.accept_messages(module, self.outbox)
             case 'sqs':
@@ -80,9 +86,8 @@ class Emulator:
         original()
         self.state.is_restored = True
 
-        if self.gateway:  # Without it nothing can be authorized, so the events wait.
-            dispatcher = Dispatcher(self.gateway, EmulatedTargets(self.state), self.outbox.add)
-            self.outbox.start(dispatcher.deliver)
+        if self.dispatcher:  # Without a gateway nothing can be authorized, so the events wait.
+            self.outbox.start(self.dispatcher.deliver)
 
 
 def activate_restored_functions(lambda_svc: Module) -> None:

@@ -5,10 +5,9 @@ import json
 
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.adapter.queues import dead_letter_queue_of
-from riparium_aws.deliveries import WRITE_ACTIONS
 from riparium_aws.functions.runner import depth_of
 from riparium_aws.json_types import Json, JsonObject
-from riparium_aws.outbox import Event, Outbox, service_of
+from riparium_aws.outbox import Event, Outbox
 
 # The Event.depth of what the current request or delivery causes.
 current_depth = contextvars.ContextVar('current_depth', default=0)
@@ -89,11 +88,3 @@ def accept_invocations(lambda_svc: Module, outbox: Outbox) -> None:
     def invoke(_: Original, function: JsonObject, payload: Json) -> None:
         arn = function['config']['FunctionArn']
         outbox.add(Event(arn, json.dumps(payload), depth=current_depth.get()))
-
-    @replaces(lambda_svc, '_validate_async_destination_arn')
-    def check_destination(original: Original, arn: str) -> Response | None:
-        if service_of(arn) in WRITE_ACTIONS:
-            return original(arn)
-
-        message = f'Riparium cannot deliver to {arn}. Use an SQS queue, an SNS topic or a function.'
-        return lambda_svc.error_response_json('UnsupportedOperation', message, 400)

@@ -35,7 +35,9 @@ class EmulatedTargets:
             function = service_of(arn) == 'lambda' and lambda_svc._get_base_func_record_for_ref(arn)[0]
             if not function:
                 found = sqs._queue_by_arn(arn) or sns._topic_by_arn_any_scope(arn)
-                return arn, found['attributes'].get('Policy', '') if found else ''
+                if not found:
+                    raise MissingTarget
+                return arn, found['attributes'].get('Policy', '')
 
         # MiniStack accepts other spellings of a function's ARN, which a Deny would not match.
         qualifier = lambda_svc._lambda_function_name_and_qualifier_from_arn(arn)[1]

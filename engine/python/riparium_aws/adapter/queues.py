@@ -81,9 +81,7 @@ def install(sqs: Module, state: State, gateway: Gateway | None) -> None:
     replaces(sqs, '_receive_messages_for_esm')(state.on_loop)
 
 
-@functools.lru_cache(maxsize=1024)
-def read_denial(gateway: Gateway | None, function: str, role: str, source: str, _second: int) -> str:
-    """The poller lists the mappings for each batch, so an answer is used for up to a second."""
+def read_denial(gateway: Gateway | None, function: str, role: str, source: str) -> str:
     from ministack.services import sqs
 
     if not gateway:
@@ -97,20 +95,49 @@ def read_denial(gateway: Gateway | None, function: str, role: str, source: str, 
         return f'The permissions of the execution role could not be checked: {error}'
 
 
+@functools.lru_cache(maxsize=1024)
+def recent_read_denial(gateway: Gateway | None, function: str, role: str, source: str, _second: int) -> str:
+    """The poller lists the mappings for each batch, so an answer is used for up to a second."""
+    return read_denial(gateway, function, role, source)
+
+
 def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
     """A mapping reads only from SQS, and waits while its function's role may not read the queue."""
     lambda_svc._poll_kinesis = lambda_svc._poll_dynamodb_streams = lambda: False
 
+    def problem_of_mapping(source: str, config: JsonObject) -> str:
+        from ministack.services import sqs
+
+        queue = sqs._queue_by_arn(source)
+        if not queue:
+            return f'The queue {source} does not exist. Create it first.'
+        if denial := read_denial(gateway, *identity_of(config), source):
+            return f'The provided execution role does not have permissions to read the queue. {denial}'
+
+        visibility = int(queue['attributes'].get('VisibilityTimeout', 30))
+        if visibility < config['Timeout']:
+            return (
+                f'Queue visibility timeout: {visibility} seconds is less than Function timeout: '
+                f'{config["Timeout"]} seconds. Raise the VisibilityTimeout of the queue.'
+            )
+        return ''
+
     @replaces(lambda_svc, '_create_esm')
     def create(original: Original, data: JsonObject) -> Response:
-        if service_of(str(data.get('EventSourceArn'))) == 'sqs':
-            return original(data)
+        source = str(data.get('EventSourceArn'))
+        if service_of(source) != 'sqs':
+            message = (
+                'Riparium runs event source mappings only for Kafka and SQS, because others could lose '
+                'records. Read the stream with GetRecords, or use another emulator with --upstream.'
+            )
+            return lambda_svc.error_response_json('UnsupportedOperation', message, 400)
 
-        message = (
-            'Riparium runs event source mappings only for Kafka and SQS, because others could lose records. '
-            'Read the stream with GetRecords, or use another emulator with --upstream.'
-        )
-        return lambda_svc.error_response_json('UnsupportedOperation', message, 400)
+        name, qualifier, error = lambda_svc._resolve_existing_esm_function(data.get('FunctionName', ''))
+        if error:
+            return error
+
+        problem = problem_of_mapping(source, lambda_svc._get_func_record_for_qualifier(name, qualifier)[1])
+        return lambda_svc._invalid_parameter_value(problem) if problem else original(data)
 
     def reader_of(account: str, region: str, mapping: JsonObject) -> tuple[str, str] | None:
         function = lambda_svc._functions.get_scoped(account, region, mapping['FunctionName'])
@@ -124,7 +151,7 @@ def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
             if not reader or not mapping.get('Enabled', True):
                 continue
 
-            if denial := read_denial(gateway, *reader, mapping['EventSourceArn'], int(time.monotonic())):
+            if denial := recent_read_denial(gateway, *reader, mapping['EventSourceArn'], int(time.monotonic())):
                 mapping['LastProcessingResult'] = PROBLEM + denial
             elif reader == reader_of(account, region, mapping):  # It can be updated during the check.
                 if mapping['LastProcessingResult'].startswith(PROBLEM):
