@@ -95,6 +95,9 @@ def resolve(original: Original, value: Json, *scope: Json) -> Json:
 
         delimiter, items = value['Fn::Join']
         items = engine.resolve(items, *scope)
+        if not isinstance(items, list) or any(isinstance(item, (dict, list)) for item in items):
+            raise ValueError('Template error: Fn::Join needs a delimiter and a list of strings.')
+
         spend(len(delimiter) * len(items))  # Before the text exists.
         return counted(delimiter.join(map(str, items)))
 

@@ -48,6 +48,12 @@ def schema_of(resource_type: str) -> JsonObject:
     return {'type': 'object'} | _load(f'resources/{digest}') if digest else {}
 
 
+def has_attribute(resource_type: str, attribute: str) -> bool:
+    """Errs towards yes: the schemas have only some attributes as read-only, and some without their dots."""
+    properties = schema_of(resource_type).get('properties')
+    return not properties or attribute.partition('.')[0] in properties or attribute.replace('.', '') in properties
+
+
 def check(resources: JsonObject, with_patterns: bool, placeholder_types: Container[str] = ()) -> None:
     """Raises ValueError. A pattern can take exponential time, so only a limited process may use them."""
     problems: list[str] = []

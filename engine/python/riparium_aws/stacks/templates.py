@@ -1,13 +1,14 @@
 """Corrects the cases in which the engine would silently read a template differently from AWS. Errors are
 ValueError."""
 
+import re
 from collections.abc import Callable
 
 from riparium_aws.adapter.cloudformation import engine, parsing
 from riparium_aws.adapter.patching import Original
 from riparium_aws.json_types import Json, JsonObject
 
-from . import limits, lookups, operation, provisioning, shapes, validation
+from . import limits, lookups, operation, provisioning, schemas, shapes, validation
 from .resources import placeholder
 from .sizes import nodes
 
@@ -23,12 +24,17 @@ FUNCTIONS = {
         'Select Split Sub ToJsonString'
     ).split()
 }
-RESOURCE_KEYS = set(
-    (
-        'Type Properties Condition DependsOn Metadata CreationPolicy DeletionPolicy UpdatePolicy '
-        'UpdateReplacePolicy Version Description'
-    ).split()
+TEMPLATE_KEYS = f'AWSTemplateFormatVersion Description Hooks Metadata Transform {" ".join(SECTIONS)}'
+PARAMETER_KEYS = (
+    'Type AllowedPattern AllowedValues ConstraintDescription Default Description MaxLength MaxValue '
+    'MinLength MinValue NoEcho'
 )
+RESOURCE_KEYS = (
+    'Type Properties Condition DependsOn Metadata CreationPolicy DeletionPolicy UpdatePolicy '
+    'UpdateReplacePolicy Version Description'
+)
+OUTPUT_KEYS = 'Value Condition Description Export'
+PARAMETER_TYPE = re.compile(r'String|Number|CommaDelimitedList|List<(String|Number|AWS::.+)>|AWS::.+')
 POLICIES = ('Delete', 'Snapshot', *provisioning.RETAINING_POLICIES)
 
 
@@ -184,15 +190,38 @@ def active(section: JsonObject, conditions: dict[str, bool]) -> JsonObject:
     }
 
 
+def check_keys(path: str, value: Json, allowed: str, required: str) -> None:
+    if not isinstance(value, dict) or value.get(required) is None:
+        raise ValueError(f'Template format error: [{path}] This object must contain a {required} member.')
+    if unknown := sorted(map(str, value.keys() - allowed.split())):
+        raise ValueError(f"Template format error: [{path}] Invalid key '{unknown[0]}'. Use one of: {allowed}.")
+
+
+def check_structure(template: JsonObject) -> None:
+    check_keys('/', template, TEMPLATE_KEYS, required='Resources')
+
+    for name, parameter in template.get('Parameters', {}).items():
+        check_keys(f'/Parameters/{name}', parameter, PARAMETER_KEYS, required='Type')
+        if not PARAMETER_TYPE.fullmatch(str(parameter['Type'])):
+            raise ValueError(f'Template format error: Unrecognized parameter type: {parameter["Type"]}')
+
+    for name, resource in template['Resources'].items():
+        check_resource(name, resource)
+    for name, output in template.get('Outputs', {}).items():
+        check_keys(f'/Outputs/{name}', output, OUTPUT_KEYS, required='Value')
+
+
 def check_resource(name: str, resource: Json) -> None:
-    if not isinstance(resource, dict) or not isinstance(resource.get('Type'), str):
+    check_keys(f'/Resources/{name}', resource, RESOURCE_KEYS, required='Type')
+    if not name.isalnum() or not isinstance(resource['Type'], str):
+        raise ValueError(f'Template format error: {name} needs an alphanumeric name, and a string as its Type.')
+
+    # In YAML, a key whose lines are commented out is null. It must not pass for an absent property.
+    if any(node is None for node in nodes(resource.get('Properties') or {})):
         raise ValueError(
-            f'Template format error: [/Resources/{name}] Every Resources object must contain a Type member.'
+            f"[/Resources/{name}/Properties] 'null' values are not allowed in templates. "
+            'Give each key a value, or remove it.'
         )
-    if not name.isalnum():
-        raise ValueError(f'Template format error: Resource name {name} is non alphanumeric.')
-    if unknown := sorted(resource.keys() - RESOURCE_KEYS):
-        raise ValueError(f"Invalid template resource property '{unknown[0]}' in {name}.")
 
     for key in ('DeletionPolicy', 'UpdateReplacePolicy'):
         if isinstance(resource.get(key), str) and resource[key] not in POLICIES:
@@ -204,11 +233,17 @@ def check_resource(name: str, resource: Json) -> None:
 def check_references(template: JsonObject, resources: JsonObject, outputs: JsonObject | None) -> None:
     """The engine would take an unknown name as text, and pass on an unknown function as a value."""
     values = [outputs, *(resource.get('Properties') for resource in resources.values())]
-    functions = {
-        key for node in nodes(values) if isinstance(node, dict) for key in node if str(key).startswith('Fn::')
-    }
-    if unknown := sorted(functions - FUNCTIONS):
-        raise ValueError(f'Template error: Encountered unsupported function: {", ".join(unknown)}')
+    for node in filter(limits.is_function, nodes(values)):
+        keys = ', '.join(map(str, node))
+        if len(node) > 1:
+            raise ValueError(f'Template error: A function must be the only key of its object: {keys}')
+        if keys not in (*FUNCTIONS, 'Ref'):
+            raise ValueError(f'Template error: Encountered unsupported function: {keys}')
+
+    for name, attribute in engine.references(values):
+        kind = resources.get(name, {}).get('Type')
+        if attribute and kind and not provisioning.real_handler(kind) and not schemas.has_attribute(kind, attribute):
+            raise ValueError(f'Template error: {name} of type {kind} has no attribute {attribute}.')
 
     unresolved = {name for name, _ in engine.references(values)} - {
         *resources,
@@ -244,8 +279,7 @@ def validate(
             'It has SAM, AWS::LanguageExtensions and Fn::Transform with AWS::Include.'
         )
 
-    for name, resource in template['Resources'].items():
-        check_resource(name, resource)
+    check_structure(template)
     if params is None:
         check_references(template, template['Resources'], template.get('Outputs'))
         return

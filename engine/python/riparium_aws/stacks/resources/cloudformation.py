@@ -173,13 +173,12 @@ class NestedStack(Resource):
         return depth
 
     def deploy(self, method: str, name: str) -> JsonObject:
-        parameters = [
-            {
-                'ParameterKey': key,
-                'ParameterValue': ','.join(map(shapes.text, value)) if isinstance(value, list) else value,
-            }
-            for key, value in self.get('Parameters', {}).items()
-        ]
+        parameters = []
+        for key, value in self.get('Parameters', {}).items():
+            if isinstance(value, list):
+                raise ResourceError(f'The parameter {key} must be a string. Pass a list with Fn::Join.')
+            parameters.append({'ParameterKey': key, 'ParameterValue': value})
+
         capabilities = sorted({*operation.current.get().stack['Capabilities'], 'CAPABILITY_AUTO_EXPAND'})
         return self.call(
             method,
