@@ -111,6 +111,12 @@ class FunctionRuntimes(unittest.TestCase):
                 self.update(Handler=handler, Timeout=1)
                 self.assert_outcome('hang', True, {'errorType': 'Sandbox.Timedout'})
 
+    def test_a_python_handler_can_import_only_what_lambda_provides(self):
+        self.create('python3.12', {'app.py': 'def handle(name, _): __import__(name)'})
+        self.assert_outcome('boto3', False, None)
+        for name in 'samtranslator', 'cfnresponse':
+            self.assert_outcome(name, True, {'errorType': 'ModuleNotFoundError'})
+
     def test_an_asynchronous_error_fails_a_node_handler(self):
         self.create('nodejs22.x', self.handlers)
         for event, error_type in (('call back with an error', 'string'), ('throw later', 'SyntaxError'), ('never settle', 'Runtime.NodeJsExit'),

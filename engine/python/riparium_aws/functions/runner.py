@@ -55,7 +55,7 @@ def deployment_of(config: JsonObject, code: bytes, layers: list[bytes], session:
     credentials = {name: value for name, value in session['environment'].items() if name.startswith('AWS_')}
     trust = {name: value for name, value in session['environment'].items() if name not in credentials}
     own = (config.get('Environment') or {}).get('Variables') or {}
-    defaults = {**os.environ, **trust, 'AWS_DISABLE_HOST_PREFIX_INJECTION': 'true'}
+    defaults = {**os.environ, **trust, 'AWS_DISABLE_HOST_PREFIX_INJECTION': 'true', 'PYTHONPATH': ''}
 
     return Deployment(
         name=config['FunctionName'],

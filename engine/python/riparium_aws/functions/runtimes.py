@@ -1,16 +1,23 @@
 """The program that polls the Runtime API for each of Lambda's runtimes."""
 
+import functools
 import os
 import pathlib
 import platform
+import re
 import shutil
 import sys
+import tempfile
 import zipfile
 
 from riparium_aws.functions.node_modules import SOURCES, write_node_modules
 from riparium_aws.json_types import JsonObject
 
 JAVA_CLIENT = 'com.amazonaws.services.lambda.runtime.api.client'
+PYTHON_MODULES = (
+    'awslambdaric boto3 botocore dateutil jmespath runtime_client s3transfer simplejson six '
+    'snapshot_restore_py urllib3'
+).split()
 
 
 def why_function_cannot_run(name: str, config: JsonObject, has_code: bool = True) -> str | None:
@@ -83,11 +90,21 @@ def prepare_command(runtime: str, handler: str, task: pathlib.Path, layers: path
     return [str(bootstrap)]
 
 
+@functools.cache
+def link_python_modules() -> pathlib.Path:
+    """Returns a folder with only what Lambda provides, so that a package that lacks a dependency fails here."""
+    folder = pathlib.Path(tempfile.mkdtemp())
+    for path in pathlib.Path(os.environ['PYTHONPATH']).iterdir():
+        if re.split('[.-]', path.name)[0] in PYTHON_MODULES:
+            (folder / path.name).symlink_to(path)
+    return folder
+
+
 def search_paths(variables: dict[str, str], layers: pathlib.Path) -> dict[str, str]:
     """Appends the folders of the layers and of the runtime to the function's own."""
     appended = {
         'PATH': f'{layers}/bin',
         'NODE_PATH': f'{layers}/nodejs',
-        'PYTHONPATH': os.environ['PYTHONPATH'],
+        'PYTHONPATH': str(link_python_modules()),
     }
     return {name: f'{variables.get(name, "")}:{path}'.lstrip(':') for name, path in appended.items()}

@@ -73,7 +73,7 @@ def main() -> None:
     sys.meta_path.insert(0, ConfluentKafkaLoader)
 
     site_folders = [str(folder) for folder in LAYERS.glob('python/lib/*/site-packages')]
-    sys.path[:0] = [str(TASK), *site_folders, str(LAYERS / 'python')]
+    sys.path[:1] = [str(TASK), *site_folders, str(LAYERS / 'python')]  # The first was this script's folder.
     for folder in site_folders:
         site.addsitedir(folder)
 

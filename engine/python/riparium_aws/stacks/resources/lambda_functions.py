@@ -4,6 +4,7 @@ import io
 import json
 import zipfile
 
+from ...functions.node_modules import SOURCES
 from ...json_types import Json, JsonObject
 from ..resource import Context, Resource, ResourceError, configures, updates
 
@@ -44,7 +45,7 @@ class Function(Resource):
 
         # These need a local function of the same name, so the name in the refusal must also be that of the
         # next deployment.
-        if self.get('Code.ImageUri') or str(self.get('Runtime')).startswith(('java', 'dotnet', 'ruby', 'go')):
+        if self.get('Code.ImageUri') or str(self.get('Runtime')).startswith(('dotnet', 'ruby', 'go')):
             self.properties.setdefault(
                 'FunctionName', f'{context.stack_name}-{context.logical_id}'[-self.name_length :]
             )
@@ -53,11 +54,18 @@ class Function(Resource):
         if self.get('Code.ZipFile') is None:
             return self['Code']
 
+        # CloudFormation adds its response module only to inline code.
         content = io.BytesIO()
         with zipfile.ZipFile(content, 'w') as archive:
-            archive.writestr(
-                'index.js' if self['Runtime'].startswith('nodejs') else 'index.py', self['Code.ZipFile']
-            )
+            if self['Runtime'].startswith('python'):
+                archive.writestr('index.py', self['Code.ZipFile'])
+                archive.write(SOURCES / 'cfnresponse.py', 'cfnresponse.py')
+            elif self['Runtime'].startswith('nodejs'):
+                archive.writestr('index.js', self['Code.ZipFile'])
+                for path in ('cfn-response.js', 'node_modules/cfn-response.js'):
+                    archive.write(SOURCES / 'cfn-response.js', path)
+            else:
+                raise ResourceError('ZipFile needs a Python or Node.js runtime. Upload the code to S3.')
         return {'ZipFile': content.getvalue()}
 
     def create(self) -> str:
