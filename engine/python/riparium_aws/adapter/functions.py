@@ -139,9 +139,7 @@ def refuse_functions_that_cannot_run(lambda_svc: Module) -> None:
                 else refusal(f'{problem} {PLACEHOLDER_FUNCTION_HINT}')
             )
 
-        has_code = code.get('ZipFile') or lambda_svc._fetch_code_from_s3(
-            code.get('S3Bucket'), code.get('S3Key'), code.get('S3ObjectVersion')
-        )
+        has_code = bool(code.get('ZipFile') or code.get('S3Bucket'))  # code_archives.py looks into S3.
         return refusal(problem_of_change(name, {**data, **code}, has_code)) or original(data)
 
     @replaces(lambda_svc, '_update_code', '_update_config')

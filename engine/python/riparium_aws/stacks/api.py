@@ -13,8 +13,8 @@ from xml.sax.saxutils import escape
 from botocore.exceptions import BotoCoreError, ClientError
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Response, Stack
-from riparium_aws.adapter.patching import Original
+from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.adapter.patching import Original, Response
 from riparium_aws.json_types import JsonObject
 
 from . import lifecycle, operation, provisioning, secret_values, store

@@ -23,7 +23,7 @@ from botocore.exceptions import ClientError, EndpointConnectionError, HTTPClient
 from botocore.model import Shape
 
 from ..json_types import Json, JsonObject
-from . import shapes
+from . import schemas, shapes
 
 HANDLERS: dict[str, type[Resource]] = {}  # The subclasses of Resource, by CloudFormation type.
 NOT_FOUND = re.compile('NotFound|NoSuch|NonExistent|DoesNotExist|^404$')
@@ -61,7 +61,6 @@ class Context:
     logical_id: str
     region: str
     account: str
-    partition: str = 'aws'
 
 
 @dataclasses.dataclass
@@ -141,7 +140,7 @@ class Resource:
     service = ''  # boto3's name.
     name_property = ''  # A name is generated if the template has none. A change replaces the resource.
     name_length = 64
-    # The schema's createOnlyProperties, as dotted paths. '*' is every property without an @updates method.
+    # Adds to the schema's createOnlyProperties. '*' is every property without an @updates method.
     replaced_by: tuple[str, ...] = ()
     # The API's name for a property at any depth, where more than the case differs.
     renamed: dict[str, str] = {}
@@ -236,7 +235,7 @@ class Resource:
 
     def arn(self, service: str, resource: str) -> str:
         return (
-            f'arn:{self.context.partition}:{service}:{self.context.region}:{self.context.account}:{resource}'
+            f'arn:aws:{service}:{self.context.region}:{self.context.account}:{resource}'
         )
 
     def get(self, path: str, default: Json = None) -> Json:
@@ -407,7 +406,7 @@ class Resource:
             return not is_within(path, cls.without_effect) and not any(
                 is_within(path, step.paths) for step in cls._steps()
             )
-        return is_within(path, (cls.name_property, *cls.replaced_by))
+        return is_within(path, (cls.name_property, *cls.replaced_by, *schemas.create_only_paths(cls.type)))
 
     def needs_replacement(self, old: Resource) -> bool:
         return any(map(self.is_replaced_by, changed_paths(old.properties, self.properties)))

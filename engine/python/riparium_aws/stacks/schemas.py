@@ -48,6 +48,12 @@ def schema_of(resource_type: str) -> JsonObject:
     return {'type': 'object'} | _load(f'resources/{digest}') if digest else {}
 
 
+def create_only_paths(resource_type: str) -> list[str]:
+    """The dotted paths of the properties whose change replaces a resource."""
+    pointers = schema_of(resource_type).get('createOnlyProperties', ())
+    return [pointer.removeprefix('/properties/').replace('/', '.') for pointer in pointers]
+
+
 def has_attribute(resource_type: str, attribute: str) -> bool:
     """Errs towards yes: the schemas have only some attributes as read-only, and some without their dots."""
     properties = schema_of(resource_type).get('properties')

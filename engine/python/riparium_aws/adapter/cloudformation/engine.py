@@ -10,6 +10,7 @@ from typing import TypeAlias
 
 from ministack.core import concurrency, responses
 
+from riparium_aws.adapter.patching import Response
 from riparium_aws.json_types import Json, JsonObject
 
 PACKAGE = 'ministack.services.cloudformation'
@@ -47,7 +48,6 @@ helpers = service.helpers
 
 
 Stack: TypeAlias = JsonObject  # The members of DescribeStacks, and private ones that begin with "_".
-Response: TypeAlias = tuple[int, dict[str, str], bytes]
 
 NO_VALUE: object = language._NO_VALUE
 SAM_TRANSFORM: str = language._SAM_TRANSFORM

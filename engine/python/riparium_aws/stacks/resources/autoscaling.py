@@ -30,7 +30,6 @@ class ScalableTarget(ScalingResource):
     type = 'AWS::ApplicationAutoScaling::ScalableTarget'
     kept_if_removed = ('RoleARN',)
     tags_property = 'Tags'
-    replaced_by = TARGET_KEYS
     without_effect = ('ScheduledActions',)
 
     def create(self) -> str:
@@ -65,7 +64,6 @@ class ScalableTarget(ScalingResource):
 class ScalingPolicy(ScalingResource):
     type = 'AWS::ApplicationAutoScaling::ScalingPolicy'
     name_property = 'PolicyName'
-    replaced_by = ('ScalingTargetId', *TARGET_KEYS)
 
     @property
     def target(self) -> JsonObject:

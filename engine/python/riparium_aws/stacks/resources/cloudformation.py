@@ -355,7 +355,7 @@ class CustomResource(Resource):
         """Invokes a function synchronously, so that a crash fails the resource at once and not after an
         hour."""
         provider = self['ServiceToken']
-        if provider.startswith(f'arn:{self.context.partition}:sns:'):
+        if provider.startswith(f'arn:aws:sns:'):
             self.context.client('sns').publish(TopicArn=provider, Message=event)
             return
 

@@ -21,28 +21,7 @@ class Alarm(Resource):
     def read_attributes(self) -> JsonObject:
         return {'Arn': self.arn('cloudwatch', f'alarm:{self.name}')}
 
-    @updates(
-        'ActionsEnabled',
-        'AlarmActions',
-        'AlarmDescription',
-        'ComparisonOperator',
-        'DatapointsToAlarm',
-        'Dimensions',
-        'EvaluateLowSampleCountPercentile',
-        'EvaluationPeriods',
-        'ExtendedStatistic',
-        'InsufficientDataActions',
-        'MetricName',
-        'Metrics',
-        'Namespace',
-        'OKActions',
-        'Period',
-        'Statistic',
-        'Threshold',
-        'ThresholdMetricId',
-        'TreatMissingData',
-        'Unit',
-    )
+    @updates('*')
     def update(self, old: Resource) -> None:
         self.create()
 

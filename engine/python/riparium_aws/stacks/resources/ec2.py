@@ -405,7 +405,6 @@ class FlowLog(TaggedResource):
 class PeeringConnection(TaggedResource):
     type = 'AWS::EC2::VPCPeeringConnection'
     tag_type = 'vpc-peering-connection'
-    replaced_by = ('VpcId', 'PeerVpcId', 'PeerOwnerId', 'PeerRegion')
     without_effect = ('PeerRoleArn', 'AssumeRoleRegion')
 
     def create(self) -> str:

@@ -32,12 +32,6 @@ class EventSourceMapping(Resource):
     type = 'AWS::Lambda::EventSourceMapping'
     service = 'lambda'
     tags_property = 'Tags'
-    replaced_by = (
-        'EventSourceArn',
-        'SelfManagedEventSource',
-        'StartingPosition',
-        'StartingPositionTimestamp',
-    )
     rejects_duplicates = True
     has_unique_id = True
 

@@ -35,13 +35,6 @@ class DeliveryStream(Resource):
     name_property = 'DeliveryStreamName'
     tags_property = 'Tags'
     rejects_duplicates = True
-    replaced_by = (
-        'DeliveryStreamType',
-        'MSKSourceConfiguration',
-        'DirectPutSourceConfiguration',
-        'KinesisStreamSourceConfiguration',
-        'DatabaseSourceConfiguration',
-    )
 
     @property
     def destination(self) -> Json:

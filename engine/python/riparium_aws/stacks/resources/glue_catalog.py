@@ -13,7 +13,6 @@ class CatalogResource(Resource):
 class Database(CatalogResource):
     type = 'AWS::Glue::Database'
     name_property = 'DatabaseInput.Name'
-    replaced_by = ('DatabaseName',)
 
     def generate_name(self) -> str:
         return self.get('DatabaseName') or super().generate_name()
@@ -36,7 +35,6 @@ class Database(CatalogResource):
 class Table(CatalogResource):
     type = 'AWS::Glue::Table'
     name_property = 'TableInput.Name'
-    replaced_by = ('DatabaseName', 'CatalogId')
     without_effect = ('OpenTableFormatInput',)
 
     def create(self) -> str:

@@ -123,7 +123,6 @@ class Role(Principal):
     type = 'AWS::IAM::Role'
     kind = 'Role'
     name_property = 'RoleName'
-    replaced_by = ('Path',)
 
     @updates('AssumeRolePolicyDocument')
     def update_trust(self, old: Resource) -> None:
@@ -249,7 +248,6 @@ class ManagedPolicy(IamResource):
     type = 'AWS::IAM::ManagedPolicy'
     name_property = 'ManagedPolicyName'
     name_length = 128
-    replaced_by = ('Description', 'Path')
     renamed = {'ManagedPolicyName': 'PolicyName'}
 
     def create(self) -> str:
@@ -257,7 +255,7 @@ class ManagedPolicy(IamResource):
 
     def find(self) -> str | None:
         path = self.get('Path', '/')
-        arn = f'arn:{self.context.partition}:iam::{self.context.account}:policy{path}{self.name}'
+        arn = f'arn:aws:iam::{self.context.account}:policy{path}{self.name}'
         return self.call('get_policy', PolicyArn=arn)['Policy']['Arn']
 
     def read_attributes(self) -> JsonObject:
@@ -311,7 +309,6 @@ class InstanceProfile(IamResource):
     type = 'AWS::IAM::InstanceProfile'
     name_property = 'InstanceProfileName'
     name_length = 128
-    replaced_by = ('Path',)
 
     def create(self) -> str:
         self.send('create_instance_profile')
@@ -346,7 +343,6 @@ class AccessKey(IamResource):
     lost."""
 
     type = 'AWS::IAM::AccessKey'
-    replaced_by = ('UserName', 'Serial')
     has_unique_id = True
 
     def create(self) -> str:

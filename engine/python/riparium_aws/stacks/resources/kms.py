@@ -34,7 +34,7 @@ class Key(Resource):
 
     @updates('KeyPolicy', 'BypassPolicyLockoutSafetyCheck')
     def update_policy(self, old: Resource) -> None:
-        root = f'arn:{self.context.partition}:iam::{self.context.account}:root'
+        root = f'arn:aws:iam::{self.context.account}:root'
         default = {
             'Version': '2012-10-17',
             'Statement': [

@@ -30,7 +30,6 @@ class Function(Resource):
     kept_if_removed = ('ImageConfig',)
     service = 'lambda'
     name_property = 'FunctionName'
-    replaced_by = ('PackageType',)
     tags_property = 'Tags'
     without_effect = (
         'CodeSigningConfigArn',
@@ -158,7 +157,6 @@ class Version(Resource):
 class Alias(Resource):
     type = 'AWS::Lambda::Alias'
     service = 'lambda'
-    replaced_by = ('FunctionName', 'Name')
     without_effect = ('ProvisionedConcurrencyConfig', 'RoutingConfig')
 
     def create(self) -> str:
@@ -200,7 +198,6 @@ class LayerVersion(Resource):
 class EventInvokeConfig(Resource):
     type = 'AWS::Lambda::EventInvokeConfig'
     service = 'lambda'
-    replaced_by = ('FunctionName', 'Qualifier')
 
     def create(self) -> str:
         self.send('put_function_event_invoke_config')

@@ -119,13 +119,6 @@ class Cluster(AnyCluster):
 
     type = 'AWS::MSK::Cluster'
     kept_if_removed = (f'{VOLUME}.VolumeSize',)
-    replaced_by = (
-        'BrokerNodeGroupInfo.BrokerAZDistribution',
-        'BrokerNodeGroupInfo.ClientSubnets',
-        'BrokerNodeGroupInfo.SecurityGroups',
-        'EncryptionInfo.EncryptionAtRest',
-        'EncryptionInfo.EncryptionInTransit.InCluster',
-    )
     without_effect = ('ZookeeperAccess', 'CurrentVersion')
 
     @property
@@ -272,7 +265,6 @@ class Configuration(Resource):
     service = 'kafka'
     name_property = 'Name'
     rejects_duplicates = True
-    replaced_by = ('KafkaVersionsList',)
     renamed = {'KafkaVersionsList': 'KafkaVersions'}
     without_effect = ('LatestRevision',)
     has_unique_id = True
@@ -307,7 +299,6 @@ class Configuration(Resource):
 class BatchScramSecret(Resource):
     type = 'AWS::MSK::BatchScramSecret'
     service = 'kafka'
-    replaced_by = ('ClusterArn',)
     is_attachment = True
 
     def create(self) -> str:
@@ -340,7 +331,6 @@ class BatchScramSecret(Resource):
 class ClusterPolicy(Resource):
     type = 'AWS::MSK::ClusterPolicy'
     service = 'kafka'
-    replaced_by = ('ClusterArn',)
 
     def create(self) -> str:
         self.send('put_cluster_policy')
@@ -392,7 +382,6 @@ class VpcConnection(MskResource):
 class Replicator(MskResource):
     type = 'AWS::MSK::Replicator'
     name_property = 'ReplicatorName'
-    replaced_by = ('Description', 'KafkaClusters', 'ServiceExecutionRoleArn')
     without_effect = ('LogDelivery',)
 
     # The members of a ReplicationInfo that can be updated, with their defaults.
@@ -414,8 +403,6 @@ class Replicator(MskResource):
 
     @property
     def replication(self) -> JsonObject:
-        if len(self['ReplicationInfoList']) != 1:
-            raise ResourceError('ReplicationInfoList must have exactly one entry.')
         return self['ReplicationInfoList'][0]
 
     def create(self) -> str:
@@ -463,7 +450,6 @@ class Topic(Resource):
     type = 'AWS::MSK::Topic'
     service = 'kafka'
     name_property = 'TopicName'
-    replaced_by = ('ClusterArn', 'ReplicationFactor')
 
     def create(self) -> str:
         return self.send('create_topic')['TopicArn']

@@ -127,6 +127,10 @@ class Placeholder(Resource):
         self.state.id = self.physical_id()
         return Ownership.OWN
 
+    @classmethod
+    def is_replaced_by(cls, path: str) -> bool:
+        return path == cls.name_property
+
     @updates('*')
     def update(self, _old: Resource) -> None:
         """Nothing runs, so only the attributes change."""

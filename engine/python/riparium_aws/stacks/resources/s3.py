@@ -102,7 +102,7 @@ class Bucket(Resource):
     def read_attributes(self) -> JsonObject:
         region = self.context.region
         return {
-            'Arn': f'arn:{self.context.partition}:s3:::{self.id}',
+            'Arn': f'arn:aws:s3:::{self.id}',
             'DomainName': f'{self.id}.s3.amazonaws.com',
             'RegionalDomainName': f'{self.id}.s3.{region}.amazonaws.com',
             'DualStackDomainName': f'{self.id}.s3.dualstack.{region}.amazonaws.com',
@@ -116,7 +116,6 @@ class Bucket(Resource):
 class BucketPolicy(Resource):
     type = 'AWS::S3::BucketPolicy'
     service = 's3'
-    replaced_by = ('Bucket',)
     renamed = {'PolicyDocument': 'Policy'}
 
     def create(self) -> str:

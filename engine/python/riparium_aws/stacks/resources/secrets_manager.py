@@ -75,7 +75,6 @@ class Secret(Resource):
 class ResourcePolicy(Resource):
     type = 'AWS::SecretsManager::ResourcePolicy'
     service = 'secretsmanager'
-    replaced_by = ('SecretId',)
 
     def create(self) -> str:
         return self.send('put_resource_policy')['ARN']

@@ -21,7 +21,6 @@ class Topic(Resource):
     type = 'AWS::SNS::Topic'
     service = 'sns'
     name_property = 'TopicName'
-    replaced_by = ('FifoTopic',)
     tags_property = 'Tags'
     without_effect = ('KmsMasterKeyId', 'DeliveryStatusLogging', 'SignatureVersion', 'TracingConfig')
 
@@ -69,7 +68,6 @@ class Topic(Resource):
 class Subscription(Resource):
     type = 'AWS::SNS::Subscription'
     service = 'sns'
-    replaced_by = ('TopicArn', 'Protocol', 'Endpoint')
 
     def placeholder_id(self) -> str:
         """Empty if the emulator can deliver the messages."""
@@ -80,8 +78,7 @@ class Subscription(Resource):
         if placeholder_id := self.placeholder_id():
             return placeholder.register(self, placeholder_id)
 
-        self.send('subscribe', Attributes=self.pick(*SUBSCRIPTION_DEFAULTS))
-        return self.created_id()  # MiniStack's response has no ARN until an HTTP endpoint has confirmed.
+        return self.send('subscribe', Attributes=self.pick(*SUBSCRIPTION_DEFAULTS))['SubscriptionArn']
 
     def find(self) -> str | None:
         for item in self.search('list_subscriptions_by_topic', 'Subscriptions', TopicArn=self['TopicArn']):
@@ -113,7 +110,7 @@ class Subscription(Resource):
     def delete(self) -> None:
         if self.placeholder_id():
             placeholder.unregister(self, self.placeholder_id())
-        elif (arn := self.existing_id() or '').startswith('arn:'):
+        elif arn := self.existing_id():
             self.call('unsubscribe', SubscriptionArn=arn)
 
 

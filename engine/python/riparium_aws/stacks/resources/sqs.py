@@ -24,7 +24,6 @@ class Queue(Resource):
     service = 'sqs'
     name_property = 'QueueName'
     name_length = 75
-    replaced_by = ('FifoQueue',)
     tags_property = 'Tags'
     without_effect = ('KmsMasterKeyId', 'KmsDataKeyReusePeriodSeconds', 'SqsManagedSseEnabled')
 
