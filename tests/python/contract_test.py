@@ -79,6 +79,17 @@ class Contract(unittest.TestCase):
             with self.subTest(str(path)):
                 self.assertFalse(missing_names(tree))
 
+    def test_only_the_adapter_spells_the_private_keys_of_a_stack(self):
+        sources = ''.join(path.read_text() for path in MINISTACK.glob('services/cloudformation/*.py'))
+        for path, tree in TREES.items():
+            texts = {node.value for node in ast.walk(tree) if isinstance(node, ast.Constant)}
+            keys = {text for text in texts if re.fullmatch('_[a-z][a-z_]+', str(text))}
+            with self.subTest(str(path)):
+                if path not in ADAPTER:
+                    self.assertFalse({key for key in keys if f'"{key}"' in sources})
+                elif path.name == 'engine.py':
+                    self.assertFalse({key for key in keys if f'"{key}"' not in sources})
+
     def test_a_renamed_member_is_noticed(self):
         for source in ('from ministack.core import renamed', 'from ministack import app; app.renamed = 1', 'worker._renamed_member',
                        'def install(sqs: Module): replaces(sqs, "_fanout")'):

@@ -8,7 +8,7 @@ import traceback
 from collections.abc import Coroutine, Iterable
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.adapter.cloudformation.engine import Key, Stack
 from riparium_aws.adapter.patching import Original
 from riparium_aws.json_types import Json, JsonObject
 
@@ -88,17 +88,17 @@ def fail(stack: Stack, reason: str) -> None:
 
     ledger.correct_records(stack)
     if plan := stack.pop('_rollback_plan', None):
-        stack['_failed_operation'] = {**plan, 'created': touched_resources(stack, plan['previous_stack'])}
+        stack[Key.FAILED_OPERATION] = {**plan, 'created': touched_resources(stack, plan['previous_stack'])}
 
 
 def touched_resources(stack: Stack, previous_stack: Stack | None) -> list[str]:
     """What a rollback reverts or deletes: everything but the predecessors of replacements, which it
     restores."""
-    previous = previous_stack['_resources'] if previous_stack else {}
+    previous = previous_stack[Key.RESOURCES] if previous_stack else {}
     previous_ids = {(record['ResourceType'], record['PhysicalResourceId']) for record in previous.values()}
     return [
         name
-        for name, record in stack['_resources'].items()
+        for name, record in stack[Key.RESOURCES].items()
         if name in previous or (record['ResourceType'], record['PhysicalResourceId']) not in previous_ids
     ]
 
@@ -112,12 +112,12 @@ def settle(stack: Stack) -> None:
         rollback.verify(stack)
     ledger.correct_records(stack)
 
-    if stack['StackStatus'] == 'ROLLBACK_COMPLETE' and stack['_resources']:
-        engine.events_by_stack_id[stack['StackId']].pop()
-        fail(stack, f'The following resource(s) failed to delete: [{", ".join(stack["_resources"])}].')
+    if stack['StackStatus'] == 'ROLLBACK_COMPLETE' and stack[Key.RESOURCES]:
+        engine.drop_last_event(stack)
+        fail(stack, f'The following resource(s) failed to delete: [{", ".join(stack[Key.RESOURCES])}].')
 
-    stack['_conditions'] = engine.evaluate_conditions(stack['_template'], stack['_resolved_params'])
-    stack['Description'] = str(stack['_template'].get('Description') or '')
+    stack[Key.CONDITIONS] = engine.evaluate_conditions(stack[Key.TEMPLATE], stack[Key.PARAMETERS])
+    stack['Description'] = str(stack[Key.TEMPLATE].get('Description') or '')
     publish_exports(stack)
     if stack['StackStatus'] == 'DELETE_COMPLETE':
         secret_values.forget(stack)
@@ -162,7 +162,7 @@ def restore() -> None:
 
 def release_retained_leftovers(stack: Stack, declared: Iterable[str]) -> None:
     """The engine finds no policy for what a failed operation has left outside of the template."""
-    for name, record in list(stack['_resources'].items()):
+    for name, record in list(stack[Key.RESOURCES].items()):
         entry = ledger.find(stack, name, record['PhysicalResourceId'])
         if name not in declared and entry and entry['is_retained']:
             engine.add_event(
@@ -172,7 +172,7 @@ def release_retained_leftovers(stack: Stack, declared: Iterable[str]) -> None:
                 'DELETE_SKIPPED',
                 physical_id=record['PhysicalResourceId'],
             )
-            del stack['_resources'][name]
+            del stack[Key.RESOURCES][name]
 
 
 def defer_work(_original: Original, work: Coroutine[None, None, None], stack: Stack, _stack_id: str) -> None:
@@ -195,12 +195,12 @@ async def deploy(
     current.check_abandoned()
     current.template = template
     current.parameters = parameters
-    current.added = template['Resources'].keys() - stack['_resources'].keys()
+    current.added = template['Resources'].keys() - stack[Key.RESOURCES].keys()
 
     previous = options.get('previous_stack')
     if not previous:  # The deletion of a failed stack needs the dependencies and the policies.
-        stack.update(_template=template, _resolved_params=parameters)
-    release_retained_leftovers(stack, {*template['Resources'], *stack['_template'].get('Resources', ())})
+        stack.update({Key.TEMPLATE: template, Key.PARAMETERS: parameters})
+    release_retained_leftovers(stack, {*template['Resources'], *stack[Key.TEMPLATE].get('Resources', ())})
 
     stack['_rollback_plan'] = engine.rollback_plan(stack, previous, template, parameters)
     rollback.remember_nested_stacks(stack)
@@ -210,7 +210,7 @@ async def deploy(
 async def delete(original: Original, *arguments: Json, **options: Json) -> None:
     stack = operation.current.get().stack
     ledger.correct_records(stack)
-    release_retained_leftovers(stack, stack['_template'].get('Resources', ()))
+    release_retained_leftovers(stack, stack[Key.TEMPLATE].get('Resources', ()))
     await original(*arguments, **options)
 
 
@@ -272,7 +272,7 @@ def resolve_outputs(original: Original, *arguments: Json) -> tuple[list[JsonObje
 
     for name in [name for name, export in exports_of(stack).items() if exports.get(name) != export]:
         for other in engine.stacks_by_name.values():
-            if other['_resources'] and name in engine.imported_names(other, other['StackName']):
+            if other[Key.RESOURCES] and name in engine.imported_names(other, other['StackName']):
                 raise ValueError(
                     f'Export {name} cannot be changed or deleted as it is in use by {other["StackName"]}.'
                 )

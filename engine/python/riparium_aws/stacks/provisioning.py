@@ -13,7 +13,7 @@ from botocore.exceptions import (
 )
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Stack
+from riparium_aws.adapter.cloudformation.engine import Key, Stack
 from riparium_aws.json_types import JsonObject
 
 from . import ledger, operation, schemas, secret_values, store
@@ -59,7 +59,7 @@ def resource_of(entry: ledger.Entry, status: str) -> Resource:
         stack_name=stack['StackName'],
         stack_id=stack['StackId'],
         logical_id=entry['logical_id'],
-        region=stack['_region'],
+        region=stack[Key.REGION],
         account=engine.account(),
     )
     handler = real_handler(entry['type']) or placeholder.handler_for(entry['type'])
@@ -77,7 +77,7 @@ def save_state(stack: Stack, entry: ledger.Entry, state: State | None) -> None:
     entry['state'] = dataclasses.asdict(state)
     ledger.entries(stack).append(entry)
     if entry['logical_id'] in operation.current.get().added:
-        stack['_resources'][entry['logical_id']] = ledger.record_of(
+        stack[Key.RESOURCES][entry['logical_id']] = ledger.record_of(
             entry, entry['logical_id'], 'CREATE_IN_PROGRESS'
         )
     store.save(stack)
@@ -263,7 +263,7 @@ def update(
             and resource_type != operation.STACK_TYPE
         ):
             operation.current.get().unchanged.add(logical_id)
-            engine.events_by_stack_id[stack['StackId']].pop()  # The engine has just announced an update.
+            engine.drop_last_event(stack)  # The engine has just announced an update.
         return update_entry(stack, old, new_entry(resource_type, logical_id, desired))
 
     if old:

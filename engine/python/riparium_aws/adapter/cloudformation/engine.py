@@ -49,6 +49,19 @@ helpers = service.helpers
 
 Stack: TypeAlias = JsonObject  # The members of DescribeStacks, and private ones that begin with "_".
 
+
+class Key:
+    """The engine's private members of a stack or a change set."""
+
+    CANCEL_REQUESTED = '_cancel_requested'
+    CONDITIONS = '_conditions'
+    FAILED_OPERATION = '_failed_operation'
+    PARAMETERS = '_resolved_params'
+    REGION = '_region'
+    RESOURCES = '_resources'
+    TEMPLATE = '_template'
+
+
 NO_VALUE: object = language._NO_VALUE
 SAM_TRANSFORM: str = language._SAM_TRANSFORM
 MAX_DOCUMENT_BYTES: int = helpers.TEMPLATE_URL_MAX_BYTES
@@ -115,6 +128,10 @@ def add_event(
     deployment._add_event(
         stack['StackId'], stack['StackName'], logical_id, resource_type, status, reason, physical_id
     )
+
+
+def drop_last_event(stack: Stack) -> None:
+    events_by_stack_id[stack['StackId']].pop()
 
 
 def transform_error(template: JsonObject) -> str | None:

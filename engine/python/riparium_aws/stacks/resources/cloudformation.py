@@ -13,6 +13,7 @@ from collections.abc import Callable
 from botocore.exceptions import ClientError
 
 from ...adapter.cloudformation import engine
+from ...adapter.cloudformation.engine import Key
 from ...json_types import Json, JsonObject
 from .. import callbacks, operation, shapes, store
 from ..resource import QUIET_SECONDS, Context, Ownership, Resource, ResourceError, changed_paths
@@ -91,7 +92,7 @@ class WaitCondition(Inert):
 
         if count and any(
             record['ResourceType'] in SIGNALLING_PLACEHOLDERS
-            for record in current.stack['_resources'].values()
+            for record in current.stack[Key.RESOURCES].values()
         ):
             self.context.warn(
                 'Not waiting for signals, because the placeholders of this stack do not run and cannot '
@@ -123,7 +124,7 @@ class WaitCondition(Inert):
                 policy.get('ResourceSignal', {}),
                 {},
                 current.parameters,
-                current.stack['_conditions'],
+                current.stack[Key.CONDITIONS],
                 current.template.get('Mappings', {}),
                 self.context.stack_name,
                 self.context.stack_id,
