@@ -28,7 +28,9 @@ def check_destinations(lambda_svc: Module, dispatcher: Dispatcher) -> None:
     def refusal(config: JsonObject, targets: Iterable[str | None]) -> Response | None:
         for target in filter(None, targets):
             if service_of(target) not in WRITE_ACTIONS:
-                message = f'Riparium cannot deliver to {target}. Use an SQS queue, an SNS topic or a function.'
+                message = (
+                    f'Riparium cannot deliver to {target}. Use an SQS queue, an SNS topic or a function.'
+                )
                 return lambda_svc.error_response_json('UnsupportedOperation', message, 400)
 
             # Terraform retries on these words, because it may attach the policy at the same time.

@@ -90,7 +90,9 @@ class EmulatedTargets:
             if not function or not version:
                 raise MissingTarget
 
-            is_recursive = lambda_svc._recursive_loop_drop(config['FunctionName'], function, depth) is not None
+            is_recursive = (
+                lambda_svc._recursive_loop_drop(config['FunctionName'], function, depth) is not None
+            )
             result = {'error': True, 'body': {'errorMessage': 'Lambda has stopped a recursive loop.'}}
             if not is_recursive:
                 lambda_svc._invoke_depth.set(depth)

@@ -151,7 +151,9 @@ def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
             if not reader or not mapping.get('Enabled', True):
                 continue
 
-            if denial := recent_read_denial(gateway, *reader, mapping['EventSourceArn'], int(time.monotonic())):
+            if denial := recent_read_denial(
+                gateway, *reader, mapping['EventSourceArn'], int(time.monotonic())
+            ):
                 mapping['LastProcessingResult'] = PROBLEM + denial
             elif reader == reader_of(account, region, mapping):  # It can be updated during the check.
                 if mapping['LastProcessingResult'].startswith(PROBLEM):

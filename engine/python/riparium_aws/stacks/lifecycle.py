@@ -22,7 +22,10 @@ INTERRUPTED = (
 # resources exist before a cluster does, and a wait condition does not block the resource that signals it. So
 # these types come last, in this order.
 LATE_TYPES = (
-    ('AWS::Lambda::Function', 'AWS::Lambda::EventInvokeConfig'),  # AWS retries until the role has its policies.
+    (
+        'AWS::Lambda::Function',
+        'AWS::Lambda::EventInvokeConfig',
+    ),  # AWS retries until the role has its policies.
     ('AWS::MSK::Cluster', 'AWS::MSK::ServerlessCluster'),
     ('Custom', 'AWS::CloudFormation::CustomResource'),
     (

@@ -234,9 +234,7 @@ class Resource:
         return self.get(self.tags_property, {})
 
     def arn(self, service: str, resource: str) -> str:
-        return (
-            f'arn:aws:{service}:{self.context.region}:{self.context.account}:{resource}'
-        )
+        return f'arn:aws:{service}:{self.context.region}:{self.context.account}:{resource}'
 
     def get(self, path: str, default: Json = None) -> Json:
         """A property by its dotted path. One that is neither read nor sent during creation causes a

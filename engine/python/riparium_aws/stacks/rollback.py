@@ -42,7 +42,8 @@ def remember_nested_stacks(stack: Stack) -> None:
 def leftovers(stack: Stack) -> Iterator[tuple[ledger.Entry, JsonObject]]:
     """What the engine's rollback overlooks, each with the record by which to retry it."""
     restored = [
-        ledger.find(stack, name, record['PhysicalResourceId']) for name, record in stack[Key.RESOURCES].items()
+        ledger.find(stack, name, record['PhysicalResourceId'])
+        for name, record in stack[Key.RESOURCES].items()
     ]
     digests = nested_digests(stack)
     changed = {arn for arn, digest in stack.get('_nested_digests', {}).items() if digests.get(arn) != digest}

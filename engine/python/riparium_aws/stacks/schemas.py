@@ -57,7 +57,11 @@ def create_only_paths(resource_type: str) -> list[str]:
 def has_attribute(resource_type: str, attribute: str) -> bool:
     """Errs towards yes: the schemas have only some attributes as read-only, and some without their dots."""
     properties = schema_of(resource_type).get('properties')
-    return not properties or attribute.partition('.')[0] in properties or attribute.replace('.', '') in properties
+    return (
+        not properties
+        or attribute.partition('.')[0] in properties
+        or attribute.replace('.', '') in properties
+    )
 
 
 def check(resources: JsonObject, with_patterns: bool, placeholder_types: Container[str] = ()) -> None:

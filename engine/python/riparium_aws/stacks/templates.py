@@ -194,7 +194,9 @@ def check_keys(path: str, value: Json, allowed: str, required: str) -> None:
     if not isinstance(value, dict) or value.get(required) is None:
         raise ValueError(f'Template format error: [{path}] This object must contain a {required} member.')
     if unknown := sorted(map(str, value.keys() - allowed.split())):
-        raise ValueError(f"Template format error: [{path}] Invalid key '{unknown[0]}'. Use one of: {allowed}.")
+        raise ValueError(
+            f"Template format error: [{path}] Invalid key '{unknown[0]}'. Use one of: {allowed}."
+        )
 
 
 def check_structure(template: JsonObject) -> None:
@@ -214,7 +216,9 @@ def check_structure(template: JsonObject) -> None:
 def check_resource(name: str, resource: Json) -> None:
     check_keys(f'/Resources/{name}', resource, RESOURCE_KEYS, required='Type')
     if not name.isalnum() or not isinstance(resource['Type'], str):
-        raise ValueError(f'Template format error: {name} needs an alphanumeric name, and a string as its Type.')
+        raise ValueError(
+            f'Template format error: {name} needs an alphanumeric name, and a string as its Type.'
+        )
 
     # In YAML, a key whose lines are commented out is null. It must not pass for an absent property.
     if any(node is None for node in nodes(resource.get('Properties') or {})):
@@ -242,7 +246,12 @@ def check_references(template: JsonObject, resources: JsonObject, outputs: JsonO
 
     for name, attribute in engine.references(values):
         kind = resources.get(name, {}).get('Type')
-        if attribute and kind and not provisioning.real_handler(kind) and not schemas.has_attribute(kind, attribute):
+        if (
+            attribute
+            and kind
+            and not provisioning.real_handler(kind)
+            and not schemas.has_attribute(kind, attribute)
+        ):
             raise ValueError(f'Template error: {name} of type {kind} has no attribute {attribute}.')
 
     unresolved = {name for name, _ in engine.references(values)} - {

@@ -15,7 +15,7 @@ from botocore.exceptions import ClientError
 from ...adapter.cloudformation import engine
 from ...adapter.cloudformation.engine import Key
 from ...json_types import Json, JsonObject
-from .. import callbacks, operation, shapes, store
+from .. import callbacks, operation, store
 from ..resource import QUIET_SECONDS, Context, Ownership, Resource, ResourceError, changed_paths
 
 MAX_NESTING = 10
@@ -356,7 +356,7 @@ class CustomResource(Resource):
         """Invokes a function synchronously, so that a crash fails the resource at once and not after an
         hour."""
         provider = self['ServiceToken']
-        if provider.startswith(f'arn:aws:sns:'):
+        if provider.startswith('arn:aws:sns:'):
             self.context.client('sns').publish(TopicArn=provider, Message=event)
             return
 
