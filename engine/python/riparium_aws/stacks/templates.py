@@ -221,7 +221,8 @@ def check_resource(name: str, resource: Json) -> None:
         )
 
     # In YAML, a key whose lines are commented out is null. It must not pass for an absent property.
-    if any(node is None for node in nodes(resource.get('Properties') or {})):
+    objects = [node for node in nodes(resource.get('Properties')) if isinstance(node, dict)]
+    if any(None in node.values() and not limits.is_function(node) for node in objects):
         raise ValueError(
             f"[/Resources/{name}/Properties] 'null' values are not allowed in templates. "
             'Give each key a value, or remove it.'
