@@ -1,4 +1,4 @@
-"""Refuses to configure a delivery whose target is missing or denies it, as AWS does. Called on the event loop."""
+"""Refuses to configure a delivery whose target is missing or denies it, as AWS does. Thread: event loop."""
 
 from collections.abc import Iterable
 

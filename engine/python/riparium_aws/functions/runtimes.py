@@ -92,7 +92,7 @@ def prepare_command(runtime: str, handler: str, task: pathlib.Path, layers: path
 
 @functools.cache
 def link_python_modules() -> pathlib.Path:
-    """Returns a folder with only what Lambda provides, so that a package that lacks a dependency fails here."""
+    """Returns a folder with only what Lambda provides, so that a missing dependency fails here too."""
     folder = pathlib.Path(tempfile.mkdtemp())
     for path in pathlib.Path(os.environ['PYTHONPATH']).iterdir():
         if re.split('[.-]', path.name)[0] in PYTHON_MODULES:
