@@ -77,6 +77,11 @@ class Delivery(unittest.TestCase):
         [record] = self.deliver([THROTTLE, THROTTLE, FAILURE, SUCCESS])
         self.assert_record(record, 'Success', 2)
 
+    def test_a_dropped_recursive_event_reaches_its_destinations_unless_they_form_a_cycle(self):
+        dropped = dataclasses.replace(FAILURE, is_recursive=True)
+        self.assertEqual([event.target for event in self.deliver([dropped], depth=16)], [QUEUE, TOPIC])
+        self.assertEqual([event.target for event in self.deliver([dropped], depth=99)], [QUEUE])
+
     def test_an_old_event_is_tried_once(self):
         self.assert_record(self.deliver([FAILURE], accepted_at=0)[1], 'EventAgeExceeded', 1)
 

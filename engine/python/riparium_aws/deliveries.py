@@ -17,6 +17,7 @@ from riparium_aws.json_types import Json, JsonObject
 from riparium_aws.outbox import Event, service_of
 
 WRITE_ACTIONS = {'sqs': 'sqs:SendMessage', 'sns': 'sns:Publish', 'lambda': 'lambda:InvokeFunction'}
+MAX_DEPTH = 32  # Lambda drops an invocation after 16.
 MISSING = 'It does not exist.'
 BACKOFF_SECONDS = 1.0  # Lambda waits a minute before the first retry, and two before the second.
 
@@ -110,8 +111,9 @@ def outcome_events(event: Event, last: Attempt, condition: str, count: int) -> l
         }
         events.append(Event(target, json.dumps(record), source, role, depth=event.depth + 1))
 
-    # A topic or a function could continue the loop.
-    return [it for it in events if not last.is_recursive or service_of(it.target) == 'sqs']
+    # Only a cycle of failure destinations gets this deep.
+    is_endless = last.is_recursive and event.depth > MAX_DEPTH
+    return [it for it in events if not is_endless or service_of(it.target) == 'sqs']
 
 
 @dataclasses.dataclass
@@ -123,7 +125,7 @@ class Dispatcher:
     def deliver(self, event: Event) -> None:
         """Raises an exception if the event must be kept, as when the gateway stalls or the disk is full."""
         try:
-            if problem := self.problem_of(event):
+            if problem := self.why_undeliverable(event):
                 self.reject(event, problem)
             elif service_of(event.target) == 'lambda':
                 for outcome in self.invoke_with_retries(event):
@@ -133,7 +135,7 @@ class Dispatcher:
         except MissingTarget:
             self.reject(event, MISSING)
 
-    def problem_of(self, event: Event) -> str:
+    def why_undeliverable(self, event: Event) -> str:
         """Why the target would not take the event now, or an empty string. The event loop may call it."""
         try:
             arn, policy = self.targets.policy_of(event.target)

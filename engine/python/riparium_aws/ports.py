@@ -10,15 +10,15 @@ from collections.abc import Iterator
 from typing import Any
 
 
-def is_connected_from_session(session: int, client_port: int, server_port: int) -> bool:
-    """Whether a process of the session has the client's end of this loopback connection."""
+def is_connected_from_session(session_id: int, client_port: int, server_port: int) -> bool:
+    """Whether a process of the POSIX session has the client's end of this loopback connection."""
     ends = [f'0100007F:{port:04X}' for port in (client_port, server_port)]
     with open('/proc/net/tcp') as table:
         sockets = {f'socket:[{row[9]}]' for row in map(str.split, table) if row[1:3] == ends}
 
     for pid in filter(str.isdigit, os.listdir('/proc')):
         with contextlib.suppress(OSError):
-            if os.getsid(int(pid)) == session and sockets.intersection(open_files(pid)):
+            if os.getsid(int(pid)) == session_id and sockets.intersection(open_files(pid)):
                 return True
     return False
 

@@ -17,7 +17,7 @@ def check_notifications(s3: Module, dispatcher: Dispatcher) -> None:
             return error
 
         for config in configs:
-            if problem := dispatcher.problem_of(Event(config['arn'], '', f'arn:aws:s3:::{bucket}')):
+            if problem := dispatcher.why_undeliverable(Event(config['arn'], '', f'arn:aws:s3:::{bucket}')):
                 return s3._invalid_notification_config(
                     f'Unable to validate the following destination configurations: {config["arn"]}. {problem}'
                 )
@@ -34,7 +34,7 @@ def check_destinations(lambda_svc: Module, dispatcher: Dispatcher) -> None:
                 return lambda_svc.error_response_json('UnsupportedOperation', message, 400)
 
             # Terraform retries on these words, because it may attach the policy at the same time.
-            if problem := dispatcher.problem_of(Event(target, '', *identity_of(config))):
+            if problem := dispatcher.why_undeliverable(Event(target, '', *identity_of(config))):
                 return lambda_svc._invalid_parameter_value(
                     f'The provided execution role does not have permissions to send to {target}. {problem}'
                 )

@@ -13,7 +13,7 @@ from riparium_aws.outbox import Event, Outbox
 current_depth = contextvars.ContextVar('current_depth', default=0)
 
 
-def read_depth_of_requests(service: Module) -> None:
+def track_depth(service: Module) -> None:
     @replaces(service, 'handle_request')
     async def handle_request(
         original: Original, method: str, path: str, headers: dict[str, str], *more: object, **options: object
@@ -23,7 +23,7 @@ def read_depth_of_requests(service: Module) -> None:
 
 
 def accept_notifications(s3: Module, outbox: Outbox) -> None:
-    read_depth_of_requests(s3)
+    track_depth(s3)
 
     @replaces(s3, '_fire_s3_event_async')
     def fire_at_once(_: Original, bucket: str, key: str, name: str, *more: Json, **options: Json) -> None:
@@ -38,7 +38,7 @@ def accept_notifications(s3: Module, outbox: Outbox) -> None:
 
 
 def accept_messages(sns: Module, outbox: Outbox) -> None:
-    read_depth_of_requests(sns)
+    track_depth(sns)
 
     @replaces(sns, '_fanout')
     def publish(
@@ -82,7 +82,7 @@ def accept_messages(sns: Module, outbox: Outbox) -> None:
 
 
 def accept_invocations(lambda_svc: Module, outbox: Outbox) -> None:
-    read_depth_of_requests(lambda_svc)
+    track_depth(lambda_svc)
 
     @replaces(lambda_svc, 'invoke_async_with_retry')
     def invoke(_: Original, function: JsonObject, payload: Json) -> None:

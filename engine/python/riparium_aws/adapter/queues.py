@@ -81,7 +81,7 @@ def install(sqs: Module, state: State, gateway: Gateway | None) -> None:
     replaces(sqs, '_receive_messages_for_esm')(state.on_loop)
 
 
-def read_denial(gateway: Gateway | None, function: str, role: str, source: str) -> str:
+def denial_of_reader(gateway: Gateway | None, function: str, role: str, source: str) -> str:
     from ministack.services import sqs
 
     if not gateway:
@@ -96,9 +96,11 @@ def read_denial(gateway: Gateway | None, function: str, role: str, source: str) 
 
 
 @functools.lru_cache(maxsize=1024)
-def recent_read_denial(gateway: Gateway | None, function: str, role: str, source: str, _second: int) -> str:
+def recent_denial_of_reader(
+    gateway: Gateway | None, function: str, role: str, source: str, _second: int
+) -> str:
     """The poller lists the mappings for each batch, so an answer is used for up to a second."""
-    return read_denial(gateway, function, role, source)
+    return denial_of_reader(gateway, function, role, source)
 
 
 def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
@@ -111,7 +113,7 @@ def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
         queue = sqs._queue_by_arn(source)
         if not queue:
             return f'The queue {source} does not exist. Create it first.'
-        if denial := read_denial(gateway, *identity_of(config), source):
+        if denial := denial_of_reader(gateway, *identity_of(config), source):
             return f'The provided execution role does not have permissions to read the queue. {denial}'
 
         visibility = int(queue['attributes'].get('VisibilityTimeout', 30))
@@ -151,7 +153,7 @@ def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
             if not reader or not mapping.get('Enabled', True):
                 continue
 
-            if denial := recent_read_denial(
+            if denial := recent_denial_of_reader(
                 gateway, *reader, mapping['EventSourceArn'], int(time.monotonic())
             ):
                 mapping['LastProcessingResult'] = PROBLEM + denial

@@ -54,15 +54,15 @@ class RuntimeApi(socketserver.ThreadingTCPServer):
         self.invocation: Invocation | None = None
         self.outcome: Outcome | None = None
         self.exit_error: Outcome | None = None
-        self.session = 0
+        self.session_id = 0
 
-    def serve(self, session: int) -> None:
-        """Accepts only the processes of this session, so that no other can take or answer an invocation."""
-        self.session = session
+    def serve(self, session_id: int) -> None:
+        """Accepts only the processes of this POSIX session, so that no other can take or answer an invocation."""
+        self.session_id = session_id
         threading.Thread(target=self.serve_forever, args=(None,), daemon=True).start()
 
     def verify_request(self, _request: object, client: Any) -> bool:
-        return is_connected_from_session(self.session, client[1], self.server_address[1])
+        return is_connected_from_session(self.session_id, client[1], self.server_address[1])
 
     def invoke(self, invocation: Invocation) -> Outcome:
         seconds = invocation.timeout_seconds
@@ -100,7 +100,7 @@ class RuntimeApi(socketserver.ThreadingTCPServer):
             self.changed.notify_all()
 
     def close(self) -> None:
-        if self.session:
+        if self.session_id:
             self.socket.shutdown(socket.SHUT_RDWR)  # Wakes serve_forever().
             self.shutdown()
         self.server_close()

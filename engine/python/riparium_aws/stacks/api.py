@@ -13,7 +13,7 @@ from xml.sax.saxutils import escape
 from botocore.exceptions import BotoCoreError, ClientError
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.adapter.patching import Original, Response
 from riparium_aws.json_types import JsonObject
 
@@ -143,7 +143,10 @@ def read(action: str, request: dict[str, str], current: operation.Operation) -> 
     # SAM and the Serverless Framework recognize these errors by AWS's words.
     if not stack and action in RESOURCE_READS | {'GetTemplate'}:
         raise ValueError(f'Stack with id {current.stack_name} does not exist')
-    if action == 'DescribeStackResource' and request.get('LogicalResourceId') not in stack[Key.RESOURCES]:
+    if (
+        action == 'DescribeStackResource'
+        and request.get('LogicalResourceId') not in stack[StackKey.RESOURCES]
+    ):
         raise ValueError(
             f'Resource {request.get("LogicalResourceId")} does not exist for stack {current.stack_name}'
         )
@@ -219,7 +222,7 @@ def check_status(action: str, request: dict[str, str], stack: Stack) -> None:
         raise ValueError(f'Stack:{stack["StackId"]} is in {status} state and can not be {verb}.')
     if 'ChangeSet' in action and status.startswith(('ROLLBACK', 'DELETE', 'UPDATE_ROLLBACK_FAILED')):
         raise ValueError(f'Stack:{stack["StackId"]} is in {status} state and can not be updated.')
-    if action == 'RollbackStack' and Key.FAILED_OPERATION not in stack:
+    if action == 'RollbackStack' and StackKey.FAILED_OPERATION not in stack:
         raise ValueError(
             f'Stack:{stack["StackId"]} has no earlier state to return to. Deploy it again, or delete it.'
         )
@@ -248,7 +251,7 @@ def create_change_set(request: dict[str, str], current: operation.Operation, rol
         change_set.update(Status='CREATE_COMPLETE', ExecutionStatus='AVAILABLE', StatusReason='')
 
     for parameter in change_set['Parameters']:
-        if change_set[Key.PARAMETERS][parameter['ParameterKey']]['NoEcho']:
+        if change_set[StackKey.PARAMETERS][parameter['ParameterKey']]['NoEcho']:
             parameter['ParameterValue'] = secret_values.MASK
     return *response[:2], body
 
@@ -257,9 +260,11 @@ def has_other_changes(stack: Stack, change_set: JsonObject) -> bool:
     """The engine compares only the resources of two templates, whether or not the first one was deployed."""
     return (
         stack['StackStatus'] not in ('CREATE_COMPLETE', 'UPDATE_COMPLETE')
-        or change_set[Key.TEMPLATE].get('Outputs') != stack[Key.TEMPLATE].get('Outputs')
-        or change_set[Key.PARAMETERS] != stack[Key.PARAMETERS]
-        or any(record['ResourceType'] == operation.STACK_TYPE for record in stack[Key.RESOURCES].values())
+        or change_set[StackKey.TEMPLATE].get('Outputs') != stack[StackKey.TEMPLATE].get('Outputs')
+        or change_set[StackKey.PARAMETERS] != stack[StackKey.PARAMETERS]
+        or any(
+            record['ResourceType'] == operation.STACK_TYPE for record in stack[StackKey.RESOURCES].values()
+        )
     )
 
 

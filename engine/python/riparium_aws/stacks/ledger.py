@@ -10,7 +10,7 @@ import copy
 import typing
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.json_types import JsonObject
 
 
@@ -87,7 +87,7 @@ def record_of(entry: Entry, logical_id: str, status: str) -> JsonObject:
 
 def correct_records(stack: Stack) -> None:
     """Makes the engine's records list exactly the entries. Call it only between operations."""
-    records = stack[Key.RESOURCES]
+    records = stack[StackKey.RESOURCES]
     for logical_id, record in list(records.items()):
         if record['ResourceStatus'].endswith('_IN_PROGRESS') or not find(
             stack, logical_id, record['PhysicalResourceId']

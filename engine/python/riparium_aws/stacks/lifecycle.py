@@ -8,7 +8,7 @@ import traceback
 from collections.abc import Coroutine, Iterable
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.adapter.patching import Original
 from riparium_aws.json_types import Json, JsonObject
 
@@ -22,13 +22,11 @@ INTERRUPTED = (
 # resources exist before a cluster does, and a wait condition does not block the resource that signals it. So
 # these types come last, in this order.
 LATE_TYPES = (
-    (
-        'AWS::Lambda::Function',
-        'AWS::Lambda::EventInvokeConfig',
-    ),  # AWS retries until the role has its policies.
+    ('AWS::Lambda::Function',),  # AWS retries until the role has its policies.
     ('AWS::MSK::Cluster', 'AWS::MSK::ServerlessCluster'),
     ('Custom', 'AWS::CloudFormation::CustomResource'),
     (
+        'AWS::Lambda::EventInvokeConfig',
         'AWS::Lambda::EventSourceMapping',
         'AWS::KafkaConnect::Connector',
         'AWS::KinesisFirehose::DeliveryStream',
@@ -91,17 +89,20 @@ def fail(stack: Stack, reason: str) -> None:
 
     ledger.correct_records(stack)
     if plan := stack.pop('_rollback_plan', None):
-        stack[Key.FAILED_OPERATION] = {**plan, 'created': touched_resources(stack, plan['previous_stack'])}
+        stack[StackKey.FAILED_OPERATION] = {
+            **plan,
+            'created': touched_resources(stack, plan['previous_stack']),
+        }
 
 
 def touched_resources(stack: Stack, previous_stack: Stack | None) -> list[str]:
     """What a rollback reverts or deletes: everything but the predecessors of replacements, which it
     restores."""
-    previous = previous_stack[Key.RESOURCES] if previous_stack else {}
+    previous = previous_stack[StackKey.RESOURCES] if previous_stack else {}
     previous_ids = {(record['ResourceType'], record['PhysicalResourceId']) for record in previous.values()}
     return [
         name
-        for name, record in stack[Key.RESOURCES].items()
+        for name, record in stack[StackKey.RESOURCES].items()
         if name in previous or (record['ResourceType'], record['PhysicalResourceId']) not in previous_ids
     ]
 
@@ -115,12 +116,14 @@ def settle(stack: Stack) -> None:
         rollback.verify(stack)
     ledger.correct_records(stack)
 
-    if stack['StackStatus'] == 'ROLLBACK_COMPLETE' and stack[Key.RESOURCES]:
+    if stack['StackStatus'] == 'ROLLBACK_COMPLETE' and stack[StackKey.RESOURCES]:
         engine.drop_last_event(stack)
-        fail(stack, f'The following resource(s) failed to delete: [{", ".join(stack[Key.RESOURCES])}].')
+        fail(stack, f'The following resource(s) failed to delete: [{", ".join(stack[StackKey.RESOURCES])}].')
 
-    stack[Key.CONDITIONS] = engine.evaluate_conditions(stack[Key.TEMPLATE], stack[Key.PARAMETERS])
-    stack['Description'] = str(stack[Key.TEMPLATE].get('Description') or '')
+    stack[StackKey.CONDITIONS] = engine.evaluate_conditions(
+        stack[StackKey.TEMPLATE], stack[StackKey.PARAMETERS]
+    )
+    stack['Description'] = str(stack[StackKey.TEMPLATE].get('Description') or '')
     publish_exports(stack)
     if stack['StackStatus'] == 'DELETE_COMPLETE':
         secret_values.forget(stack)
@@ -165,7 +168,7 @@ def restore() -> None:
 
 def release_retained_leftovers(stack: Stack, declared: Iterable[str]) -> None:
     """The engine finds no policy for what a failed operation has left outside of the template."""
-    for name, record in list(stack[Key.RESOURCES].items()):
+    for name, record in list(stack[StackKey.RESOURCES].items()):
         entry = ledger.find(stack, name, record['PhysicalResourceId'])
         if name not in declared and entry and entry['is_retained']:
             engine.add_event(
@@ -175,7 +178,7 @@ def release_retained_leftovers(stack: Stack, declared: Iterable[str]) -> None:
                 'DELETE_SKIPPED',
                 physical_id=record['PhysicalResourceId'],
             )
-            del stack[Key.RESOURCES][name]
+            del stack[StackKey.RESOURCES][name]
 
 
 def defer_work(_original: Original, work: Coroutine[None, None, None], stack: Stack, _stack_id: str) -> None:
@@ -198,12 +201,14 @@ async def deploy(
     current.check_abandoned()
     current.template = template
     current.parameters = parameters
-    current.added = template['Resources'].keys() - stack[Key.RESOURCES].keys()
+    current.added = template['Resources'].keys() - stack[StackKey.RESOURCES].keys()
 
     previous = options.get('previous_stack')
     if not previous:  # The deletion of a failed stack needs the dependencies and the policies.
-        stack.update({Key.TEMPLATE: template, Key.PARAMETERS: parameters})
-    release_retained_leftovers(stack, {*template['Resources'], *stack[Key.TEMPLATE].get('Resources', ())})
+        stack.update({StackKey.TEMPLATE: template, StackKey.PARAMETERS: parameters})
+    release_retained_leftovers(
+        stack, {*template['Resources'], *stack[StackKey.TEMPLATE].get('Resources', ())}
+    )
 
     stack['_rollback_plan'] = engine.rollback_plan(stack, previous, template, parameters)
     rollback.remember_nested_stacks(stack)
@@ -213,7 +218,7 @@ async def deploy(
 async def delete(original: Original, *arguments: Json, **options: Json) -> None:
     stack = operation.current.get().stack
     ledger.correct_records(stack)
-    release_retained_leftovers(stack, stack[Key.TEMPLATE].get('Resources', ()))
+    release_retained_leftovers(stack, stack[StackKey.TEMPLATE].get('Resources', ()))
     await original(*arguments, **options)
 
 
@@ -275,7 +280,7 @@ def resolve_outputs(original: Original, *arguments: Json) -> tuple[list[JsonObje
 
     for name in [name for name, export in exports_of(stack).items() if exports.get(name) != export]:
         for other in engine.stacks_by_name.values():
-            if other[Key.RESOURCES] and name in engine.imported_names(other, other['StackName']):
+            if other[StackKey.RESOURCES] and name in engine.imported_names(other, other['StackName']):
                 raise ValueError(
                     f'Export {name} cannot be changed or deleted as it is in use by {other["StackName"]}.'
                 )

@@ -6,7 +6,7 @@ import threading
 from collections.abc import Coroutine
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.json_types import JsonObject
 
 from .resource import ResourceError
@@ -74,14 +74,14 @@ class Operation:
     def is_cancelled(self) -> bool:
         """A rollback cannot be cancelled."""
         return self.stack['StackStatus'] == 'UPDATE_IN_PROGRESS' and self.stack.get(
-            Key.CANCEL_REQUESTED, False
+            StackKey.CANCEL_REQUESTED, False
         )
 
     def check_cancelled(self) -> None:
         """Raises once for each CancelUpdateStack, and always if the stack is being deleted."""
         self.check_abandoned()
         if self.is_cancelled:
-            del self.stack[Key.CANCEL_REQUESTED]
+            del self.stack[StackKey.CANCEL_REQUESTED]
             raise ResourceError('Resource update cancelled')
 
 

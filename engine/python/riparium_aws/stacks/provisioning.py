@@ -13,7 +13,7 @@ from botocore.exceptions import (
 )
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.json_types import JsonObject
 
 from . import ledger, operation, schemas, secret_values, store
@@ -59,7 +59,7 @@ def resource_of(entry: ledger.Entry, status: str) -> Resource:
         stack_name=stack['StackName'],
         stack_id=stack['StackId'],
         logical_id=entry['logical_id'],
-        region=stack[Key.REGION],
+        region=stack[StackKey.REGION],
         account=engine.account(),
     )
     handler = real_handler(entry['type']) or placeholder.handler_for(entry['type'])
@@ -77,7 +77,7 @@ def save_state(stack: Stack, entry: ledger.Entry, state: State | None) -> None:
     entry['state'] = dataclasses.asdict(state)
     ledger.entries(stack).append(entry)
     if entry['logical_id'] in operation.current.get().added:
-        stack[Key.RESOURCES][entry['logical_id']] = ledger.record_of(
+        stack[StackKey.RESOURCES][entry['logical_id']] = ledger.record_of(
             entry, entry['logical_id'], 'CREATE_IN_PROGRESS'
         )
     store.save(stack)

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.adapter.patching import Original
 from riparium_aws.json_types import JsonObject
 
@@ -28,7 +28,7 @@ def nested_digests(stack: Stack) -> dict[str, str]:
         if entry['type'] == operation.STACK_TYPE and (child := engine.find_stack(entry['state']['id'])):
             is_stuck = child['StackStatus'] == 'UPDATE_ROLLBACK_FAILED'
             content = json.dumps(
-                [child[Key.TEMPLATE], is_stuck, nested_digests(child)], sort_keys=True, default=str
+                [child[StackKey.TEMPLATE], is_stuck, nested_digests(child)], sort_keys=True, default=str
             )
             digests[child['StackId']] = hashlib.sha256(content.encode()).hexdigest()
     return digests
@@ -43,7 +43,7 @@ def leftovers(stack: Stack) -> Iterator[tuple[ledger.Entry, JsonObject]]:
     """What the engine's rollback overlooks, each with the record by which to retry it."""
     restored = [
         ledger.find(stack, name, record['PhysicalResourceId'])
-        for name, record in stack[Key.RESOURCES].items()
+        for name, record in stack[StackKey.RESOURCES].items()
     ]
     digests = nested_digests(stack)
     changed = {arn for arn, digest in stack.get('_nested_digests', {}).items() if digests.get(arn) != digest}
@@ -82,6 +82,6 @@ async def resume(original: Original, stack_name: str, stack_id: str, skipped: fr
         stack['_nested_digests'].pop(record['PhysicalResourceId'], None)
         if 'RevertTo' in record and (entry := ledger.find(stack, name, record['PhysicalResourceId'])):
             entry.update(record['RevertTo'] | {'attempted': None})
-            stack[Key.RESOURCES][name].update(ResourceStatus='UPDATE_COMPLETE', ResourceStatusReason='')
+            stack[StackKey.RESOURCES][name].update(ResourceStatus='UPDATE_COMPLETE', ResourceStatusReason='')
 
     await original(stack_name, stack_id, skipped)

@@ -55,7 +55,7 @@ def create_only_paths(resource_type: str) -> list[str]:
 
 
 def has_attribute(resource_type: str, attribute: str) -> bool:
-    """Errs towards yes: the schemas have only some attributes as read-only, and some without their dots."""
+    """Accepts any property, because the schemas do not mark every attribute. A.B can be spelt AB there."""
     properties = schema_of(resource_type).get('properties')
     return (
         not properties

@@ -4,7 +4,7 @@ stack."""
 import hashlib
 import json
 
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.adapter.patching import Original
 from riparium_aws.json_types import Json, JsonObject
 
@@ -29,13 +29,13 @@ def masked(text: str) -> str:
 
 def forget(stack: Stack) -> None:
     """A deleted stack can still be described, so its file stays."""
-    for parameter in stack[Key.PARAMETERS].values():
+    for parameter in stack[StackKey.PARAMETERS].values():
         if parameter['NoEcho']:
             parameter['Value'] = MASK
     for parameter in stack['Parameters']:
         if parameter['NoEcho']:
             parameter['ParameterValue'] = MASK
-    stack.pop(Key.FAILED_OPERATION, None)
+    stack.pop(StackKey.FAILED_OPERATION, None)
 
 
 def resolve_references(

@@ -13,7 +13,7 @@ import threading
 from collections.abc import Iterator
 
 from riparium_aws.adapter.cloudformation import engine
-from riparium_aws.adapter.cloudformation.engine import Key, Stack
+from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.json_types import JsonObject
 from riparium_aws.storage import write_atomically
 
@@ -48,7 +48,7 @@ def save(stack: Stack) -> None:
         {'stack': stack, 'events': events, 'change_sets': change_sets_of(stack)}, default=str
     )
 
-    name = hashlib.sha256(f'{stack[Key.REGION]}/{stack["StackName"]}'.encode()).hexdigest()
+    name = hashlib.sha256(f'{stack[StackKey.REGION]}/{stack["StackName"]}'.encode()).hexdigest()
     try:
         write_atomically(FOLDER / f'{name}.json', content)
     except OSError as error:
@@ -76,7 +76,7 @@ def load() -> Iterator[Stack]:
             ) from error
 
         stack = saved['stack']
-        engine.set_region(stack[Key.REGION])
+        engine.set_region(stack[StackKey.REGION])
         engine.stacks_by_name[stack['StackName']] = stack
         engine.events_by_stack_id[stack['StackId']] = saved['events']
         engine.change_sets_by_arn.update(saved['change_sets'])

@@ -50,7 +50,7 @@ helpers = service.helpers
 Stack: TypeAlias = JsonObject  # The members of DescribeStacks, and private ones that begin with "_".
 
 
-class Key:
+class StackKey:
     """The engine's private members of a stack or a change set."""
 
     CANCEL_REQUESTED = '_cancel_requested'

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from botocore.exceptions import ClientError
 
 from ...adapter.cloudformation import engine
-from ...adapter.cloudformation.engine import Key
+from ...adapter.cloudformation.engine import StackKey
 from ...json_types import Json, JsonObject
 from .. import callbacks, operation, store
 from ..resource import QUIET_SECONDS, Context, Ownership, Resource, ResourceError, changed_paths
@@ -92,7 +92,7 @@ class WaitCondition(Inert):
 
         if count and any(
             record['ResourceType'] in SIGNALLING_PLACEHOLDERS
-            for record in current.stack[Key.RESOURCES].values()
+            for record in current.stack[StackKey.RESOURCES].values()
         ):
             self.context.warn(
                 'Not waiting for signals, because the placeholders of this stack do not run and cannot '
@@ -124,7 +124,7 @@ class WaitCondition(Inert):
                 policy.get('ResourceSignal', {}),
                 {},
                 current.parameters,
-                current.stack[Key.CONDITIONS],
+                current.stack[StackKey.CONDITIONS],
                 current.template.get('Mappings', {}),
                 self.context.stack_name,
                 self.context.stack_id,

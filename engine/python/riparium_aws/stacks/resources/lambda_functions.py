@@ -34,7 +34,6 @@ class Function(Resource):
     without_effect = (
         'CodeSigningConfigArn',
         'FileSystemConfigs',
-        'RecursiveLoop',
         'RuntimeManagementConfig',
         'SnapStart',
     )
@@ -98,6 +97,10 @@ class Function(Resource):
             if self.get('ReservedConcurrentExecutions') is None
             else 'put_function_concurrency'
         )
+
+    @configures('RecursiveLoop')
+    def set_recursion(self, _old: Resource) -> None:
+        self.send('put_function_recursion_config', RecursiveLoop=self.get('RecursiveLoop', 'Terminate'))
 
     @updates('Tags')
     def update_tags(self, old: Resource) -> None:
