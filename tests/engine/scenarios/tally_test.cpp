@@ -250,8 +250,8 @@ private slots:
     void dead_letters_are_accounted_for() {
         Run run({.dead_letter_topic = "dead"});
         run.orders(3);
-        run.input("corrupt", Kind::bad);
-        run.input("unknown", Kind::bad);
+        run.input("corrupt", Kind::corrupt);
+        run.input("unknown", Kind::corrupt);
         run.output(order(0));
         for (const char* value : {R"({"order_id":1})", "{\"record\":\"{\\\"order_id\\\":2}\"}", "unknown"})
             run.output(value, {.destination = 1});
@@ -261,6 +261,32 @@ private slots:
         QCOMPARE(found.dead_lettered.count, 2);
         QCOMPARE(found.dropped.count, 1);
         QCOMPARE(found.dropped.samples[0].input->offset, 3);
+    }
+
+    void a_dead_letter_stands_for_no_later_input() {
+        for (const char* letter : {"corrupt", R"({"error":"unreadable"})", R"({"order_id":"own"})", ""}) {
+            Run run({.dead_letter_topic = "dead"});
+            run.input("corrupt", Kind::corrupt);
+            run.output(letter, {.destination = 1});
+            run.output(letter, {.destination = 1});
+            run.input("corrupt", Kind::corrupt);
+            run.input("unknown", Kind::corrupt);
+            run.output(*letter == 'c' ? "unknown" : letter, {.destination = 1});
+
+            const scenarios::Violations dropped = run.compare().dropped;
+            FOR_CASE(letter, QCOMPARE(dropped.count, 1));
+            FOR_CASE(letter, QCOMPARE(dropped.samples[0].input->offset, 1));
+        }
+    }
+
+    void the_dead_letter_of_another_input_hides_no_lost_one() {
+        Run run({.dead_letter_topic = "dead"});
+        run.input("corrupt", Kind::corrupt);
+        run.input("no ID");
+        run.input(order(2));
+        run.output("no ID", {.destination = 1});
+        run.output(order(2), {.destination = 1});
+        QCOMPARE(run.compare().dropped.count, 1);
     }
 
     void replays_and_zombies_keep_the_order() {

@@ -46,6 +46,14 @@ void verify_rows(std::initializer_list<Row> rows) {
     }
 }
 
+/// The inputs 4 and 5 are corrupt, and the dead letter of the second is rejected.
+Script& reject_dead_letter(Script& s) {
+    s.history.application.dead_letter_topic = s.batch.topic = "dead";
+    s.bad_record(corrupt, 4);
+    s.bad_record(corrupt, 5);
+    return s.fetch(0).write(-1).refused(Error::invalid_record);
+}
+
 void lose_ack(Script& s) {
     s.batch.producer_id = -1;
     s.fetch(0).write(0).unanswered().write(10).commit(10).duplicated(5);
@@ -168,6 +176,15 @@ private slots:
                  s.process(0).bad_record(corrupt, 12).fetch(10).lag(10).missing(15).found().is_advancing =
                      true;
              }},
+            {"slow, before a fetched bad record",
+             {"delivery", invalid, "too slow", "skip"},
+             [](Script& s) {
+                 s.bad_record(corrupt, 18).fetch(0).fetch(10).stall().commit(5).history.waits[0].period.end =
+                     s.now;
+             }},
+            {"delivered, with a rare commit before a bad record",
+             {"delivery", passed},
+             [](Script& s) { s.process(0).bad_record(corrupt, 12).fetch(10).write(10).wait(60).lag(10); }},
             {"slow, with a loss",
              {"delivery", failed, "lost or still pending"},
              [](Script& s) {
@@ -195,10 +212,13 @@ private slots:
              }},
             {"a dead letter",
              {"dead_letters", failed, "ignores failed sends"},
-             [](Script& s) {
-                 s.history.application.dead_letter_topic = s.batch.topic = "dead";
-                 s.fetch(0).write(-1).refused(Error::invalid_record).commit(10);
-             }},
+             [](Script& s) { reject_dead_letter(s).commit(10).violate(s.found().dropped, 5); }},
+            {"a dead letter before another",
+             {"dead_letters", failed, "ignores failed sends"},
+             [](Script& s) { reject_dead_letter(s).process(10).violate(s.found().dropped, 5); }},
+            {"a dead letter that is sent again",
+             {"dead_letters", warning, "lacks 1 bad record"},
+             [](Script& s) { reject_dead_letter(s).process(10).violate(s.found().dropped, 4); }},
         });
     }
 
@@ -665,6 +685,7 @@ private slots:
                  it.findings->excused = 1;
              }},
             {"can hide a lost one", [](History& it) { it.findings->overcounted.count = 1; }},
+            {"can hide a lost one", [](History& it) { it.application.count_field = "value"; }},
             {"--varying-outputs", [](History& it) { it.findings->has_unexplained_variation = true; }},
             {"All inputs went",
              [](History& it) {
@@ -686,6 +707,14 @@ private slots:
             QCOMPARE(state_name(judge(history).state), "invalid");
             VERIFY_CONTAINS(judge(history).reason.english(), reason);
         }
+    }
+
+    void exact_counts_exclude_a_loss_if_the_offsets_are_committed_in_transactions() {
+        Script script;
+        script.history.application.count_field = "value";
+        script.fetch(0).write(0).commit(10, api::activity::Commit::Kind::transactional);
+        script.transaction(Txn::commit);
+        QCOMPARE(state_name(judge(script.finished()).state), "passed");
     }
 
     void inputs_that_a_step_deletes_need_no_comparison() {
