@@ -144,6 +144,10 @@ class Emulator(unittest.TestCase):
             self.assertIn(cause, expect_error(functions.create_function, **valid | change | {'FunctionName': 'wrong'}, Code=archive())[2])
             self.assertIn(cause, expect_error(functions.update_function_configuration, **valid | change)[2])
 
+        self.assertIn('Handler', expect_error(functions.create_function, FunctionName='wrong', Role=ROLE, Runtime='python3.12', Code=archive())[2])
+        functions.update_function_configuration(FunctionName='checked', Runtime='python2.7')
+        self.assertIn('no longer accepts the runtime python2.7', self.ctl('aws', 'warnings'))
+
         missing = {'S3Bucket': 'none', 'S3Key': 'code.zip'}
         self.assertIn('no code', expect_error(functions.update_function_code, FunctionName='checked', **missing)[2])
         self.assertIn('no code', expect_error(functions.publish_layer_version, LayerName='empty', Content=missing)[2])
