@@ -182,15 +182,17 @@ StepOutcome reject_write(RunContext& run, const std::string& topic,
     const double start = run.now();
     const std::string& input = run.application.input_topic;
     const PartitionOffsets ends = run.recorder.ends_of(input);
+
+    // Without a commit, only a restart shows whether the application has kept its place before the record.
     const auto has_gone_on = [&] {
-        return run.recorder.has_worked_since(start) &&
-               (!run.commits_offsets() || run.recorder.lag(input, ends) == 0);
+        const bool has_committed = run.commits_offsets() && run.recorder.lag(input, ends) == 0;
+        return run.recorder.has_worked_since(start) && (input.empty() || has_committed);
     };
     if (run.wait_until(2 * auto_commit_wait + run.series.start_time, has_gone_on)) return {};
 
     control_application(run, AppStep::Action::restart, {});
     run.await_work();
-    return {.detail = Text("The application did not get past the record, and was restarted.")};
+    return {.detail = Text("The application did not commit past the record, and was restarted.")};
 }
 
 void set_links_of(RunContext& run, const std::string& az, api::LinkState state) {
