@@ -23,6 +23,16 @@ bool shows_only_fetches(const judging::Evidence& seen) {
     return !seen.fetches.empty() && (seen.writes.empty() || seen.writes.back().time() < since);
 }
 
+/// Only transactions keep an input that is read again from being counted again.
+bool may_count_twice(const judging::Evidence& seen) {
+    const auto is_transactional = [](const judging::Commit& it) {
+        return it->kind == api::activity::Commit::Kind::transactional;
+    };
+    const bool uses_transactions =
+        !seen.commits.empty() && std::ranges::all_of(seen.commits, is_transactional);
+    return !seen.history.application.count_field.empty() && !uses_transactions;
+}
+
 /// Empty if enough inputs were followed to their outputs for a loss to show.
 Text reason_against_comparison(const judging::Evidence& seen) {
     const Findings& found = *seen.history.findings;
@@ -30,11 +40,13 @@ Text reason_against_comparison(const judging::Evidence& seen) {
         return Text("Some inputs have fewer outputs than others, which may be a loss. If each needs the same "
                     "number, pass --outputs-per-input. If it depends on the data, pass --varying-outputs.");
     }
-    if (found.overcounted.count > 0) {
-        return Text("Some counts are too high, so a repeated record can hide a lost one. Count exactly once, "
-                    "or compare IDs instead of --count-field.");
-    }
     if (seen.history.application.allow_no_comparison) return {};
+
+    if (found.overcounted.count > 0 || may_count_twice(seen)) {
+        return Text(
+            "In a count, a repeated record can hide a lost one. Count exactly once with transactions, "
+            "compare IDs instead of --count-field, or pass --allow-no-comparison.");
+    }
 
     if (found.dead_lettered.count == found.inputs) {
         return Text(
