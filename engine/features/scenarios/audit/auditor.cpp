@@ -70,9 +70,14 @@ bool Auditor::State::wait(base::Duration time) const {
 }
 
 InputKind Auditor::State::kind_of(const TopicReader::Record& record) const {
-    const auto is_mark = [](const auto& header) { return header.first == bad_record_header; };
     if (record.is_aborted) return InputKind::aborted;
-    if (std::ranges::any_of(record.fields.headers, is_mark)) return InputKind::bad;
+
+    for (const auto& [name, value] : record.fields.headers) {
+        if (name != bad_record_header) continue;
+
+        const std::string_view kind = value ? base::as_text(*value) : "";
+        return kind == "corrupt" || kind == "unknown-schema" ? InputKind::unreadable : InputKind::bad;
+    }
     return filter && !filter->matches(record.fields) ? InputKind::filtered : InputKind::regular;
 }
 

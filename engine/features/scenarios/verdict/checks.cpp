@@ -293,17 +293,29 @@ Check check_delivery(const Evidence& seen) {
     return check_duplicates(seen, *found, check);
 }
 
+/// The bad record that came just before the write, if the dead letter topic lacks it.
+const Violation* dropped_input_of(const Evidence& seen, const Findings& found, const Write& write) {
+    const auto* record =
+        last_of(seen.history.bad_records, [&](const auto& it) { return it.time <= write.sent(); });
+    if (!record) return nullptr;
+
+    return first_of(found.dropped.samples, [&](const Violation& it) {
+        return it.input && it.input->partition == record->partition && it.input->offset == record->offset;
+    });
+}
+
 Check check_dead_letters(const Evidence& seen, const Findings& found) {
     Check check(seen, "dead_letters", Text("Dead letters"));
 
-    // A dead letter need not have an ID, so only the requests show that it was never sent again.
-    const Write* last = last_of(seen.writes, [&](const Write& it) {
-        return it->topic == seen.history.application.dead_letter_topic;
-    });
-    if (last && is_rejected(*last) && !classify_inputs(seen).has_pending) {
+    for (const Write& write : seen.failed_writes) {
+        if (!is_rejected(write) || write->topic != seen.history.application.dead_letter_topic) continue;
+
+        const Violation* dropped = dropped_input_of(seen, found, write);
+        if (!dropped || classify_inputs(seen).has_pending) continue;
+
         return check.set(State::failed, Text("A dead letter was rejected, and its input is lost."))
-            .because({Cause::ignored_send_error, last->time()})
-            .showing(found.dropped);
+            .because({Cause::ignored_send_error, write.time()})
+            .showing(*dropped);
     }
 
     if (found.dead_lettered.count > 0 && !first_of(seen.failed_writes, is_rejected)) {

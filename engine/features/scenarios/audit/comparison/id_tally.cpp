@@ -6,8 +6,8 @@
 #include "features/scenarios/audit/comparison/violation_sampler.h"
 
 #include <algorithm>
-#include <set>
 #include <unordered_map>
+#include <unordered_set>
 
 namespace scenarios {
 namespace {
@@ -63,6 +63,12 @@ private:
         std::uint32_t added = 0, in_last_listing = 0;
     };
 
+    /// An unreadable input or a dead letter, with the hashes of its value and of its ID. A missing one is 0.
+    struct Letter {
+        RecordPlace place;
+        std::uint64_t value = 0, id = 0;
+    };
+
     std::uint16_t listing_destination() const {
         return static_cast<std::uint16_t>(application_.output_topics.size());
     }
@@ -90,8 +96,8 @@ private:
     std::int64_t unknown_ = 0, deleted_ = 0, without_id_ = 0;
     /// The offsets of tombstones, by key and partition.
     std::map<std::pair<std::uint64_t, std::int32_t>, std::int64_t> tombstones_;
-    std::vector<std::pair<RecordPlace, std::uint64_t>> unreadable_; ///< With the hashes of their values.
-    std::multiset<std::uint64_t> unreadable_dead_letters_;          ///< The hashes of their values.
+    std::vector<Letter> unreadable_, dead_letters_;
+    std::unordered_set<std::uint64_t> values_without_id_; ///< Filled only if there is a dead letter topic.
 };
 
 void IdTally::add_input(const serde::RecordFields& record, InputKind kind) {
@@ -118,11 +124,15 @@ void IdTally::add_input(const serde::RecordFields& record, InputKind kind) {
         input_example_ = id;
     }
 
-    if (!ids.empty() || !record.value) return;
-    if (kind == InputKind::regular) ++without_id_;
-    if (kind == InputKind::bad && !record.value->empty() && !application_.dead_letter_topic.empty()) {
+    const bool lacks_id = ids.empty() && record.value;
+    if (lacks_id && kind == InputKind::regular) ++without_id_;
+    if (application_.dead_letter_topic.empty()) return;
+
+    const std::uint64_t value = hash_of_payload(record.value);
+    if (lacks_id) values_without_id_.insert(value);
+    if (kind == InputKind::unreadable) {
         const RecordPlace place{ledger_.input_topic, record.partition, record.offset, record.timestamp_ms};
-        unreadable_.emplace_back(place, hash_of_payload(record.value));
+        unreadable_.push_back({place, value, input.id});
     }
 }
 
@@ -138,8 +148,11 @@ void IdTally::add_output(const serde::RecordFields& record, std::uint16_t destin
     const RecordContent content(record);
     const bool is_dead_letter = ledger_.destinations[destination].is_dead_letter;
     const auto ids = is_dead_letter ? dead_letter_ids(content) : content.values(output_field_);
-    if (is_dead_letter && ids.empty() && record.value)
-        unreadable_dead_letters_.insert(hash_of_payload(record.value));
+    if (is_dead_letter) {
+        dead_letters_.push_back({{.timestamp_ms = record.timestamp_ms},
+                                 hash_of_payload(record.value),
+                                 ids.empty() ? 0 : hash_of_id(ids.front())});
+    }
 
     const Fingerprints prints = content.fingerprints();
     for (const std::string& id : ids) {
@@ -219,15 +232,30 @@ void IdTally::mark_earlier_rows() {
     }
 }
 
-/// A dead letter has the value of its input, or else is an envelope that can stand for any.
+/// A dead letter has the value or the ID of its input. One that has those of no input is an envelope, and can
+/// stand for any earlier input. The newest input chooses first, because it has the fewest candidates.
 Violations IdTally::dropped_records() const {
-    std::multiset<std::uint64_t> envelopes = unreadable_dead_letters_;
-    for (const auto& [place, value] : unreadable_) envelopes.erase(value);
+    if (unreadable_.empty()) return {};
+
+    std::unordered_set<std::uint64_t> input_ids;
+    for (const LedgerInput& input : ledger_.inputs) input_ids.insert(input.id);
+
+    std::vector<Letter> inputs = unreadable_, unmatched = dead_letters_;
+    std::ranges::sort(inputs, std::greater(), [](const Letter& it) { return it.place.timestamp_ms; });
 
     ViolationSampler dropped;
-    std::size_t unmatched = 0;
-    for (const auto& [place, value] : unreadable_)
-        if (!unreadable_dead_letters_.contains(value) && ++unmatched > envelopes.size()) dropped.add({place});
+    for (const Letter& input : inputs) {
+        const auto letter = std::ranges::find_if(unmatched, [&](const Letter& it) {
+            const bool is_envelope = !input_ids.contains(it.id) && !values_without_id_.contains(it.value);
+            const bool is_its_own = it.value == input.value || (it.id != 0 && it.id == input.id);
+            return it.place.timestamp_ms >= input.place.timestamp_ms && (is_envelope || is_its_own);
+        });
+
+        if (letter == unmatched.end())
+            dropped.add({input.place});
+        else
+            unmatched.erase(letter);
+    }
     return dropped.result();
 }
 
@@ -336,7 +364,8 @@ void IdTally::advance(bool) {
     unknown_ = deleted_ = without_id_ = 0;
     tombstones_.clear();
     unreadable_.clear();
-    unreadable_dead_letters_.clear();
+    dead_letters_.clear();
+    values_without_id_.clear();
 }
 
 } // namespace
