@@ -11,5 +11,5 @@ steps:
     times: 3
   - name: Make a transaction fail
     provoke: failed-transaction
-  - name: Reject a write for good
+  - name: Fail a write with a non-retriable error
     provoke: rejected-write

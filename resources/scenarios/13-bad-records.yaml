@@ -19,5 +19,5 @@ steps:
     bad_record: null-key
   - name: Write a record in a transaction that is aborted
     bad_record: aborted
-  - name: Reject a dead letter for good
+  - name: Fail a dead letter with a non-retriable error
     provoke: rejected-dead-letter

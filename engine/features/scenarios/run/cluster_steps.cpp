@@ -167,28 +167,29 @@ std::optional<kafka::ErrorCode> abortable_write_error(const History& history) {
     return std::nullopt;
 }
 
-/// Makes the next write to the topic fail for good. The application may send it again, exit, or stand still:
-/// each of these leaves the input pending. The audit finds out whether it went on without the record.
+/// Fails the next write to the topic with a non-retriable error. The application may send it again, exit or
+/// stand still: each of these leaves the input pending. The audit finds out whether it skipped the record.
 StepOutcome reject_write(RunContext& run, const std::string& topic,
                          const std::function<void()>& cause_write) {
-    if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
     run.await_first_commits();
 
     api::FaultRule rule{.error = kafka::ErrorCode::invalid_record};
     rule.topic = topic;
     for (const api::FaultKey key : catch_next_write(run, rule, cause_write)) lift_fault(run, key);
-    run.wait(1s); // The ends must include the input of that write.
+    run.wait(1s); // The end offsets must include the input of that write.
 
     const double start = run.now();
     const std::string& input = run.application.input_topic;
     const PartitionOffsets ends = run.recorder.ends_of(input);
-
-    // Without a commit, only a restart shows whether the application has kept its place before the record.
-    const auto has_gone_on = [&] {
+    const auto is_past_record = [&] {
         const bool has_committed = run.commits_offsets() && run.recorder.lag(input, ends) == 0;
         return run.recorder.has_worked_since(start) && (input.empty() || has_committed);
     };
-    if (run.wait_until(2 * auto_commit_wait + run.series.start_time, has_gone_on)) return {};
+    if (run.wait_until(2 * auto_commit_wait + run.series.start_time, is_past_record)) return {};
+
+    // If it still works, an early restart would repeat the record that its next commit or snapshot loses.
+    const bool still_works = run.recorder.has_worked_since(run.now() - auto_commit_wait / 1s);
+    if (still_works && run.wait_until(longest_commit_interval, is_past_record)) return {};
 
     control_application(run, AppStep::Action::restart, {});
     run.await_work();
@@ -371,19 +372,37 @@ StepOutcome fail_transaction(RunContext& run, const Round& round) {
     return fail_next_write(run, round, {.error = *error}, [&] { run.wait(3s); });
 }
 
-StepOutcome reject_output(RunContext& run, const Round& round) {
+StepOutcome reject_output(RunContext& run) {
     const std::vector<std::string> outputs = written_outputs(run);
     if (outputs.empty()) return StepOutcome::skipped(Text("The application writes to no topic."));
-    return reject_write(run, round.pick(outputs), [&] { run.burst(1s); });
+    if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
+
+    // It may check the results of one topic and ignore those of another.
+    StepOutcome outcome;
+    for (const std::string& topic : outputs) outcome = reject_write(run, topic, [&] { run.burst(1s); });
+    return outcome;
 }
 
 StepOutcome reject_dead_letter(RunContext& run) {
     const std::string& topic = run.application.dead_letter_topic;
     if (topic.empty()) return StepOutcome::skipped(Text("%1 is not set.", "--dead-letter-topic"));
-    if (!run.recorder.written_topics().contains(topic))
-        return StepOutcome::not_covered(Text("The application wrote no record to %1.", topic));
+    if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
+    if (!run.feed()) return {};
 
-    return reject_write(run, topic, [&] { send_bad_record(run, BadRecordStep::Kind::corrupt); });
+    // While the input is paused, only the corrupt record can cause the next dead letter.
+    run.drain_input();
+    const PartitionOffsets ends = run.recorder.ends_of(topic);
+    send_bad_record(run, BadRecordStep::Kind::corrupt);
+    if (!run.wait_until(2 * auto_commit_wait, [&] { return run.recorder.ends_of(topic) != ends; })) {
+        run.series.feed->resume();
+        return StepOutcome::not_covered(Text("The application wrote no record to %1.", topic));
+    }
+
+    run.drain_input();
+    return reject_write(run, topic, [&] {
+        send_bad_record(run, BadRecordStep::Kind::corrupt);
+        run.series.feed->resume();
+    });
 }
 
 StepOutcome build_backlog(RunContext& run, const Round& round) {

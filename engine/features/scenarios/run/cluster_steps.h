@@ -23,7 +23,7 @@ StepOutcome refuse_connections(RunContext& run);
 StepOutcome lose_acknowledgement(RunContext& run, const Round& round);
 StepOutcome overtake_write(RunContext& run, const Round& round);
 StepOutcome fail_transaction(RunContext& run, const Round& round);
-StepOutcome reject_output(RunContext& run, const Round& round);
+StepOutcome reject_output(RunContext& run);
 StepOutcome reject_dead_letter(RunContext& run);
 StepOutcome build_backlog(RunContext& run, const Round& round);
 

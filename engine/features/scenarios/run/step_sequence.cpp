@@ -51,7 +51,7 @@ struct StepExecutor {
         case failed_transaction:
             return fail_transaction(run, round);
         case rejected_write:
-            return reject_output(run, round);
+            return reject_output(run);
         case rejected_dead_letter:
             return reject_dead_letter(run);
         case backlog:

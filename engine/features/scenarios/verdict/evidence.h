@@ -66,7 +66,7 @@ bool is_unreadable(const History::BadRecord& record);
 bool stops_broker(const History::Fault& fault);
 /// Whether another client has taken over its transactional.id or group.instance.id.
 bool is_fenced(const SeenAction& action);
-/// Whether the write failed for good, so that the client reports it to the application.
+/// Whether the write got a non-retriable error, so that the client reports it to the application.
 bool is_rejected(const Write& write);
 
 struct Evidence {
