@@ -76,7 +76,7 @@ InputKind Auditor::State::kind_of(const TopicReader::Record& record) const {
         if (name != bad_record_header) continue;
 
         const std::string_view kind = value ? base::as_text(*value) : "";
-        return kind == "corrupt" || kind == "unknown-schema" ? InputKind::unreadable : InputKind::bad;
+        return kind == "corrupt" || kind == "unknown-schema" ? InputKind::corrupt : InputKind::bad;
     }
     return filter && !filter->matches(record.fields) ? InputKind::filtered : InputKind::regular;
 }

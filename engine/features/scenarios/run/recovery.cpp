@@ -83,16 +83,15 @@ void await_final_commits(RunContext& run) {
 
 /// How long a correct application can write nothing, although it still has pending inputs.
 base::Duration longest_silence(RunContext& run) {
+    // With a lag, the wait for its commits has already timed out.
     const auto& recovery = run.history.recovery;
-    if (recovery && recovery->lag > 0) return std::min<base::Duration>(run.limit, 5s); // It has had its time.
-    if (!recovery && run.scenario.checks.lag)
-        return run.limit; // No commit shows that its retries have ended.
+    if (recovery && recovery->lag > 0) return std::min<base::Duration>(run.limit, 5s);
 
-    // Behind a repartition topic, Kafka Streams flushes one commit later.
-    const auto is_repartition = [](const std::string& topic) {
-        return topic.find("repartition") != std::string::npos;
-    };
-    return std::ranges::any_of(run.recorder.written_topics(), is_repartition) ? longest_commit_interval : 15s;
+    // No commit shows that its retries have ended.
+    if (!recovery && run.scenario.checks.lag) return run.limit;
+
+    // A sink can flush long after an automatic commit, and Kafka Streams does so one commit later.
+    return std::min<base::Duration>(run.limit, longest_commit_interval);
 }
 
 } // namespace
@@ -103,7 +102,7 @@ base::Result<> heal_everything(RunContext& run) {
     if (run.recorder.poll(true) && run.rows().cluster.maintenance)
         (void)session.request(api::StopMaintenance{});
 
-    // The journal ends after a long silence.
+    // The brokers close the request journal unless it is polled.
     const auto lifted = session.wait_for(api::LiftAllFaults{}, [&] { return run.recorder.poll(); });
     if (const auto restored = restore_quotas(session, run.setup.data_dir); !restored) return restored;
     if (!lifted) return lifted.error();

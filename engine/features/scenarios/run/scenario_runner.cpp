@@ -159,7 +159,7 @@ void update_series(RunContext& run) {
     const bool is_stuck = has_pending_inputs(history);
     series.stuck_in_a_row = is_stuck ? series.stuck_in_a_row + 1 : 0;
     if (series.stuck_in_a_row > 1) {
-        series.why_abandoned = Text("The application got stuck in both %1 and %2. Fix that first.",
+        series.why_abandoned = Text("Inputs were still pending after both %1 and %2. Fix that first.",
                                     series.last_scenario, run.scenario.name);
     }
     series.last_scenario = run.scenario.name;

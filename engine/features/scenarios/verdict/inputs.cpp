@@ -6,12 +6,12 @@ namespace scenarios::judging {
 namespace {
 
 bool is_lost(const Evidence& seen, const Violation& missing) {
-    if (!missing.input) return !seen.is_advancing(); // A service has accepted it.
+    if (!missing.input) return !seen.is_advancing(); // It is from --list-inputs, so it has no offset.
 
     const Commit* commit = seen.commit_past(*missing.input);
     if (!seen.is_advancing()) return seen.commits.empty() ? missing.is_overtaken : commit != nullptr;
 
-    // While it works, one sign is not enough: commits can run ahead, and threads can overtake each other.
+    // While it works, both are needed: a commit can precede the output, and threads can overtake each other.
     return missing.is_overtaken && commit && seen.has_lag() &&
            commit->time() <= seen.history.recovery->period.end;
 }
@@ -43,10 +43,12 @@ InputStates classify_inputs(const Evidence& seen) {
     if (!stall && !seen.has_lag() && states.pending.empty()) return states;
     states.why_pending = stall ? cause_of_stall(seen, *stall) : cause_of_lag(seen);
 
-    // Delivered inputs need no commit, unless a mistake holds it back, so that each start repeats them.
+    // Delivered inputs need no commit. But a wrong commit makes each start repeat or skip inputs.
     const bool is_delivered = found && seen.history.application.has_inputs() && states.pending.empty();
-    const bool is_held_back = states.why_pending && states.why_pending.cause != Cause::too_slow;
-    states.has_pending = stall || !is_delivered || is_held_back;
+    constexpr std::array causes_of_pending_inputs{Cause::too_slow, Cause::poison_record, Cause::tombstone};
+    const bool commits_wrongly =
+        states.why_pending && std::ranges::count(causes_of_pending_inputs, states.why_pending.cause) == 0;
+    states.has_pending = stall || !is_delivered || commits_wrongly;
     return states;
 }
 

@@ -13,12 +13,12 @@ namespace scenarios::judging {
 struct InputStates {
     /// Samples of the inputs without an output. With a count field, each is the last input of a key.
     std::vector<Violation> lost, pending;
-    /// Also true without samples, if a step waited in vain or the committed offsets are held back.
+    /// Also true without samples, if a step waited in vain or the committed offsets are wrong.
     bool has_pending = false;
     Diagnosis why_pending;
 };
 
-/// Null if there are no findings, or if they mean nothing.
+/// Null if there are no findings, or if the options do not fit the records or another client wrote outputs.
 const Findings* valid_findings(const History& history);
 /// Like valid_findings(), but also null if the inputs need no outputs.
 const Findings* delivery_findings(const History& history);

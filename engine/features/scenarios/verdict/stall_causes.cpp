@@ -142,12 +142,13 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
     return cause_in_bootstrap(seen, suspects);
 }
 
-/// When a committed offset last rose. A client can repeat the same commit for ever.
-std::optional<double> last_advance(const Evidence& seen) {
+/// When a committed offset last rose, in one partition or in any. A client can repeat a commit for ever.
+std::optional<double> last_advance(const Evidence& seen, std::optional<std::int32_t> partition = {}) {
     std::optional<double> time;
     PartitionOffsets committed;
     for (const Commit& it : seen.commits) {
-        if (it->offset <= committed[it->partition]) continue;
+        if (it->partition != partition.value_or(it->partition) || it->offset <= committed[it->partition])
+            continue;
         committed[it->partition] = it->offset;
         time = it.time();
     }
@@ -221,6 +222,14 @@ Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, doubl
 Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait) {
     const double now = wait.period.end;
     const double last_work = seen.work.empty() ? 0 : seen.work.back();
+    const auto is_late_in_wait = [&](std::optional<double> time) {
+        return wait.timed_out && time > (wait.period.start + now) / 2;
+    };
+
+    // A client fetches ahead, so a slow application may not have reached the bad record yet.
+    const History::BadRecord* bad = blocking_record(seen, now);
+    if (bad && is_late_in_wait(last_advance(seen, bad->partition))) return {Cause::too_slow, now};
+
     const Suspects suspects{{std::min(wait.period.start, last_work) - reaction_time, now}};
     if (const Diagnosis obstacle = find_obstacle(seen, suspects)) return obstacle;
 
@@ -232,7 +241,7 @@ Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait) {
         return likely(Cause::unread_partition, now);
 
     if (const Diagnosis stale = cause_of_stale_offsets(seen)) return stale;
-    if (wait.timed_out && last_advance(seen) > (wait.period.start + now) / 2) return {Cause::too_slow, now};
+    if (is_late_in_wait(seen.commits.empty() ? last_work : last_advance(seen))) return {Cause::too_slow, now};
     return {};
 }
 

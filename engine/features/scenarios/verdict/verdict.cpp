@@ -34,7 +34,7 @@ bool may_count_twice(const judging::Evidence& seen) {
 }
 
 /// Empty if enough inputs were followed to their outputs for a loss to show.
-Text reason_against_comparison(const judging::Evidence& seen) {
+Text why_loss_could_hide(const judging::Evidence& seen) {
     const Findings& found = *seen.history.findings;
     if (found.has_unexplained_variation) {
         return Text("Some inputs have fewer outputs than others, which may be a loss. If each needs the same "
@@ -77,7 +77,7 @@ Text reason_against_pass(const judging::Evidence& seen) {
                     "lower --rate.");
     }
 
-    if (has_compared_records(history)) return reason_against_comparison(seen);
+    if (has_compared_records(history)) return why_loss_could_hide(seen);
     if (!history.commands.empty()) return {};
     if (shows_only_fetches(seen)) {
         return Text("Only fetches were seen, which a client library continues even if the application hangs. "

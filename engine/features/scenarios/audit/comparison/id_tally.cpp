@@ -64,7 +64,7 @@ private:
     };
 
     /// An unreadable input or a dead letter, with the hashes of its value and of its ID. A missing one is 0.
-    struct Letter {
+    struct HashedRecord {
         RecordPlace place;
         std::uint64_t value = 0, id = 0;
     };
@@ -96,7 +96,7 @@ private:
     std::int64_t unknown_ = 0, deleted_ = 0, without_id_ = 0;
     /// The offsets of tombstones, by key and partition.
     std::map<std::pair<std::uint64_t, std::int32_t>, std::int64_t> tombstones_;
-    std::vector<Letter> unreadable_, dead_letters_;
+    std::vector<HashedRecord> unreadable_, dead_letters_;
     std::unordered_set<std::uint64_t> values_without_id_; ///< Filled only if there is a dead letter topic.
 };
 
@@ -130,7 +130,7 @@ void IdTally::add_input(const serde::RecordFields& record, InputKind kind) {
 
     const std::uint64_t value = hash_of_payload(record.value);
     if (lacks_id) values_without_id_.insert(value);
-    if (kind == InputKind::unreadable) {
+    if (kind == InputKind::corrupt) {
         const RecordPlace place{ledger_.input_topic, record.partition, record.offset, record.timestamp_ms};
         unreadable_.push_back({place, value, input.id});
     }
@@ -233,19 +233,19 @@ void IdTally::mark_earlier_rows() {
 }
 
 /// A dead letter has the value or the ID of its input. One that has those of no input is an envelope, and can
-/// stand for any earlier input. The newest input chooses first, because it has the fewest candidates.
+/// stand for any earlier input. Newer inputs are matched first, because they have fewer candidates.
 Violations IdTally::dropped_records() const {
     if (unreadable_.empty()) return {};
 
     std::unordered_set<std::uint64_t> input_ids;
     for (const LedgerInput& input : ledger_.inputs) input_ids.insert(input.id);
 
-    std::vector<Letter> inputs = unreadable_, unmatched = dead_letters_;
-    std::ranges::sort(inputs, std::greater(), [](const Letter& it) { return it.place.timestamp_ms; });
+    std::vector<HashedRecord> inputs = unreadable_, unmatched = dead_letters_;
+    std::ranges::sort(inputs, std::greater(), [](const HashedRecord& it) { return it.place.timestamp_ms; });
 
     ViolationSampler dropped;
-    for (const Letter& input : inputs) {
-        const auto letter = std::ranges::find_if(unmatched, [&](const Letter& it) {
+    for (const HashedRecord& input : inputs) {
+        const auto letter = std::ranges::find_if(unmatched, [&](const HashedRecord& it) {
             const bool is_envelope = !input_ids.contains(it.id) && !values_without_id_.contains(it.value);
             const bool is_its_own = it.value == input.value || (it.id != 0 && it.id == input.id);
             return it.place.timestamp_ms >= input.place.timestamp_ms && (is_envelope || is_its_own);

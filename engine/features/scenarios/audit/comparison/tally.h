@@ -11,11 +11,11 @@ namespace scenarios {
 
 enum class InputKind {
     regular,
-    unread,     ///< The application started after it.
-    filtered,   ///< It does not match `where`.
-    deleted,    ///< It may have been deleted before the application read it.
-    bad,        ///< A scenario wrote it, and the application may skip it.
-    unreadable, ///< Like `bad`, but its value is corrupt, so it belongs in the dead letter topic.
+    unread,   ///< The application started after it.
+    filtered, ///< It does not match `where`.
+    deleted,  ///< It may have been deleted before the application read it.
+    bad,      ///< A scenario wrote it, and the application may skip it.
+    corrupt,  ///< Like `bad`, but its value cannot be decoded, so it belongs in the dead letter topic.
     aborted,
 };
 
