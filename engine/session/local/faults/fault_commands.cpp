@@ -343,8 +343,11 @@ void NodeCommands::start_when_idle(api::NodeRef ref, Done done) {
     };
     const auto start_if_down = [this, ref, done = std::move(done)](bool) {
         NodeHost* node = fleet_.node(ref);
-        if (!node || node->busy() || node->being_removed() || node->state() != NodeHost::State::down)
-            return done({});
+        if (!node || node->being_removed()) return done({});
+
+        // A stop can wait for ever, so one that has not ended by now is cut short.
+        if (node->state() == NodeHost::State::stopping) return replace(*node, done);
+        if (node->busy() || node->state() != NodeHost::State::down) return done({});
         start(*node, done);
     };
 
