@@ -387,22 +387,23 @@ StepOutcome reject_dead_letter(RunContext& run) {
     const std::string& topic = run.application.dead_letter_topic;
     if (topic.empty()) return StepOutcome::skipped(Text("%1 is not set.", "--dead-letter-topic"));
     if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
-    if (!run.feed()) return {};
 
-    // While the input is paused, only the corrupt record can cause the next dead letter.
-    run.drain_input();
-    const PartitionOffsets ends = run.recorder.ends_of(topic);
-    send_bad_record(run, BadRecordStep::Kind::corrupt);
-    if (!run.wait_until(2 * auto_commit_wait, [&] { return run.recorder.ends_of(topic) != ends; })) {
-        run.series.feed->resume();
-        return StepOutcome::not_covered(Text("The application wrote no record to %1.", topic));
-    }
-
-    run.drain_input();
-    return reject_write(run, topic, [&] {
+    // With the other inputs drained, the next dead letter is that of the corrupt one.
+    const bool pauses_feed = run.feeds_input() && run.feed();
+    const auto write_corrupt_input = [&] {
         send_bad_record(run, BadRecordStep::Kind::corrupt);
-        run.series.feed->resume();
-    });
+        if (pauses_feed) run.series.feed->resume();
+    };
+
+    // The first one shows whether the application has a dead letter for such a record, or skips it.
+    if (pauses_feed) run.drain_input();
+    const PartitionOffsets ends = run.recorder.ends_of(topic);
+    write_corrupt_input();
+    if (!run.wait_until(2 * auto_commit_wait, [&] { return run.recorder.ends_of(topic) != ends; }))
+        return StepOutcome::not_covered(Text("The application wrote no record to %1.", topic));
+
+    if (pauses_feed) run.drain_input();
+    return reject_write(run, topic, write_corrupt_input);
 }
 
 StepOutcome build_backlog(RunContext& run, const Round& round) {
