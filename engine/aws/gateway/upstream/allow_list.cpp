@@ -32,7 +32,8 @@ constexpr AllowedOperations allowed_operations[] = {
     {"s3", "bucket?logging", "The setting is stored, but no access logs are written."},
     {"s3", "bucket?cors", "The rules are stored, but web pages cannot call the endpoint."},
     {"lambda", "functions functions/code functions/configuration functions/invocations functions/versions "
-               "functions/aliases functions/concurrency layers/versions event-source-mappings tags"},
+               "functions/aliases functions/concurrency functions/recursion-config layers/versions "
+               "event-source-mappings tags"},
     {"lambda", "functions/policy", resource_policy_warning},
     {"lambda", "functions/event-invoke-config",
      "Retries and an on-failure queue, topic or function apply to $LATEST. Other settings are only stored."},
