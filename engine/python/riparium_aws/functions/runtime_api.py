@@ -57,7 +57,7 @@ class RuntimeApi(socketserver.ThreadingTCPServer):
         self.session_id = 0
 
     def serve(self, session_id: int) -> None:
-        """Accepts only the processes of this POSIX session, so that no other can take or answer an invocation."""
+        """Accepts only the processes of this POSIX session, so no other can take or answer an invocation."""
         self.session_id = session_id
         threading.Thread(target=self.serve_forever, args=(None,), daemon=True).start()
 
