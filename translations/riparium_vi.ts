@@ -5077,10 +5077,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Chưa khắc phục hết các sự cố. Hãy chạy &apos;ripariumctl fault heal&apos;. %1</translation>
     </message>
     <message>
-        <source>The application got stuck in both %1 and %2. Fix that first.</source>
-        <translation>Ứng dụng bị kẹt ở cả %1 và %2. Hãy sửa việc đó trước.</translation>
-    </message>
-    <message>
         <source>Step %1 did not complete: %2. %3</source>
         <translation>Bước %1 không hoàn tất: %2. %3</translation>
     </message>
@@ -8307,18 +8303,6 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <translation>Hãy cho client đăng nhập. ACL cho User:ANONYMOUS chỉ có tác dụng khi còn listener chấp nhận client ẩn danh.</translation>
     </message>
     <message>
-        <source>Reject a write for good</source>
-        <translation>Từ chối hẳn một lần ghi</translation>
-    </message>
-    <message>
-        <source>Reject a dead letter for good</source>
-        <translation>Từ chối hẳn một dead letter</translation>
-    </message>
-    <message>
-        <source>The application did not get past the record, and was restarted.</source>
-        <translation>Ứng dụng không vượt qua được bản ghi này và đã được khởi động lại.</translation>
-    </message>
-    <message>
         <source>Application exits</source>
         <translation>Việc ứng dụng tự thoát</translation>
     </message>
@@ -8383,12 +8367,28 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         </translation>
     </message>
     <message>
-        <source>Some counts are too high, so a repeated record can hide a lost one. Count exactly once, or compare IDs instead of --count-field.</source>
-        <translation>Một vài số đếm quá cao, nên bản ghi lặp có thể che giấu bản ghi bị mất. Hãy đếm đúng một lần, hoặc so sánh ID thay cho --count-field.</translation>
-    </message>
-    <message>
         <source>The application fetched these records and went on without an output. Look for an ignored error, or for work that is dropped when partitions are revoked. If it drops records on purpose, pass --where.</source>
         <translation>Ứng dụng đã fetch các bản ghi này rồi đi tiếp mà không có đầu ra. Hãy tìm lỗi bị bỏ qua, hoặc công việc bị bỏ khi partition bị thu hồi. Nếu ứng dụng cố ý bỏ bản ghi, hãy dùng --where.</translation>
+    </message>
+    <message>
+        <source>Fail a write with a non-retriable error</source>
+        <translation>Làm một lần ghi thất bại với lỗi không thể thử lại</translation>
+    </message>
+    <message>
+        <source>Fail a dead letter with a non-retriable error</source>
+        <translation>Làm một dead letter thất bại với lỗi không thể thử lại</translation>
+    </message>
+    <message>
+        <source>The application did not commit past the record, and was restarted.</source>
+        <translation>Ứng dụng không commit qua bản ghi này và đã được khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Inputs were still pending after both %1 and %2. Fix that first.</source>
+        <translation>Vẫn còn đầu vào chưa xử lý sau cả %1 và %2. Hãy sửa việc đó trước.</translation>
+    </message>
+    <message>
+        <source>In a count, a repeated record can hide a lost one. Count exactly once with transactions, compare IDs instead of --count-field, or pass --allow-no-comparison.</source>
+        <translation>Trong một số đếm, bản ghi lặp có thể che giấu bản ghi bị mất. Hãy đếm đúng một lần bằng transaction, so sánh ID thay cho --count-field, hoặc dùng --allow-no-comparison.</translation>
     </message>
 </context>
 <context>
