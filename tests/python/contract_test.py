@@ -82,8 +82,7 @@ class Contract(unittest.TestCase):
     def test_only_the_adapter_spells_the_private_keys_of_a_stack(self):
         sources = ''.join(path.read_text() for path in MINISTACK.glob('services/cloudformation/*.py'))
         for path, tree in TREES.items():
-            texts = {node.value for node in ast.walk(tree) if isinstance(node, ast.Constant)}
-            keys = {text for text in texts if re.fullmatch('_[a-z][a-z_]+', str(text))}
+            keys = set(re.findall(r"'(_[a-z][a-z_]+)'", ast.unparse(tree)))
             with self.subTest(str(path)):
                 if path not in ADAPTER:
                     self.assertFalse({key for key in keys if f'"{key}"' in sources})

@@ -1,5 +1,6 @@
 """A change is saved before its response is sent, and a failed write becomes an error response."""
 
+import contextlib
 import contextvars
 import json
 import os
@@ -37,7 +38,8 @@ def write_atomically(path: pathlib.Path, text: str) -> None:
         sync(path.parent)
     except OSError as error:
         write_errors.get([]).append(error)
-        temporary.unlink(missing_ok=True)
+        with contextlib.suppress(OSError):
+            temporary.unlink()
         raise
 
 

@@ -114,7 +114,7 @@ class FunctionRuntimes(unittest.TestCase):
     def test_a_python_handler_can_import_only_what_lambda_provides(self):
         self.create('python3.12', {'app.py': 'def handle(name, _): __import__(name)'})
         self.assert_outcome('boto3', False, None)
-        for name in 'samtranslator', 'cfnresponse':
+        for name in 'ministack', 'cfnresponse':
             self.assert_outcome(name, True, {'errorType': 'ModuleNotFoundError'})
 
     def test_an_asynchronous_error_fails_a_node_handler(self):

@@ -476,7 +476,7 @@ class Stacks(StackCase):
     def test_nothing_is_created_that_cannot_be_recorded(self):
         self.deploy('full', {'A': parameter('/full/a')})
         saved, = (path for path in pathlib.Path(self.account.folder).glob('*/stacks/*.json') if '/full/a' in path.read_text())
-        saved.with_suffix('').mkdir()  # In the place of the temporary file.
+        saved.with_suffix('.json.tmp').mkdir()  # In the place of the temporary file.
 
         self.stacks.update_stack(StackName='full', TemplateBody=json.dumps({'Resources': {'B': parameter('/full/b')}}))
         self.expect('full', 'UPDATE_ROLLBACK_COMPLETE', 'could not be saved')
