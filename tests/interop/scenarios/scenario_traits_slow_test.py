@@ -101,6 +101,9 @@ class Comparison(BillingCase):
     def test_a_sink_needs_no_commits(self):
         self.judge('app-crash', 'database no-commits', topics=DATABASE, code=0)
 
+    def test_a_sink_that_stores_its_offset_before_its_row_loses_one(self):
+        self.assertIn('lost', self.judge('app-crash', 'database no-commits offset-first', topics=DATABASE, code=1)['delivery']['detail'])
+
     def test_a_key_in_several_partitions_is_not_in_order(self):
         self.assertIn('partition', self.judge('lost-acks', 'round-robin', code=1)['order']['detail'])
 

@@ -5,6 +5,7 @@
 #include "features/scenarios/run/run_context.h"
 
 #include <algorithm>
+#include <thread>
 
 namespace scenarios {
 
@@ -301,6 +302,20 @@ bool kill_at_commit(RunContext& run, int victim, CrashStep::Moment moment, const
     return true;
 }
 
+/// The brokers cannot see an offset that is stored elsewhere, so the kill follows the delivery of a backlog.
+bool kill_in_backlog(RunContext& run, int victim, const Round& round) {
+    {
+        HeldRequests fetches(run, requests_of(run, victim, Breakpoint::Trigger::fetch));
+        run.burst(3s);
+        if (!fetches.await_hit(longest_commit_interval)) return false;
+        run.wait(500ms); // The backlog reaches the brokers.
+    }
+
+    std::this_thread::sleep_for(round.pick(std::vector{10ms, 25ms, 50ms}));
+    run.deployment.kill(victim);
+    return true;
+}
+
 /// Empty if the application has such a moment.
 Text why_no_such_moment(const HistoryRecorder& recorder, CrashStep::Moment moment) {
     if (moment == CrashStep::Moment::before_write)
@@ -376,18 +391,24 @@ StepOutcome control_application(RunContext& run, AppStep::Action action, const R
 StepOutcome crash_instance(RunContext& run, CrashStep::Moment moment, const Round& round) {
     if (!run.setup.instances) return StepOutcome::skipped(Text("No command was given."));
     run.await_first_commits();
-    if (Text why = why_no_such_moment(run.recorder, moment); !why.empty()) {
-        // A consumer may commit rarely, or keep its offsets where the brokers cannot see them.
-        const bool needs_commit =
-            moment == CrashStep::Moment::after_commit || moment == CrashStep::Moment::before_commit;
-        return needs_commit && run.recorder.last(Progress::fetched) ? StepOutcome::not_covered(why)
-                                                                    : StepOutcome::skipped(why);
-    }
+
+    const Text why_not = why_no_such_moment(run.recorder, moment);
+    const bool needs_commit =
+        moment == CrashStep::Moment::after_commit || moment == CrashStep::Moment::before_commit;
+    if (!why_not.empty() && !(needs_commit && run.recorder.last(Progress::fetched)))
+        return StepOutcome::skipped(why_not);
 
     const int victim = choose_victim(run, round);
-    const bool has_killed = moment == CrashStep::Moment::before_write
-                                ? kill_before_write(run, victim)
-                                : kill_at_commit(run, victim, moment, round);
+    bool has_killed = false;
+    if (!why_not.empty()) {
+        run.history.not_covered.push_back(Text("The application commits no offsets to Kafka, so it was "
+                                               "killed at arbitrary moments, which can miss a bug."));
+        has_killed = kill_in_backlog(run, victim, round);
+    } else if (moment == CrashStep::Moment::before_write) {
+        has_killed = kill_before_write(run, victim);
+    } else {
+        has_killed = kill_at_commit(run, victim, moment, round);
+    }
     if (!has_killed) return StepOutcome::not_covered(Text("The application sent no such request in time."));
 
     run.deployment.expire(victim);

@@ -6,6 +6,7 @@ import os
 import signal
 import sys
 import threading
+import time
 
 from confluent_kafka import Consumer, KafkaException, Producer
 
@@ -58,6 +59,14 @@ def store(order):
             print(order['order_id'], file=rows)
 
 
+def seek_to_own_offsets(consumer, partitions):
+    """Each partition's offset is the size of a file, which changes atomically."""
+    for partition in partitions:
+        with open(f'offset{partition.partition}', 'a') as file:
+            partition.offset = file.tell()
+    consumer.assign(partitions)
+
+
 def invoice(order, key):
     for position in range(len(order['items']) if 'per-item' in TRAITS else 1):
         partition = next(turns) % 6 if 'round-robin' in TRAITS else -1
@@ -85,13 +94,17 @@ else:
 
 consumer = Consumer({**connection(), 'group.id': 'billing', 'enable.auto.offset.store': False, 'enable.auto.commit': 'no-commits' not in TRAITS,
                      'auto.offset.reset': 'latest' if 'latest' in TRAITS else 'earliest'})
-consumer.subscribe(['orders'])
+consumer.subscribe(['orders'], **({'on_assign': seek_to_own_offsets} if 'offset-first' in TRAITS else {}))
 signal.signal(signal.SIGTERM, stop)
 
 while not stopping.is_set():
     producer.poll(0)
     records = [record for record in consumer.consume(500, 0.2) if not record.error()]
     for record in records:
+        if 'offset-first' in TRAITS:
+            os.truncate(f'offset{record.partition()}', record.offset() + 1)
+            time.sleep(0.002)
+
         order = read_order(record)
         if order and 'database' in TRAITS:
             store(order)
