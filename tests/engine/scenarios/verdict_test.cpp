@@ -206,7 +206,7 @@ private slots:
              {"alive", failed},
              [](Script& s) { s.write(-1).refused(Error::invalid_record).exit(); }},
             {"a commit",
-             {"delivery", failed, "ignores failed sends"},
+             {"delivery", failed, "ignores failed sends", "should retry"},
              [](Script& s) {
                  s.fetch(0).write(-1).refused(Error::invalid_record).commit(10).restart().missing(5);
              }},

@@ -210,8 +210,8 @@ Commands scenario_commands() {
         {"scenario run", "SCENARIO [-- COMMAND...]",
          "Inject faults, and check whether an application survives them", Target::no_cluster, scenario_run,
          scenario_run_options(),
-         "SCENARIO is a built-in name or a file. "
-         "COMMAND starts your application, with the same variables as in `run`. "
+         "SCENARIO is a name from `scenario list`, `all`, or a file. "
+         "COMMAND starts your application, which connects to $KAFKA_BOOTSTRAP_SERVERS. "
          "The exit code is 0 if all checks pass, and 1 if one fails. "
          "It is 2 if the run is invalid, "
          "for example because the application never connected, a fault had no effect, or no records were "

@@ -102,7 +102,9 @@ Text Adviser::commit_fix() const {
 }
 
 Text Adviser::retry_fix() const {
-    if (seen_.writes.empty()) return {};
+    // No setting retries a write that the broker has rejected.
+    const auto is_cause = [&](const Write& it) { return is_rejected(it) && it.time() == diagnosis_.time; };
+    if (seen_.writes.empty() || first_of(seen_.failed_writes, is_cause)) return {};
     return Text("The producer should retry for two minutes or more, so check %1.",
                 spell(producer_, Setting::long_retries));
 }
