@@ -137,6 +137,8 @@ class Emulator(unittest.TestCase):
         for cause, change in {
                 'no runtime python9.9': {'Runtime': 'python9.9'},
                 'AWS_REGION is reserved': {'Environment': {'Variables': {'AWS_REGION': 'eu-west-1'}}},
+                'only letters': {'Environment': {'Variables': {'bootstrap.servers': 'a'}}},
+                'at most 900': {'Timeout': 901},
                 'iam:CreateRole': {'Role': ROLE + '-missing'},
                 'trust policy': {'Role': create_role(self.account, 'untrusting', service='ec2')},
                 'ec2:CreateNetworkInterface': {'Role': create_role(self.account, 'weak', service='lambda'), 'VpcConfig': {'SubnetIds': aws.SUBNETS}},
@@ -669,6 +671,7 @@ class Emulator(unittest.TestCase):
 
         vpc = id_of('Vpc', ec2.create_vpc(CidrBlock='10.0.0.0/16'))
         subnet = id_of('Subnet', ec2.create_subnet(**vpc, CidrBlock='10.0.0.0/24'))
+        self.assertIn('conflicts', expect_error(ec2.create_subnet, **vpc, CidrBlock='10.0.0.128/25')[2])
         ec2.modify_vpc_attribute(**vpc, EnableDnsHostnames={'Value': True})
         ec2.modify_subnet_attribute(**subnet, MapPublicIpOnLaunch={'Value': True})
 

@@ -366,6 +366,18 @@ class Stacks(StackCase):
         self.begin('derived', {'A': parameter('/derived/a'), 'B': resource('SQS::Queue', DelaySeconds={'Ref': 'A'})})
         self.expect('derived', 'ROLLBACK_COMPLETE', 'B.DelaySeconds must be of type integer')
 
+    def test_a_stack_gets_no_substitute_for_a_resource_that_it_lacks(self):
+        cluster = {'ClusterName': 'lacking', 'KafkaVersion': '3.9.x', 'NumberOfBrokerNodes': 2,
+                   'BrokerNodeGroupInfo': {'InstanceType': 'kafka.m5.large', 'ClientSubnets': aws.SUBNETS[:2]}}
+        logs = {'BrokerLogs': {'CloudWatchLogs': {'Enabled': True, 'LogGroup': 'lacking'}}}
+        trust = {'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'lambda.amazonaws.com'}}]}
+        role = resource('IAM::Role', AssumeRolePolicyDocument=trust, ManagedPolicyArns=['arn:aws:iam::aws:policy/AWSLambdaBasicExecutionRole'])
+
+        for name, lacking, cause in (('logs', resource('MSK::Cluster', **cluster, LoggingInfo=logs), "'lacking' does not exist"),
+                                     ('policy', role, 'Use arn:aws:iam::aws:policy/service-role/')):
+            self.begin(f'lacking-{name}', {'A': lacking})
+            self.expect(f'lacking-{name}', 'ROLLBACK_COMPLETE', cause)
+
     def test_a_rollback_that_leaves_a_setting_in_force_fails_until_it_is_skipped(self):
         def resources(partitions=2, **more):
             return {'Cluster': resource('MSK::Cluster', ClusterName='retention', **CLUSTER),

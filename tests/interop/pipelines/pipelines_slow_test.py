@@ -74,7 +74,7 @@ class Pipelines(unittest.TestCase):
         trust = {'Version': '2012-10-17',
                  'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': f'{service}.amazonaws.com'}}]}
         arn = iam.create_role(RoleName=service, AssumeRolePolicyDocument=json.dumps(trust))['Role']['Arn']
-        reading = ['kafka:DescribeClusterV2', 'kafka:GetBootstrapBrokers',
+        reading = ['kafka:DescribeClusterV2', 'kafka:GetBootstrapBrokers', 'ec2:Describe*',
                    *(f'kafka-cluster:{action}' for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup'))]
         iam.put_role_policy(RoleName=service, PolicyName='pipeline', PolicyDocument=policy(('Allow', [*reading, *actions], '*')))
         return arn

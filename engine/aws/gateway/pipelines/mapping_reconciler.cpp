@@ -120,8 +120,11 @@ void reconcile_cluster_pin(AwsGateway& gateway, EventSourceMapping& mapping,
 } // namespace
 
 void check_mapping_role(AwsGateway& gateway, const MappingSettings& settings, const std::string& role) {
-    if (!settings.cluster_arn.empty())
+    if (!settings.cluster_arn.empty()) {
         require_execution_role_access(cluster_lookup_denial(gateway, role, settings.cluster_arn));
+        for (const char* action : {"ec2:DescribeSecurityGroups", "ec2:DescribeSubnets", "ec2:DescribeVpcs"})
+            require_execution_role_access(role_denial(gateway, role, action, "*"));
+    }
     require_execution_role_access(destination_denial(gateway, role, settings.destination));
 
     for (const SourceAccess& access : settings.source_access) {

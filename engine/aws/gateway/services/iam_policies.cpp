@@ -242,6 +242,15 @@ std::string policy_reference(const Call& call, const std::string& arn) {
     }
 
     if (iam::find_aws_managed_policy(arn)) return arn;
+
+    // AWS's names are unique, so the same name under another path is a mistake.
+    const std::string name = arn.substr(arn.rfind('/'));
+    for (const iam::AwsManagedPolicy& known : iam::aws_managed_policies()) {
+        if (!known.arn.ends_with(name)) continue;
+        throw ApiError{
+            404, "NoSuchEntity", fmt::format("The policy {} does not exist. Use {}.", arn, known.arn), {}};
+    }
+
     const std::string missing = fmt::format("Riparium does not include the AWS managed policy {}", arn);
     if (call.is_strict())
         throw ApiError{404, "NoSuchEntity", missing + ". Create a policy with CreatePolicy instead.", {}};

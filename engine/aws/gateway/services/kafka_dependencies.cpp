@@ -15,11 +15,18 @@
 namespace gateway {
 namespace {
 
-/// Returns true, and records a note, if an unknown resource must be created. Throws in strict mode.
+/// A command or an imported file may name resources of a real account, and gets local substitutes. A stack is
+/// meant to fail where it would on AWS, and can create all of them itself.
+bool accepts_substitutes(const Call& call) {
+    return !call.is_strict() && call.stack_caller == StackCaller::none;
+}
+
+/// Returns true, and records a note, if an unknown resource must be created. Throws if it may not be.
 bool must_create(const Call& call, bool known, const char* parameter, const std::string& id,
                  std::string_view taken_for) {
     if (known) return false;
-    if (call.is_strict()) throw_bad_request(parameter, fmt::format("The ID '{}' does not exist.", id));
+    if (!accepts_substitutes(call))
+        throw_bad_request(parameter, fmt::format("The ID '{}' does not exist.", id));
     call.add_note(fmt::format("{} does not exist in this account, so it is treated as {}.", id, taken_for));
     return true;
 }
@@ -79,7 +86,7 @@ void resolve_network(const Call& call, const std::vector<std::string>& subnets,
 
     for (const std::string& id : subnets) {
         if (!known.contains(id) || azs.insert(known.at(id)).second) continue;
-        if (call.is_strict())
+        if (!accepts_substitutes(call))
             throw_bad_request("clientSubnets", "The subnets must be in different Availability Zones.");
         call.add_note(fmt::format(
             "{} is in the same AZ as another subnet, so it is treated as a subnet in an unused AZ.", id));

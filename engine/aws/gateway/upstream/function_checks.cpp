@@ -4,6 +4,8 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/upstream/forwarded_actions.h"
 
+#include <algorithm>
+#include <cctype>
 #include <fmt/format.h>
 
 namespace gateway {
@@ -46,17 +48,35 @@ void check_function_runtime(const Call& call, const JsonObject& settings) {
                     fmt::format("Lambda has no runtime {}. Use one of these: {}.", runtime, lambda_runtimes));
 }
 
+void check_function_variable(std::string_view name) {
+    if (is_listed(reserved_function_variables, name)) {
+        throw_api_error(
+            "InvalidParameterValueException",
+            fmt::format("The environment variable {} is reserved, because Lambda sets it. Remove it.", name));
+    }
+
+    const auto is_allowed = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+    if (!std::ranges::all_of(name, is_allowed)) {
+        throw_api_error(
+            "ValidationException",
+            fmt::format(
+                "The environment variable {} may have only letters, digits and underscores. Rename it.",
+                name));
+    }
+}
+
 } // namespace
 
 void check_function_settings(const Call& call, const std::string& function_arn, const JsonObject& settings) {
     check_function_runtime(call, settings);
 
-    for (const auto& variable : object_at(settings, "Environment.Variables")) {
-        const std::string_view name = variable.key();
-        if (!is_listed(reserved_function_variables, name)) continue;
-        throw_api_error(
-            "InvalidParameterValueException",
-            fmt::format("The environment variable {} is reserved, because Lambda sets it. Remove it.", name));
+    for (const auto& variable : object_at(settings, "Environment.Variables"))
+        check_function_variable(variable.key());
+
+    constexpr std::int64_t max_timeout_seconds = 900;
+    if (number_at(settings, "Timeout") > max_timeout_seconds) {
+        throw_api_error("ValidationException",
+                        fmt::format("Timeout must be at most {} seconds.", max_timeout_seconds));
     }
 
     if (!settings.contains("Role")) return;

@@ -112,7 +112,28 @@ def filter_by_members(ec2: Module) -> None:
         return original(resource, others)
 
 
+def refuse_overlapping_subnets(ec2: Module) -> None:
+    create = ec2._ACTION_MAP['CreateSubnet']
+
+    def create_if_free(query: JsonObject) -> Response:
+        block = ec2._p(query, 'CidrBlock')
+        try:
+            wanted = block and ipaddress.ip_network(block, strict=False)
+        except ValueError:
+            return ec2._error('InvalidParameterValue', f'{block} is not a CIDR block.', 400)
+
+        taken = [it['CidrBlock'] for it in ec2._subnets.values() if it['VpcId'] == ec2._p(query, 'VpcId')]
+        if wanted and any(wanted.overlaps(ipaddress.ip_network(it, strict=False)) for it in taken):
+            return ec2._error(
+                'InvalidSubnet.Conflict', f"The CIDR '{block}' conflicts with another subnet", 400
+            )
+        return create(query)
+
+    ec2._ACTION_MAP['CreateSubnet'] = create_if_free
+
+
 def install(ec2: Module) -> None:
+    refuse_overlapping_subnets(ec2)
     associate_network_acls(ec2)
     add_nat_addresses(ec2)
     filter_by_members(ec2)
