@@ -109,7 +109,7 @@ class FunctionRuntimes(unittest.TestCase):
                 self.assertFalse(os.path.exists(f'/proc/{pid}'))
 
                 self.update(Handler=handler, Timeout=1)
-                self.assert_outcome('hang', True, {'errorType': 'Sandbox.Timedout'})
+                self.assertIn('timed out', self.assert_outcome('hang', True, {'errorType': 'Sandbox.Timedout'}))
 
     def test_a_python_handler_can_import_only_what_lambda_provides(self):
         self.create('python3.12', {'app.py': 'def handle(name, _): __import__(name)'})

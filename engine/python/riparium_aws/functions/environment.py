@@ -139,8 +139,7 @@ class Environment:
 
     def invoke(self, invocation: Invocation) -> Outcome:
         outcome = self.api.invoke(invocation)
-        outcome.log = self.output.take()
-        return outcome
+        return dataclasses.replace(outcome, log='\n'.join(filter(None, [self.output.take(), outcome.log])))
 
     def close(self) -> None:
         self.resources.close()

@@ -35,7 +35,9 @@ class Outcome:
 
 
 def failure(error_type: str, message: str) -> Outcome:
-    return Outcome(json.dumps({'errorType': error_type, 'errorMessage': message}).encode(), failed=True)
+    """An error that the runtime has not reported, and so has not logged."""
+    payload = json.dumps({'errorType': error_type, 'errorMessage': message}).encode()
+    return Outcome(payload, failed=True, log=f'{error_type}: {message}')
 
 
 class RuntimeApi(socketserver.ThreadingTCPServer):
