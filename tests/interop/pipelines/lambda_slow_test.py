@@ -42,7 +42,7 @@ class Emulator(lambda_case.MappingTest):
                                     Code={'ZipFile': archive.getvalue()})
 
     def allow(self, *actions):
-        self.iam.put_role_policy(RoleName=self.name, PolicyName='own', PolicyDocument=aws.policy(('Allow', list(actions), '*')))
+        self.iam.put_role_policy(RoleName=self.name, PolicyName='own', PolicyDocument=aws.policy(('Allow', [*actions, 'ec2:Describe*'], '*')))
 
     def create_with_destination(self, arn):
         self.create(MaximumRetryAttempts=0, BatchSize=1, DestinationConfig={'OnFailure': {'Destination': arn}}, **PROVISIONED)

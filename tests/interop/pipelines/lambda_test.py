@@ -238,7 +238,7 @@ class Plaintext(MappingTest):
     def test_a_command_has_the_credentials_of_its_role(self):
         iam, seen = self.account.client('iam'), pathlib.Path(self.enterContext(Folder()), 'environment')
         role = iam.create_role(RoleName='command', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
-        iam.put_role_policy(RoleName='command', PolicyName='own', PolicyDocument=aws.policy(('Allow', ['kafka:*', 'riparium:*'], '*')))
+        iam.put_role_policy(RoleName='command', PolicyName='own', PolicyDocument=aws.policy(('Allow', ['kafka:*', 'ec2:Describe*', 'riparium:*'], '*')))
         self.ctl('aws', 'function', 'create', self.name, '--command', f'env | grep ^AWS_ > {seen}', '--role', role)
         self.ctl('aws', 'function', 'create', 'twin', '--command', f'env | grep ^AWS_ > {seen}')
         self.assertEqual(subprocess.check_output([CTL, 'approval', 'list', self.account.folder, '-o', 'json'], text=True).count(str(seen)), 1)
@@ -399,6 +399,8 @@ class Iam(MappingTest):
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='secret\n')
 
         self.assertIn('kafka:DescribeClusterV2', aws.expect_error(self.create)[2])
+        allow('kafka:*')
+        self.assertIn('ec2:DescribeSecurityGroups', aws.expect_error(self.create)[2])
 
         iam.attach_role_policy(RoleName='reader', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
         self.create()
