@@ -8390,6 +8390,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>In a count, a repeated record can hide a lost one. Count exactly once with transactions, compare IDs instead of --count-field, or pass --allow-no-comparison.</source>
         <translation>Trong một số đếm, bản ghi lặp có thể che giấu bản ghi bị mất. Hãy đếm đúng một lần bằng transaction, so sánh ID thay cho --count-field, hoặc dùng --allow-no-comparison.</translation>
     </message>
+    <message>
+        <source>The application commits no offsets to Kafka, so it was killed at arbitrary moments, which can miss a bug.</source>
+        <translation>Ứng dụng không commit offset lên Kafka, nên nó bị kill vào các thời điểm bất kỳ; cách này có thể bỏ sót lỗi.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
