@@ -303,12 +303,12 @@ class Forwarding(unittest.TestCase):
         functions = self.account.client('lambda', self.user('deployer', ('Allow', 'lambda:*', '*'), ('Allow', 'iam:PassRole', role + 'app*')))
 
         for name, reason in ('admin', 'iam:PassRole'), ('app/admin', 'iam:PassRole'), ('app-missing', 'does not exist'):
-            self.assertIn(reason, expect_error(functions.create_function, FunctionName='f', Role=role + name, Code=code)[2])
+            self.assertIn(reason, expect_error(functions.create_function, FunctionName='f', Role=role + name, Code=code, Runtime='java21', Handler='App')[2])
             self.assertIn(reason, expect_error(functions.update_function_configuration, FunctionName='f', Role=role + name)[2])
         self.assertIn('s3:GetObject', expect_error(functions.update_function_code, FunctionName='f', S3Bucket='data', S3Key='k')[2])
         self.assertEqual(self.emulator.requests, [])
 
-        functions.create_function(FunctionName='f', Role=role + 'app', Code=code, Runtime='java21')
+        functions.create_function(FunctionName='f', Role=role + 'app', Code=code, Runtime='java21', Handler='App')
 
     def test_stacks_and_pipes_are_forwarded_unless_they_involve_ripariums_resources(self):
         def deploy(expected, **form):
@@ -350,7 +350,7 @@ class Forwarding(unittest.TestCase):
         self.assertIn('can run code', expect_error(call_as_other_user, 'cloudformation', 'create_stack', StackName='s')[2])
         self.assertEqual(len(self.emulator.requests), 2)
 
-        self.account.client('lambda').create_function(**{**function, 'Code': {'ZipFile': bytes(20 * MIB)}})
+        self.account.client('lambda').create_function(**{**function, 'Runtime': 'java21', 'Handler': 'App', 'Code': {'ZipFile': bytes(20 * MIB)}})
 
     def test_lambda_and_ec2_are_divided_between_the_gateway_and_the_emulator(self):
         functions, ec2 = self.account.client('lambda'), self.account.client('ec2')

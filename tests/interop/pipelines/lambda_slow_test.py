@@ -104,6 +104,7 @@ class Emulator(lambda_case.MappingTest):
         self.assertIn('Function does not exist', aws.expect_error(self.create, Topics=['other'])[2])
 
     def test_mappings_of_queues_are_listed_too(self):
+        self.allow('kafka:*', 'sqs:*')
         self.create()
         other = self.client.create_event_source_mapping(FunctionName=self.name, EventSourceArn=self.create_queue())['UUID']
         listed = self.client.list_event_source_mappings(FunctionName=self.name)['EventSourceMappings']

@@ -4,6 +4,9 @@ Parameters:
 Conditions:
   First: !Equals [!Ref Stage, first]
 Resources:
+  Group:
+    Type: AWS::EC2::SecurityGroup
+    Properties: {GroupDescription: Clients}
   Configuration:
     Type: AWS::MSK::Configuration
     Properties: {Name: shop, ServerProperties: !If [First, num.partitions=2, num.partitions=3]}
@@ -28,7 +31,7 @@ Resources:
     Properties:
       ClusterName: copy
       ClientAuthentication: {Sasl: {Iam: {Enabled: true}}}
-      VpcConfigs: [{SubnetIds: [subnet-00000000000000001, subnet-00000000000000002], SecurityGroups: [sg-a]}]
+      VpcConfigs: [{SubnetIds: [subnet-00000000000000001, subnet-00000000000000002], SecurityGroups: [!GetAtt Group.GroupId]}]
   Topic:
     Type: AWS::MSK::Topic
     Properties:
@@ -53,7 +56,7 @@ Resources:
         Statement: [{Sid: !Ref Stage, Effect: Allow, Principal: {Service: firehose.amazonaws.com}, Action: 'kafka:*', Resource: !Ref Cluster}]
   Connection:
     Type: AWS::MSK::VpcConnection
-    Properties: {TargetClusterArn: !Ref Cluster, Authentication: SASL_IAM, VpcId: vpc-a, ClientSubnets: [subnet-00000000000000001, subnet-00000000000000002], SecurityGroups: [sg-a]}
+    Properties: {TargetClusterArn: !Ref Cluster, Authentication: SASL_IAM, VpcId: vpc-a, ClientSubnets: [subnet-00000000000000001, subnet-00000000000000002], SecurityGroups: [!GetAtt Group.GroupId]}
   Role:
     Type: AWS::IAM::Role
     Properties:

@@ -6,7 +6,6 @@ import os
 import signal
 import sys
 import threading
-import time
 
 from confluent_kafka import Consumer, KafkaException, Producer
 
@@ -103,7 +102,7 @@ while not stopping.is_set():
     for record in records:
         if 'offset-first' in TRAITS:
             os.truncate(f'offset{record.partition()}', record.offset() + 1)
-            time.sleep(0.002)
+            stopping.wait(0.002)  # Stands for the latency of a database.
 
         order = read_order(record)
         if order and 'database' in TRAITS:
