@@ -578,6 +578,12 @@ class Stacks(StackCase):
         self.delete('custom')
         self.assertEqual(set(self.values('/provider')), {'Create-a', 'Update-b', 'Delete-a', 'Delete-b'})
 
+    def test_a_function_can_allow_a_recursive_loop(self):
+        function = self.function('looping', 'python3.12', 'def handler(event, context): pass')
+        function['Properties']['RecursiveLoop'] = 'Allow'
+        name = self.deploy('looping', {'A': function}, output({'Ref': 'A'}))['Out']
+        self.assertEqual(self.account.client('lambda').get_function_recursion_config(FunctionName=name)['RecursiveLoop'], 'Allow')
+
     @long_run_only
     def test_a_node_function_has_the_sdk_and_cfn_response(self):
         resources = {'F': self.function('node', 'nodejs22.x', NODE_PROVIDER), 'A': resource('Custom::A', ServiceToken={'Fn::GetAtt': 'F.Arn'})}
