@@ -14,8 +14,3 @@ target_link_libraries(riparium_test_checks PUBLIC riparium_base Qt6::Test)
 add_library(riparium_test_main STATIC test_program.cpp test_program.h)
 target_include_directories(riparium_test_main PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
 target_link_libraries(riparium_test_main PUBLIC riparium_test_checks)
-if(RIPARIUM_SANITIZE MATCHES "thread")
-    target_sources(riparium_test_main PRIVATE c11_threads.cpp)
-    target_link_options(riparium_test_main INTERFACE LINKER:--undefined=thrd_create)
-    target_sources(ripariumctl PRIVATE c11_threads.cpp) # For its load generators and pipelines.
-endif()
