@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
-"""Brings the texts of the window, the scenarios and the labs into the catalogs. Then translate the unfinished ones.
+"""Brings the texts of the window, the scenarios and the labs into the catalogs. Then translate the unfinished
+ones.
 
 lupdate reads neither api::Text nor YAML, so it gets those texts in a temporary source file.
 """
+
 import ast
 import json
 import os
@@ -16,8 +18,28 @@ import yaml
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 CONTEXT = 'engine'
-SOURCE_FOLDERS = ('engine/api', 'engine/analysis', 'engine/planner', 'engine/features', 'app/ctl/features/scenarios')
-LAB_KEYS = {'title', 'summary', 'text', 'task', 'hint', 'question', 'choices', 'explanation', 'label', 'unit', 'wanted', 'found', 'say'}
+SOURCE_FOLDERS = (
+    'engine/api',
+    'engine/analysis',
+    'engine/planner',
+    'engine/features',
+    'app/ctl/features/scenarios',
+)
+LAB_KEYS = {
+    'title',
+    'summary',
+    'text',
+    'task',
+    'hint',
+    'question',
+    'choices',
+    'explanation',
+    'label',
+    'unit',
+    'wanted',
+    'found',
+    'say',
+}
 
 LITERALS = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'
 MESSAGE = re.compile(rf'\bText(?: \w+)?[({{]\s*{LITERALS}')
@@ -26,11 +48,14 @@ PLURAL = re.compile(rf'\bText::plural\([^"]+{LITERALS},\s*{LITERALS}')
 
 def texts_in_code(code):
     """{source: its English singular, or None if it has no count}"""
+
     def joined(literals):
         return ast.literal_eval(f'({literals})')
 
     code = re.sub(r'^\s*//.*', '', code, flags=re.M)
-    return {joined(it): None for it in MESSAGE.findall(code)} | {joined(many): joined(one) for one, many in PLURAL.findall(code)}
+    return {joined(it): None for it in MESSAGE.findall(code)} | {
+        joined(many): joined(one) for one, many in PLURAL.findall(code)
+    }
 
 
 def texts_in_yaml(node, keys, key=None):
@@ -85,7 +110,9 @@ def main():
     with tempfile.NamedTemporaryFile('w', suffix='.cpp') as extracted:
         for source, singular in texts.items():
             macro = 'QT_TRANSLATE_N_NOOP' if singular else 'QT_TRANSLATE_NOOP'
-            print(f'{macro}("{CONTEXT}", {json.dumps(source, ensure_ascii=False)});', file=extracted, flush=True)
+            print(
+                f'{macro}("{CONTEXT}", {json.dumps(source, ensure_ascii=False)});', file=extracted, flush=True
+            )
 
         inputs = ['-no-obsolete', '-I', '.', 'ui', extracted.name]
         run_qt_tool('lupdate', *inputs, '-ts', vietnamese)

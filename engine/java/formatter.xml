@@ -4,7 +4,7 @@
   <profile kind="CodeFormatterProfile" name="Riparium" version="23">
     <setting id="org.eclipse.jdt.core.formatter.tabulation.char" value="space"/>
     <setting id="org.eclipse.jdt.core.formatter.tabulation.size" value="4"/>
-    <setting id="org.eclipse.jdt.core.formatter.lineSplit" value="130"/>
+    <setting id="org.eclipse.jdt.core.formatter.lineSplit" value="110"/>
     <setting id="org.eclipse.jdt.core.formatter.join_wrapped_lines" value="false"/>
     <setting id="org.eclipse.jdt.core.formatter.comment.format_javadoc_comments" value="false"/>
     <setting id="org.eclipse.jdt.core.formatter.comment.format_block_comments" value="false"/>

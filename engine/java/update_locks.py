@@ -8,6 +8,7 @@ The comment lines of a lock file are the input, and the other lines are replaced
     # require: COORDINATES      GROUP:ARTIFACT:VERSION[:PACKAGING:CLASSIFIER] and its runtime dependencies.
     # exclude: GROUP:ARTIFACT   A dependency to leave out. Either part can be *.
 """
+
 import hashlib
 import pathlib
 import re
@@ -25,14 +26,36 @@ def coordinates_xml(coordinates):
 
 def generated_pom(required, excluded):
     exclusions = ''.join(f'<exclusion>{coordinates_xml(name)}</exclusion>' for name in excluded)
-    dependencies = ''.join(f'<dependency>{coordinates_xml(name)}<exclusions>{exclusions}</exclusions></dependency>' for name in required)
-    return f'<project><modelVersion>4.0.0</modelVersion>{coordinates_xml("io.riparium:lock:1")}<dependencies>{dependencies}</dependencies></project>'
+    dependencies = ''.join(
+        f'<dependency>{coordinates_xml(name)}<exclusions>{exclusions}</exclusions></dependency>'
+        for name in required
+    )
+    return (
+        '<project><modelVersion>4.0.0</'
+        f'modelVersion>{coordinates_xml("io.riparium:lock:1")}<dependencies>{dependencies}</dependencies></'
+        'project>'
+    )
 
 
 def pinned_lines(pom, listing):
-    subprocess.run(['mvn', '-q', '-B', '--strict-checksums', '-f', pom, 'dependency:list', '-DincludeScope=runtime',
-                    '-DoutputAbsoluteArtifactFilename', f'-DoutputFile={listing}'], check=True)
-    for coordinates, path in re.findall(r'(\S+):(?:compile|runtime):(.+\.(?:jar|tar\.gz|zip))', listing.read_text()):
+    subprocess.run(
+        [
+            'mvn',
+            '-q',
+            '-B',
+            '--strict-checksums',
+            '-f',
+            pom,
+            'dependency:list',
+            '-DincludeScope=runtime',
+            '-DoutputAbsoluteArtifactFilename',
+            f'-DoutputFile={listing}',
+        ],
+        check=True,
+    )
+    for coordinates, path in re.findall(
+        r'(\S+):(?:compile|runtime):(.+\.(?:jar|tar\.gz|zip))', listing.read_text()
+    ):
         group, artifact, packaging, *classifier, version = coordinates.split(':')
         name = ':'.join([group, artifact, version] + ([packaging, *classifier] if classifier else []))
         content = pathlib.Path(path).read_bytes()
@@ -52,7 +75,10 @@ def update(lock, scratch):
         pom.write_text(generated_pom(values('require'), values('exclude')))
     lines = sorted(pinned_lines(pom, scratch / 'listing'))
     lock.write_text('\n'.join(comments + lines) + '\n')
-    print(f'{lock.stem}: {len(lines)} jars, {sum(int(line.split()[1]) for line in lines) / 1e6:.0f} MB', flush=True)
+    print(
+        f'{lock.stem}: {len(lines)} jars, {sum(int(line.split()[1]) for line in lines) / 1e6:.0f} MB',
+        flush=True,
+    )
 
 
 def main():

@@ -11,7 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.metadata.placement.UsableBroker;
 import org.apache.kafka.tools.reassign.ReassignPartitionsCommand;
 
-/** For each cluster that planner.cpp has saved, prints the bytes that kafka-reassign-partitions.sh --generate would copy. */
+/**
+ * For each cluster that planner.cpp has saved, prints the bytes that kafka-reassign-partitions.sh --generate
+ * would copy.
+ */
 public class KafkaGenerate {
     public static void main(String[] paths) throws Exception {
         for (String path : paths) {
@@ -35,7 +38,8 @@ public class KafkaGenerate {
         }
 
         // This is all that --generate does after it has read the cluster.
-        Method generate = ReassignPartitionsCommand.class.getDeclaredMethod("calculateAssignment", Map.class, List.class);
+        Method generate = ReassignPartitionsCommand.class.getDeclaredMethod("calculateAssignment", Map.class,
+                List.class);
         generate.setAccessible(true);
         Map<?, ?> proposed = (Map<?, ?>) generate.invoke(null, current, brokers);
 

@@ -18,7 +18,10 @@ import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.kstream.WindowedSerdes;
 import org.apache.kafka.streams.state.WindowStore;
 
-/** The queries of sql.py, written by hand. The arguments are "filter" or "count" and the sink. Properties come on stdin. */
+/**
+ * The queries of sql.py, written by hand. The arguments are "filter" or "count" and the sink. Properties come
+ * on stdin.
+ */
 public final class SqlBaseline {
     public static final class Reading {
         public double temperature;
@@ -33,16 +36,19 @@ public final class SqlBaseline {
         properties.load(System.in);
 
         StreamsBuilder builder = new StreamsBuilder();
-        KStream<String, Reading> readings = builder.stream("readings", Consumed.with(Serdes.String(), json(Reading.class)));
+        KStream<String, Reading> readings =
+                builder.stream("readings", Consumed.with(Serdes.String(), json(Reading.class)));
 
         if (arguments[0].equals("filter")) {
             readings.filter((sensor, reading) -> reading.temperature > 50).to(arguments[1]);
         } else {
             TimeWindows windows = TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), Duration.ofHours(1));
-            var store = Materialized.<String, Long, WindowStore<Bytes, byte[]>>as("counts").withCachingDisabled();
+            var store =
+                    Materialized.<String, Long, WindowStore<Bytes, byte[]>>as("counts").withCachingDisabled();
             readings.groupByKey().windowedBy(windows).count(store).toStream().mapValues(n -> new Count(n))
                     .to(arguments[1],
-                            Produced.with(WindowedSerdes.timeWindowedSerdeFrom(String.class, windows.size()), json(Count.class)));
+                            Produced.with(WindowedSerdes.timeWindowedSerdeFrom(String.class, windows.size()),
+                                    json(Count.class)));
         }
 
         new KafkaStreams(builder.build(), properties).start();

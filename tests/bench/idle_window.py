@@ -1,8 +1,11 @@
 #!/usr/bin/python3
-"""Measures the CPU time and traffic of a window that is open on Apache Kafka with 1,000 idle topics and 300 groups. It needs Xvfb.
+"""Measures the CPU time and traffic of a window that is open on Apache Kafka with 1,000 idle topics and 300
+groups. It needs Xvfb.
 
-Run it through tests/isolate, on an idle machine. The exit code is 1 if a page needs more than 4 % of a core or 83 kB/s.
+Run it through tests/isolate, on an idle machine. The exit code is 1 if a page needs more than 4 % of a core
+or 83 kB/s.
 """
+
 import argparse
 import contextlib
 import os
@@ -37,12 +40,34 @@ def cpu_seconds(process):
 @contextlib.contextmanager
 def open_window(programs, bootstrap, page):
     """Yields a function that returns the window's CPU seconds, bytes and requests so far."""
-    with (Folder() as home, large_cluster.CountingProxy() as proxy,
-          running('Xvfb', '-displayfd', '1', '-screen', '0', '1440x900x24', stdout=subprocess.PIPE, text=True) as display):
-        environment = {**os.environ, 'DISPLAY': ':' + display.stdout.readline().strip(), 'QT_QPA_PLATFORM': 'xcb',
-                       **{f'XDG_{kind}_HOME': f'{home}/{kind}' for kind in ('CONFIG', 'STATE', 'DATA')}}
-        subprocess.run([programs / 'ripariumctl', 'context', 'create', 'kafka', '-b', bootstrap, '--socks-proxy', proxy.address],
-                       env=environment, check=True, capture_output=True)
+    with (
+        Folder() as home,
+        large_cluster.CountingProxy() as proxy,
+        running(
+            'Xvfb', '-displayfd', '1', '-screen', '0', '1440x900x24', stdout=subprocess.PIPE, text=True
+        ) as display,
+    ):
+        environment = {
+            **os.environ,
+            'DISPLAY': ':' + display.stdout.readline().strip(),
+            'QT_QPA_PLATFORM': 'xcb',
+            **{f'XDG_{kind}_HOME': f'{home}/{kind}' for kind in ('CONFIG', 'STATE', 'DATA')},
+        }
+        subprocess.run(
+            [
+                programs / 'ripariumctl',
+                'context',
+                'create',
+                'kafka',
+                '-b',
+                bootstrap,
+                '--socks-proxy',
+                proxy.address,
+            ],
+            env=environment,
+            check=True,
+            capture_output=True,
+        )
 
         settings = pathlib.Path(home, 'CONFIG/Riparium/Riparium.conf')
         settings.parent.mkdir(exist_ok=True)
@@ -56,7 +81,9 @@ def open_window(programs, bootstrap, page):
 def measure(builds, bootstrap, page, seconds):
     """Runs the builds side by side. Returns whether the last one is within the limits."""
     with contextlib.ExitStack() as windows:
-        counters = [windows.enter_context(open_window(programs, bootstrap, page)) for programs in builds.values()]
+        counters = [
+            windows.enter_context(open_window(programs, bootstrap, page)) for programs in builds.values()
+        ]
         time.sleep(WARM_UP_SECONDS)
         before = [read() for read in counters]
         time.sleep(seconds)
@@ -64,14 +91,20 @@ def measure(builds, bootstrap, page, seconds):
 
     for name, first, last in zip(builds, before, after):
         cpu, traffic, requests = ((end - start) / seconds for start, end in zip(first, last))
-        print(f'{page:12}{name:10}{100 * cpu:6.1f} % of a core{traffic / 1000:7.0f} kB/s{requests:7.1f} requests/s', flush=True)
+        print(
+            f'{page:12}{name:10}{100 * cpu:6.1f} % of a core{traffic / 1000:7.0f} kB/s{requests:7.1f} '
+            'requests/s',
+            flush=True,
+        )
     return 100 * cpu <= MAX_CPU_PERCENT and 0 < traffic / 1000 <= MAX_KILOBYTES
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--baseline', type=pathlib.Path, help='also measure the programs in this folder')
-    parser.add_argument('--bootstrap', help='use this plaintext cluster as it is, instead of starting one broker')
+    parser.add_argument(
+        '--bootstrap', help='use this plaintext cluster as it is, instead of starting one broker'
+    )
     parser.add_argument('--pages', nargs='+', default=['home', 'topics', 'groups'])
     parser.add_argument('--seconds', type=int, default=60)
     options = parser.parse_args()

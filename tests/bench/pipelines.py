@@ -3,6 +3,7 @@
 
 The exit code is 1 if a goal is missed.
 """
+
 import http.server
 import io
 import os
@@ -25,10 +26,10 @@ from harness.waiting import until
 
 RECORDS, RECORD_BYTES, CALLS = 300_000, 1000, 1000
 # It reports to the benchmark when it was invoked.
-FUNCTION = '''import os, time, urllib.request
+FUNCTION = """import os, time, urllib.request
 def handler(event, context):
     urllib.request.urlopen(os.environ['REPORT_URL'], str(time.time()).encode())
-'''
+"""
 
 
 class Sink(http.server.ThreadingHTTPServer):
@@ -49,7 +50,9 @@ class Sink(http.server.ThreadingHTTPServer):
 
 def create_topic(account, arn, name, records):
     account.kafka.create_topic(ClusterArn=arn, TopicName=name, PartitionCount=4, ReplicationFactor=2)
-    producer = confluent_kafka.Producer({'bootstrap.servers': account.brokers(arn), 'linger.ms': 20 if records else 0})
+    producer = confluent_kafka.Producer(
+        {'bootstrap.servers': account.brokers(arn), 'linger.ms': 20 if records else 0}
+    )
     for number in range(records):
         copying.produce(producer, name, partition=number % 4, value=os.urandom(RECORD_BYTES))
     assert producer.flush(600) == 0
@@ -57,13 +60,17 @@ def create_topic(account, arn, name, records):
 
 
 def create_mapping(account, arn, function, topic, **more):
-    account.client('lambda').create_event_source_mapping(EventSourceArn=arn, FunctionName=function, Topics=[topic],
-                                                         StartingPosition='TRIM_HORIZON', **more)
+    account.client('lambda').create_event_source_mapping(
+        EventSourceArn=arn, FunctionName=function, Topics=[topic], StartingPosition='TRIM_HORIZON', **more
+    )
 
 
 def delivered_records(account, topic, kind):
-    return sum(item['deliveredRecords'] for item in account.call_raw('DescribePipelines')['pipelines']
-               if (item['topics'], item['kind']) == ([topic], kind))
+    return sum(
+        item['deliveredRecords']
+        for item in account.call_raw('DescribePipelines')['pipelines']
+        if (item['topics'], item['kind']) == ([topic], kind)
+    )
 
 
 def delay_after_window_ms(account, arn):
@@ -71,8 +78,14 @@ def delay_after_window_ms(account, arn):
     sink, archive = Sink(), io.BytesIO()
     with zipfile.ZipFile(archive, 'w') as files:
         files.writestr('report.py', FUNCTION)
-    account.client('lambda').create_function(FunctionName='warm', Role=account.service_role(), Runtime='python3.11', Handler='report.handler',
-                                             Code={'ZipFile': archive.getvalue()}, Environment={'Variables': {'REPORT_URL': sink.url}})
+    account.client('lambda').create_function(
+        FunctionName='warm',
+        Role=account.service_role(),
+        Runtime='python3.11',
+        Handler='report.handler',
+        Code={'ZipFile': archive.getvalue()},
+        Environment={'Variables': {'REPORT_URL': sink.url}},
+    )
 
     producer = create_topic(account, arn, 'single', 0)
     create_mapping(account, arn, 'warm', 'single', MaximumBatchingWindowInSeconds=1)
@@ -91,7 +104,11 @@ def delay_after_window_ms(account, arn):
 
 def mapping_records_per_second(account, arn):
     sink = Sink()
-    subprocess.run([CTL, 'aws', 'function', 'create', 'sink', '--url', sink.url, '--account', account.folder], check=True, capture_output=True)
+    subprocess.run(
+        [CTL, 'aws', 'function', 'create', 'sink', '--url', sink.url, '--account', account.folder],
+        check=True,
+        capture_output=True,
+    )
     create_mapping(account, arn, 'sink', 'bulk')
     started, body = sink.requests.get(timeout=120)
     first = received = body.count(b'"offset"')
@@ -104,11 +121,20 @@ def mapping_records_per_second(account, arn):
 def firehose_megabytes_per_second(account, arn):
     account.client('s3').create_bucket(Bucket='bench')
     account.client('firehose').create_delivery_stream(
-        DeliveryStreamName='bench', DeliveryStreamType='MSKAsSource',
-        MSKSourceConfiguration={'MSKClusterARN': arn, 'TopicName': 'bulk', 'ReadFromTimestamp': 0,
-                                'AuthenticationConfiguration': {'RoleARN': account.service_role(), 'Connectivity': 'PRIVATE'}},
-        ExtendedS3DestinationConfiguration={'RoleARN': account.service_role(), 'BucketARN': 'arn:aws:s3:::bench',
-                                            'BufferingHints': {'SizeInMBs': 5, 'IntervalInSeconds': 1}})
+        DeliveryStreamName='bench',
+        DeliveryStreamType='MSKAsSource',
+        MSKSourceConfiguration={
+            'MSKClusterARN': arn,
+            'TopicName': 'bulk',
+            'ReadFromTimestamp': 0,
+            'AuthenticationConfiguration': {'RoleARN': account.service_role(), 'Connectivity': 'PRIVATE'},
+        },
+        ExtendedS3DestinationConfiguration={
+            'RoleARN': account.service_role(),
+            'BucketARN': 'arn:aws:s3:::bench',
+            'BufferingHints': {'SizeInMBs': 5, 'IntervalInSeconds': 1},
+        },
+    )
 
     def delivered():
         return delivered_records(account, 'bulk', 'firehose')
@@ -122,7 +148,9 @@ def forwarding_overhead_ms():
     """The median time of a call through the gateway, less that of the same call straight to the upstream."""
     sink = Sink()
     with Folder() as folder, aws.Account(folder, '--upstream', sink.url) as account:
-        direct = account.session.client('kinesis', endpoint_url=sink.url, aws_access_key_id='a', aws_secret_access_key='b')
+        direct = account.session.client(
+            'kinesis', endpoint_url=sink.url, aws_access_key_id='a', aws_secret_access_key='b'
+        )
         times = {direct: [], account.client('kinesis'): []}
 
         for _ in range(CALLS):
@@ -138,11 +166,16 @@ def forwarding_overhead_ms():
 def main():
     os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
     with Folder() as folder, aws.Account(folder) as account:
-        account.session.events.unregister('after-call', aws.check_response)  # The emulator's responses are not ours to check.
+        account.session.events.unregister(
+            'after-call', aws.check_response
+        )  # The emulator's responses are not ours to check.
         arn = account.create('bench', Provisioned=aws.provisioned(**aws.PLAIN))
         delay = delay_after_window_ms(account, arn)
         create_topic(account, arn, 'bulk', RECORDS)
-        rate, throughput = mapping_records_per_second(account, arn), firehose_megabytes_per_second(account, arn)
+        rate, throughput = (
+            mapping_records_per_second(account, arn),
+            firehose_megabytes_per_second(account, arn),
+        )
     overhead = forwarding_overhead_ms()
 
     print(f'From the end of the batching window to a warm function: {delay:.1f} ms (goal: 50)')

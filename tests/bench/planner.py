@@ -3,11 +3,12 @@
 
 Build the target riparium_planner_bench first, and use an idle machine. The columns are:
   before, after    the largest distance of a broker's bytes from its AZ's mean
-  x_bound          the bytes copied, over the lower bound for even topics and a distance of 10 % (seeded_clusters.h);
-                   it keeps each replica in its AZ, so with six AZs it is only an estimate
+  x_bound          the bytes copied, over the lower bound for even topics and a distance of 10 %
+                   (seeded_clusters.h); it keeps each replica in its AZ: an estimate with six AZs
   kafka_GB         the bytes that the plan of --generate copies
   second_plan      the moves of another balance, after sizes and rates have drifted
 """
+
 import pathlib
 import subprocess
 import sys
@@ -29,7 +30,14 @@ def main():
         heading, *lines = subprocess.check_output([program, folder], text=True).splitlines()
 
         clusters = [pathlib.Path(folder, line.split()[0]) for line in lines]
-        generate = ['java', '-Dlog4j2.level=OFF', '-cp', f'{apache_kafka.JARS}/*', HERE / 'KafkaGenerate.java', *clusters]
+        generate = [
+            'java',
+            '-Dlog4j2.level=OFF',
+            '-cp',
+            f'{apache_kafka.JARS}/*',
+            HERE / 'KafkaGenerate.java',
+            *clusters,
+        ]
         kafka_bytes = subprocess.check_output(generate, text=True).split()
 
     print(heading, ' kafka_GB')

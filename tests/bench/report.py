@@ -1,4 +1,7 @@
-"""report.py OUTPUT MEGABYTES BENCH_COMMAND...: measures, and then writes RESULTS.md and its chart. tests/bench/run calls it."""
+"""report.py OUTPUT MEGABYTES BENCH_COMMAND...: measures, and then writes RESULTS.md and its chart.
+tests/bench/run calls it.
+"""
+
 import datetime
 import os
 import pathlib
@@ -28,7 +31,11 @@ CHART_TITLES = {
 
 def measure_cluster(command):
     """Returns {measure: (Riparium's value, Kafka's value, unit)}."""
-    rows = re.findall(r'^\| (.+) \| (\d\S*) (.+) \| (\d\S*) \3 \|', subprocess.check_output(command, text=True), re.MULTILINE)
+    rows = re.findall(
+        r'^\| (.+) \| (\d\S*) (.+) \| (\d\S*) \3 \|',
+        subprocess.check_output(command, text=True),
+        re.MULTILINE,
+    )
     return {name: (float(ours), float(theirs), unit) for name, ours, unit, theirs in rows}
 
 
@@ -36,12 +43,19 @@ def measure_tls(megabytes):
     """Returns rows like measure_cluster()."""
     with Folder() as folder:
         records = security.write_records(folder, megabytes)
-        with Server('--preset', 'single', '--listeners', 'plaintext,tls', '--data-dir', f'{folder}/data') as server:
+        with Server(
+            '--preset', 'single', '--listeners', 'plaintext,tls', '--data-dir', f'{folder}/data'
+        ) as server:
             server.ctl('topic', 'create', 'bench:1')
-            ours = security.compare({name: ([server.pid], server.ready, name.lower()) for name in ('plaintext', 'TLS')}, records)
+            ours = security.compare(
+                {name: ([server.pid], server.ready, name.lower()) for name in ('plaintext', 'TLS')}, records
+            )
         theirs = security.against_kafka(server.ready, records)
-    return {f'{action}, {name}': (ours[name][index], theirs[f'Apache Kafka, {name}'][index], 's/GB')
-            for index, action in enumerate(('produce', 'fetch')) for name in ours}
+    return {
+        f'{action}, {name}': (ours[name][index], theirs[f'Apache Kafka, {name}'][index], 's/GB')
+        for index, action in enumerate(('produce', 'fetch'))
+        for name in ours
+    }
 
 
 def number(value):
@@ -49,16 +63,24 @@ def number(value):
 
 
 def table(rows):
-    lines = [f'| {name} | {number(ours)} {unit} | {number(theirs)} {unit} | {number(ours / theirs) if theirs else ""} |'
-             for name, (ours, theirs, unit) in rows.items()]
-    return '\n'.join(['| Measure | Riparium | Apache Kafka | Ratio |', '| --- | ---: | ---: | ---: |', *lines])
+    lines = [
+        f'| {name} | {number(ours)} {unit} | {number(theirs)} {unit} | '
+        f'{number(ours / theirs) if theirs else ""} |'
+        for name, (ours, theirs, unit) in rows.items()
+    ]
+    return '\n'.join(
+        ['| Measure | Riparium | Apache Kafka | Ratio |', '| --- | ---: | ---: | ---: |', *lines]
+    )
 
 
 def chart(rows):
     colors = '#0b7a75', '#70777f'
-    parts = [f'<text x="16" y="28" font-weight="bold" fill="{colors[0]}">■ Riparium</text>',
-             f'<text x="120" y="28" font-weight="bold" fill="{colors[1]}">■ Apache Kafka {apache_kafka.VERSION}</text>',
-             '<text x="764" y="28" text-anchor="end">Shorter is better. Each pair has its own scale.</text>']
+    parts = [
+        f'<text x="16" y="28" font-weight="bold" fill="{colors[0]}">■ Riparium</text>',
+        f'<text x="120" y="28" font-weight="bold" fill="{colors[1]}">■ Apache Kafka '
+        f'{apache_kafka.VERSION}</text>',
+        '<text x="764" y="28" text-anchor="end">Shorter is better. Each pair has its own scale.</text>',
+    ]
 
     top = 50
     for name, title in CHART_TITLES.items():
@@ -67,19 +89,33 @@ def chart(rows):
 
         for value, color, y in zip(values, colors, (top, top + 17)):
             width = max(1, round(390 * value / (max(values) or 1)))
-            parts += [f'<rect x="250" y="{y}" width="{width}" height="14" fill="{color}"/>',
-                      f'<text x="{256 + width}" y="{y + 12}">{number(value)} {unit}</text>']
+            parts += [
+                f'<rect x="250" y="{y}" width="{width}" height="14" fill="{color}"/>',
+                f'<text x="{256 + width}" y="{y + 12}">{number(value)} {unit}</text>',
+            ]
         top += 46
 
-    return '\n'.join([f'<svg xmlns="http://www.w3.org/2000/svg" width="780" height="{top}" viewBox="0 0 780 {top}" '
-                      'font-family="sans-serif" font-size="13">', '<rect width="100%" height="100%" fill="white"/>', *parts, '</svg>\n'])
+    return '\n'.join(
+        [
+            f'<svg xmlns="http://www.w3.org/2000/svg" width="780" height="{top}" viewBox="0 0 780 {top}" '
+            'font-family="sans-serif" font-size="13">',
+            '<rect width="100%" height="100%" fill="white"/>',
+            *parts,
+            '</svg>\n',
+        ]
+    )
 
 
 def machine():
-    model = re.findall(r'model name\s*: (.+)', pathlib.Path('/proc/cpuinfo').read_text()) or [platform.machine()]
+    model = re.findall(r'model name\s*: (.+)', pathlib.Path('/proc/cpuinfo').read_text()) or [
+        platform.machine()
+    ]
     memory = os.sysconf('SC_PHYS_PAGES') * os.sysconf('SC_PAGE_SIZE') / 2**30
-    return (f'{os.cpu_count()} x {model[0]}, {memory:.0f} GiB, {platform.freedesktop_os_release()["PRETTY_NAME"]}, '
-            f'load average {os.getloadavg()[0]:.1f} at the start')
+    return (
+        f'{os.cpu_count()} x {model[0]}, {memory:.0f} GiB, '
+        f'{platform.freedesktop_os_release()["PRETTY_NAME"]}, '
+        f'load average {os.getloadavg()[0]:.1f} at the start'
+    )
 
 
 def main():
@@ -89,7 +125,7 @@ def main():
     cluster = measure_cluster(sys.argv[3:])
     tls = measure_tls(megabytes)
     (output / 'results.svg').write_text(chart(cluster | tls))
-    (output / 'RESULTS.md').write_text(f'''# Benchmark results, {datetime.date.today()}
+    (output / 'RESULTS.md').write_text(f"""# Benchmark results, {datetime.date.today()}
 
 `tests/bench/run` wrote this page in {time.monotonic() - began:.0f} seconds. [Earlier results](EARLIER.md) cover latency, failover and other features.
 
@@ -112,7 +148,7 @@ The preset `ha` alternates with three combined Kafka nodes. Each figure is the m
 One broker serves kcat, with records of 1 KB. Kafka then runs on the same data and certificates. Each figure is the median of {security.TURNS} rounds.
 
 {table(tls)}
-''')
+""")
     print(f'Wrote {output / "RESULTS.md"}')
 
 

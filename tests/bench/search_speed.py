@@ -1,8 +1,10 @@
 #!/usr/bin/python3
-"""Compares the CPU time of `ripariumctl consume --grep` with `kcat -C | grep`, and measures the memory of exports.
+"""Compares the CPU time of `ripariumctl consume --grep` with `kcat -C | grep`, and measures the memory of
+exports.
 
 Use an idle machine. The window uses the same scan and writer. The exit code is 1 if a goal is missed.
 """
+
 import argparse
 import json
 import os
@@ -24,7 +26,11 @@ RECORD_BYTES, PARTITIONS, MATCH_EVERY, RUNS = 1000, 12, 10_000, 3
 # With its default queue limits, librdkafka pauses for a second whenever the queue is full.
 KCAT = 'kcat -C -e -q -X queued.max.messages.kbytes=2000000 -X queued.min.messages=10000000'
 # The topic, the text that a user types, and the bytes that grep needs for the same matches.
-SEARCHES = (('text', 'needle', 'needle'), ('escaped', 'Nguyễn', r'Nguy\u1ec5n'), ('escaped', '"name":"nguyễn', r'"name": "Nguy\u1ec5n'))
+SEARCHES = (
+    ('text', 'needle', 'needle'),
+    ('escaped', 'Nguyễn', r'Nguy\u1ec5n'),
+    ('escaped', '"name":"nguyễn', r'"name": "Nguy\u1ec5n'),
+)
 
 
 def fill(bootstrap, records):
@@ -33,8 +39,16 @@ def fill(bootstrap, records):
     for number in range(records):
         at = random.randrange(len(text) - RECORD_BYTES)
         is_match = number % MATCH_EVERY == 0
-        order = {'id': number, 'name': 'Nguyễn Văn An' if is_match else 'Trần Thị Bình', 'city': 'Hà Nội', 'note': text[at:at + 100]}
-        for topic, value in ('text', text[at:at + RECORD_BYTES] + 'needle' * is_match), ('escaped', json.dumps(order)):
+        order = {
+            'id': number,
+            'name': 'Nguyễn Văn An' if is_match else 'Trần Thị Bình',
+            'city': 'Hà Nội',
+            'note': text[at : at + 100],
+        }
+        for topic, value in (
+            ('text', text[at : at + RECORD_BYTES] + 'needle' * is_match),
+            ('escaped', json.dumps(order)),
+        ):
             copying.produce(producer, topic, partition=random.randrange(PARTITIONS), value=value.encode())
     assert producer.flush(600) == 0
 
@@ -47,9 +61,14 @@ def cpu_seconds(command, matches):
 
 
 def search_is_cheaper(bootstrap, records, topic, typed, stored):
-    commands = (f'{CTL} consume {topic} -b {bootstrap} --grep {shlex.quote(typed)}',
-                f'{KCAT} -t {topic} -b {bootstrap} | grep -F {shlex.quote(stored)}')
-    runs = [[cpu_seconds(command, len(range(0, records, MATCH_EVERY))) for command in commands] for _ in range(RUNS)]
+    commands = (
+        f'{CTL} consume {topic} -b {bootstrap} --grep {shlex.quote(typed)}',
+        f'{KCAT} -t {topic} -b {bootstrap} | grep -F {shlex.quote(stored)}',
+    )
+    runs = [
+        [cpu_seconds(command, len(range(0, records, MATCH_EVERY))) for command in commands]
+        for _ in range(RUNS)
+    ]
 
     ours, kcat = map(statistics.median, zip(*runs))
     print(f'{typed} in {topic}: ripariumctl {ours:.2f} s of CPU, kcat and grep {kcat:.2f} s (goal: less).')
@@ -58,14 +77,19 @@ def search_is_cheaper(bootstrap, records, topic, typed, stored):
 
 def export_memory_is_constant(bootstrap, records, *options):
     peaks = []
-    with subprocess.Popen([CTL, 'consume', 'escaped', '-b', bootstrap, *options], stdout=subprocess.PIPE) as process:
+    with subprocess.Popen(
+        [CTL, 'consume', 'escaped', '-b', bootstrap, *options], stdout=subprocess.PIPE
+    ) as process:
         for line_number, _ in enumerate(process.stdout):
             if line_number in (records * 30 // 100, records * 95 // 100):
                 status = pathlib.Path(f'/proc/{process.pid}/status').read_text()
                 peaks.append(int(status.split('VmHWM:')[1].split()[0]) / 1000)
 
     early, late = peaks
-    print(f'Export with {shlex.join(options)}: at most {early:.0f} MB after 30 %, and {late:.0f} MB after 95 % (goal: within 20 %).')
+    print(
+        f'Export with {shlex.join(options)}: at most {early:.0f} MB after 30 %, and {late:.0f} MB after 95 '
+        '% (goal: within 20 %).'
+    )
     return late <= early * 1.2
 
 

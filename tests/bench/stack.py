@@ -1,8 +1,10 @@
 #!/usr/bin/python3
-"""Measures the creation of a stack with a cluster, a function and a mapping, on a running AWS emulator. Use an idle machine.
+"""Measures the creation of a stack with a cluster, a function and a mapping, on a running AWS emulator. Use
+an idle machine.
 
 The exit code is 1 if the goal is missed.
 """
+
 import os
 import pathlib
 import statistics
@@ -16,7 +18,7 @@ from harness.server import Folder
 from harness.waiting import until
 
 GOAL_SECONDS, RUNS = 10, 5
-TEMPLATE = '''
+TEMPLATE = """
 Parameters:
   Subnets: {Type: CommaDelimitedList}
 Resources:
@@ -38,12 +40,12 @@ Resources:
   Mapping:
     Type: AWS::Lambda::EventSourceMapping
     Properties: {FunctionName: !Ref Function, EventSourceArn: !Ref Cluster, Topics: [orders], StartingPosition: TRIM_HORIZON}
-'''
+"""
 
 
 def await_status(client, stack, expected):
     def settled():
-        description, = client.describe_stacks(StackName=stack)['Stacks']
+        (description,) = client.describe_stacks(StackName=stack)['Stacks']
         return not description['StackStatus'].endswith('IN_PROGRESS') and description
 
     description = until(settled, expected)
@@ -52,8 +54,12 @@ def await_status(client, stack, expected):
 
 def creation_seconds(client, name):
     started = time.monotonic()
-    stack = client.create_stack(StackName=name, TemplateBody=TEMPLATE, Capabilities=['CAPABILITY_IAM'],
-                                Parameters=[{'ParameterKey': 'Subnets', 'ParameterValue': ','.join(aws.SUBNETS)}])['StackId']
+    stack = client.create_stack(
+        StackName=name,
+        TemplateBody=TEMPLATE,
+        Capabilities=['CAPABILITY_IAM'],
+        Parameters=[{'ParameterKey': 'Subnets', 'ParameterValue': ','.join(aws.SUBNETS)}],
+    )['StackId']
     await_status(client, stack, 'CREATE_COMPLETE')
     seconds = time.monotonic() - started
 
@@ -68,8 +74,11 @@ def main():
         account.client('s3').list_buckets()  # Starts the emulator.
         times = [creation_seconds(account.client('cloudformation'), f'bench{run}') for run in range(RUNS)]
 
-    print(f'From CreateStack to CREATE_COMPLETE: first {times[0]:.1f} s, median {statistics.median(times):.1f} s, '
-          f'slowest {max(times):.1f} s (goal: {GOAL_SECONDS})')
+    print(
+        f'From CreateStack to CREATE_COMPLETE: first {times[0]:.1f} s, median '
+        f'{statistics.median(times):.1f} s, '
+        f'slowest {max(times):.1f} s (goal: {GOAL_SECONDS})'
+    )
     return max(times) > GOAL_SECONDS
 
 

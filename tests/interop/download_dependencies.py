@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """Downloads and builds the third-party clients and tools that the interop tests use, into build/.
 
-CTest runs this once before those tests, because they run in parallel and without network access (tests/isolate).
+CTest runs this once before those tests, because they run in parallel and without network access
+(tests/isolate).
 """
+
 from harness import apache_kafka, aws_emulator, kafka_connect, prometheus, registries, streaming_sql
 
 

@@ -1,7 +1,9 @@
 """Inserts all mutations of a C++ file's conditions at once. Each one is enabled at run time by its number.
 
-A mutation drops an operand of `&&` or `||`, makes an `if` always or never taken, or swaps `<` with `<=` and `>` with `>=`.
+A mutation drops an operand of `&&` or `||`, makes an `if` always or never taken, or swaps `<` with `<=` and
+`>` with `>=`.
 """
+
 import collections
 import re
 import sys
@@ -13,9 +15,16 @@ import source  # noqa: E402
 Change = collections.namedtuple('Change', 'line old new')
 
 TOKEN = re.compile(r'[(\[{)\]};,]|\s(?:&&|\|\||<=|>=|<|>|\?|:|[-+*/|&^%]?=)(?=\s)|\breturn\b')
-COMPARISONS = {'<': ('less', '<='), '<=': ('less_equal', '<'), '>': ('greater', '>='), '>=': ('greater_equal', '>')}
+COMPARISONS = {
+    '<': ('less', '<='),
+    '<=': ('less_equal', '<'),
+    '>': ('greater', '>='),
+    '>=': ('greater_equal', '>'),
+}
 # These are not mutated, because they hold invariant checks and planted bugs, not product behaviour.
-SILENT = re.compile(r'\b(?:RIPARIUM_ASSERT|RIPARIUM_PLANTED|static_assert|if constexpr|for|decltype|noexcept|requires)\s*$')
+SILENT = re.compile(
+    r'\b(?:RIPARIUM_ASSERT|RIPARIUM_PLANTED|static_assert|if constexpr|for|decltype|noexcept|requires)\s*$'
+)
 SILENT_FUNCTIONS = re.compile(r'\b(?:check_invariants|describe)\([^()]*\)[^;{}]*$')
 
 
@@ -31,11 +40,13 @@ class Group:
 
 
 def expressions(code):
-    """Yields (start, end, [(offset, operator)], is the whole condition of an if) for each conditional expression."""
+    """Yields (start, end, [(offset, operator)], is the whole condition of an if) for each conditional
+    expression.
+    """
     groups = [Group(0, False, False)]
 
     def ended(group, end, last):
-        text = code[group.start:end]
+        text = code[group.start : end]
         alone = last and group.condition and group.whole and text.strip()
         if not group.silent and (group.operators or alone):
             yield group.start, end, group.operators, alone
@@ -43,8 +54,10 @@ def expressions(code):
     for match in TOKEN.finditer(code):
         token, group = match.group(0).strip(), groups[-1]
         if token in ('(', '[', '{'):
-            before = code[max(0, match.start() - 200):match.start()]
-            silent = group.silent or SILENT.search(before) or (token == '{' and SILENT_FUNCTIONS.search(before))
+            before = code[max(0, match.start() - 200) : match.start()]
+            silent = (
+                group.silent or SILENT.search(before) or (token == '{' and SILENT_FUNCTIONS.search(before))
+            )
             groups.append(Group(match.end(), bool(silent), re.search(r'\bif\s*$', before) and token == '('))
         elif token in (')', ']', '}'):
             yield from ended(group, match.start(), token == ')')
@@ -64,16 +77,23 @@ def parts(code, start, end, operators):
     for number in range(len(joints) + 1):
         first = joints[number - 1][0] + 2 if number else start
         last = joints[number][0] if number < len(joints) else end
-        around = {name for _, name in joints[max(0, number - 1):number + 1]}
+        around = {name for _, name in joints[max(0, number - 1) : number + 1]}
         text = code[first:last]
-        yield (first + len(text) - len(text.lstrip()), first + len(text.rstrip()),
-               '&&' if '&&' in around else '||' if around else None)
+        yield (
+            first + len(text) - len(text.lstrip()),
+            first + len(text.rstrip()),
+            '&&' if '&&' in around else '||' if around else None,
+        )
 
 
 def changes(text, number, without=()):
-    """Returns (mutated text, {number: Change}), numbered from `number`. The lines in `without` are skipped."""
+    """Returns (mutated text, {number: Change}), numbered from `number`.
+    The lines in `without` are skipped.
+    """
     code = source.blank(text)
-    code = re.sub(r'^[ \t]*#(?:[^\n]*\\\n)*[^\n]*', lambda m: re.sub(r'[^\n]', ' ', m.group(0)), code, flags=re.M)
+    code = re.sub(
+        r'^[ \t]*#(?:[^\n]*\\\n)*[^\n]*', lambda m: re.sub(r'[^\n]', ' ', m.group(0)), code, flags=re.M
+    )
     found, edits = {}, []
 
     def add(start, end, new):
@@ -99,7 +119,7 @@ def changes(text, number, without=()):
             if len(compared) == 1:
                 at, name = compared[0]
                 function, other = COMPARISONS[name]
-                old = ' '.join((text[first:at] + other + text[at + len(name):last]).split())
+                old = ' '.join((text[first:at] + other + text[at + len(name) : last]).split())
 
                 opened += f'::mutants::{function}({add(first, last, old)}, '
                 closed = ')' + closed

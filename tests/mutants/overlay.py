@@ -1,9 +1,12 @@
-"""Rebuilds programs of a build folder with some sources replaced, without modifying the existing build outputs."""
+"""Rebuilds programs of a build folder with some sources replaced, without modifying the existing build
+outputs.
+"""
+
 import pathlib
 import re
 import subprocess
 
-RULES = '''builddir = {folder}
+RULES = """builddir = {folder}
 rule compile
   command = $command
   depfile = $out.d
@@ -12,7 +15,7 @@ rule compile
 rule link
   command = $command
   description = link $what
-'''
+"""
 
 
 class Overlay:
@@ -32,21 +35,34 @@ class Overlay:
         self.moved[str(path)] = str(place)
 
     def programs(self, paths, jobs):
-        """Builds the programs and returns {original path: overlay path}. Raises CalledProcessError with the compiler output."""
+        """Builds the programs and returns {original path: overlay path}. Raises CalledProcessError with the
+        compiler output.
+        """
         names = {path: str(pathlib.Path(path).relative_to(self.build)) for path in paths}
-        listed = subprocess.run(['ninja', '-C', self.build, '-t', 'commands', *names.values()],
-                                check=True, capture_output=True, text=True)
+        listed = subprocess.run(
+            ['ninja', '-C', self.build, '-t', 'commands', *names.values()],
+            check=True,
+            capture_output=True,
+            text=True,
+        )
         for command in dict.fromkeys(listed.stdout.splitlines()):
             self.follow(command)
 
         script = self.folder / 'build.ninja'
         script.write_text('\n'.join([RULES.format(folder=self.folder), *self.steps, '']))
-        subprocess.run(['ninja', '-C', self.build, '-j', str(jobs), '-k', '0', '-f', script], check=True, capture_output=True, text=True)
+        subprocess.run(
+            ['ninja', '-C', self.build, '-j', str(jobs), '-k', '0', '-f', script],
+            check=True,
+            capture_output=True,
+            text=True,
+        )
 
         return {path: self.moved.get(name, path) for path, name in names.items()}
 
     def follow(self, command):
-        """Repeats a build command in the overlay if one of its inputs was replaced. Its output then counts as replaced."""
+        """Repeats a build command in the overlay if one of its inputs was replaced. Its output then counts as
+        replaced.
+        """
         words = command.split()
         compiles = '-c' in words
         if compiles:
@@ -55,8 +71,11 @@ class Overlay:
             return
 
         output = words[words.index('-o' if '-o' in words else 'qc') + 1]
-        inputs = dict.fromkeys(self.moved.get(word, word) for word in words
-                               if word != output and (word in self.moved or word.endswith(('.o', '.a'))))
+        inputs = dict.fromkeys(
+            self.moved.get(word, word)
+            for word in words
+            if word != output and (word in self.moved or word.endswith(('.o', '.a')))
+        )
         made = self.moved[output] = str(self.folder / output)
         pathlib.Path(made).parent.mkdir(parents=True, exist_ok=True)
 
@@ -66,8 +85,10 @@ class Overlay:
         for word in set(words) & set(self.moved):
             command = re.sub(rf'(?<!\S){re.escape(word)}(?!\S)', lambda _, new=self.moved[word]: new, command)
 
-        self.steps.append(f'build {made}: {"compile" if compiles else "link"} {" ".join(inputs)}\n'
-                          f'  command = {command.replace("$", "$$")}\n  what = {output}')
+        self.steps.append(
+            f'build {made}: {"compile" if compiles else "link"} {" ".join(inputs)}\n'
+            f'  command = {command.replace("$", "$$")}\n  what = {output}'
+        )
 
     def look_into(self, path):
         """Rewrites a unity batch file to include the replaced sources."""

@@ -1,4 +1,5 @@
 """Finds the test functions that each mutation affects, and tries a mutation with only those."""
+
 import collections
 import dataclasses
 import math
@@ -17,21 +18,44 @@ class Test:
     environment: dict
     uses_threads: bool = False
     functions: tuple = ()
-    seconds: float = 5  # CPU time without a mutation. Unlike wall time, it does not depend on the machine's load.
+    seconds: float = (
+        5  # CPU time without a mutation. Unlike wall time, it does not depend on the machine's load.
+    )
     affected_by: frozenset = frozenset()
 
 
 def run(test, **variables):
-    """Returns (passed, CPU seconds). Resources are limited, because a mutation may loop or allocate without end."""
+    """Returns (passed, CPU seconds). Resources are limited, because a mutation may loop or allocate without
+    end.
+    """
     cpu = math.ceil(4 * test.seconds + 0.5)
-    limits = ['prlimit', f'--cpu={cpu}', f'--data={4 << 30}', f'--fsize={1 << 30}', '--core=0',
-              'timeout', '--signal=KILL', str(60 + 10 * cpu)]
+    limits = [
+        'prlimit',
+        f'--cpu={cpu}',
+        f'--data={4 << 30}',
+        f'--fsize={1 << 30}',
+        '--core=0',
+        'timeout',
+        '--signal=KILL',
+        str(60 + 10 * cpu),
+    ]
 
     with tempfile.TemporaryDirectory() as scratch:
-        environment = {**os.environ, **test.environment, **variables, 'TMPDIR': scratch, 'QTEST_FATAL_FAIL': '1',
-                       'QTEST_DISABLE_STACK_DUMP': '1'}
-        with subprocess.Popen([*limits, *test.command, *test.functions], env=environment, cwd=scratch,
-                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+        environment = {
+            **os.environ,
+            **test.environment,
+            **variables,
+            'TMPDIR': scratch,
+            'QTEST_FATAL_FAIL': '1',
+            'QTEST_DISABLE_STACK_DUMP': '1',
+        }
+        with subprocess.Popen(
+            [*limits, *test.command, *test.functions],
+            env=environment,
+            cwd=scratch,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+        ) as process:
             _, status, usage = os.wait4(process.pid, 0)
 
     return status == 0, usage.ru_utime + usage.ru_stime
@@ -39,19 +63,31 @@ def run(test, **variables):
 
 def functions_of(test):
     """Returns one Test for each function of a Qt Test class."""
-    listed = subprocess.run([*test.command, '-functions'], env={**os.environ, **test.environment}, check=True,
-                            capture_output=True, text=True)
+    listed = subprocess.run(
+        [*test.command, '-functions'],
+        env={**os.environ, **test.environment},
+        check=True,
+        capture_output=True,
+        text=True,
+    )
     return [dataclasses.replace(test, functions=(name.removesuffix('()'),)) for name in listed.stdout.split()]
 
 
 def traced(test):
-    """Returns the test with its time and the mutations that affect it. None do if it fails without a mutation."""
+    """Returns the test with its time and the mutations that affect it. None do if it fails without a
+    mutation.
+    """
     with tempfile.NamedTemporaryFile() as trace:
         trace.truncate(MAX_MUTATIONS)
         passed, seconds = run(test, RIPARIUM_MUTANT_TRACE=trace.name)
         numbers = frozenset(number for number, byte in enumerate(trace.read()) if byte and passed)
     if not passed:
-        print(test.name, *test.functions, 'fails or takes too long without a mutation, and is skipped', flush=True)
+        print(
+            test.name,
+            *test.functions,
+            'fails or takes too long without a mutation, and is skipped',
+            flush=True,
+        )
     return dataclasses.replace(test, seconds=seconds, affected_by=numbers)
 
 
@@ -68,9 +104,17 @@ def is_detected(number, tests, seconds):
         if number in test.affected_by:
             groups[test.name, test.seconds > QUICK_SECONDS and test.functions].append(test)
 
-    merged = [dataclasses.replace(group[0], functions=sum((test.functions for test in group), ()),
-                                  seconds=sum(test.seconds for test in group)) for group in groups.values()]
-    for test in sorted(merged, key=lambda test: (test.uses_threads, test.seconds / max(1, len(test.functions)))):
+    merged = [
+        dataclasses.replace(
+            group[0],
+            functions=sum((test.functions for test in group), ()),
+            seconds=sum(test.seconds for test in group),
+        )
+        for group in groups.values()
+    ]
+    for test in sorted(
+        merged, key=lambda test: (test.uses_threads, test.seconds / max(1, len(test.functions)))
+    ):
         if test.seconds <= seconds:
             if detects(test, number):
                 return True

@@ -1,8 +1,9 @@
 """The pinned MiniStack has every name that adapter/ uses, and no other code uses MiniStack.
 
-The names come from the adapter's syntax trees. A variable stands for a part of MiniStack if the file imports it, or if it is a parameter
-of the type Module with the name of one of MiniStack's modules.
+The names come from the adapter's syntax trees. A variable stands for a part of MiniStack if the file imports
+it, or if it is a parameter of the type Module with the name of one of MiniStack's modules.
 """
+
 import ast
 import functools
 import pathlib
@@ -17,8 +18,11 @@ MINISTACK = pathlib.Path(ministack.__file__).parent
 PACKAGE = pathlib.Path(riparium_aws.__file__).parent
 TREES = {path.relative_to(PACKAGE): ast.parse(path.read_text()) for path in PACKAGE.rglob('*.py')}
 ADAPTER = {path: tree for path, tree in TREES.items() if path.parts[0] == 'adapter'}
-MODULES = {path.stem: '.'.join(['ministack', *path.relative_to(MINISTACK).with_suffix('').parts])
-           for pattern in ('app.py', 'core/*.py', 'services/*.py') for path in MINISTACK.glob(pattern)}
+MODULES = {
+    path.stem: '.'.join(['ministack', *path.relative_to(MINISTACK).with_suffix('').parts])
+    for pattern in ('app.py', 'core/*.py', 'services/*.py')
+    for path in MINISTACK.glob(pattern)
+}
 
 
 def bindings(tree):
@@ -26,7 +30,9 @@ def bindings(tree):
     for node in ast.walk(tree):
         match node:
             case ast.Import(names=names):
-                yield from ((it.asname or it.name, it.name) for it in names if it.name.startswith('ministack'))
+                yield from (
+                    (it.asname or it.name, it.name) for it in names if it.name.startswith('ministack')
+                )
             case ast.ImportFrom(module=str(module), names=names) if module.startswith('ministack'):
                 yield from ((it.asname or it.name, f'{module}.{it.name}') for it in names)
             case ast.arg(arg=name, annotation=ast.Name(id='Module')) if name in MODULES:
@@ -44,7 +50,11 @@ def members(tree):
 
 
 def is_foreign_private(owner, name):
-    return re.match('_[A-Za-z]', name) and owner not in ('self', 'cls', 'os') and name not in ('_replace', '_asdict', '_fields')
+    return (
+        re.match('_[A-Za-z]', name)
+        and owner not in ('self', 'cls', 'os')
+        and name not in ('_replace', '_asdict', '_fields')
+    )
 
 
 def exists(dotted_name):
@@ -90,12 +100,19 @@ class Contract(unittest.TestCase):
                     self.assertFalse({key for key in keys if f'"{key}"' not in sources})
 
     def test_a_renamed_member_is_noticed(self):
-        for source in ('from ministack.core import renamed', 'from ministack import app; app.renamed = 1', 'worker._renamed_member',
-                       'def install(sqs: Module): replaces(sqs, "_fanout")'):
+        for source in (
+            'from ministack.core import renamed',
+            'from ministack import app; app.renamed = 1',
+            'worker._renamed_member',
+            'def install(sqs: Module): replaces(sqs, "_fanout")',
+        ):
             self.assertTrue(missing_names(ast.parse(source)), source)
 
     def test_only_the_adapter_uses_ministack(self):
         for path in TREES.keys() - ADAPTER.keys():
             with self.subTest(str(path)):
                 self.assertFalse(dict(bindings(TREES[path])))
-                self.assertFalse({name for owner, name in members(TREES[path]) if is_foreign_private(owner, name)} & private_names())
+                self.assertFalse(
+                    {name for owner, name in members(TREES[path]) if is_foreign_private(owner, name)}
+                    & private_names()
+                )

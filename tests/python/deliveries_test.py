@@ -1,4 +1,5 @@
 """An accepted event is kept until it is delivered or dead-lettered."""
+
 import dataclasses
 import json
 import pathlib
@@ -15,7 +16,10 @@ FUNCTION = 'arn:aws:lambda:us-east-1:000000000000:function:f'
 QUEUE = 'arn:aws:sqs:us-east-1:000000000000:dead'
 TOPIC = 'arn:aws:sns:us-east-1:000000000000:news'
 CONFIG = {'FunctionArn': FUNCTION, 'DeadLetterConfig': {'TargetArn': QUEUE}}
-SETTINGS = {'MaximumRetryAttempts': 1, 'DestinationConfig': {'OnFailure': {'Destination': TOPIC}, 'OnSuccess': {'Destination': TOPIC}}}
+SETTINGS = {
+    'MaximumRetryAttempts': 1,
+    'DestinationConfig': {'OnFailure': {'Destination': TOPIC}, 'OnSuccess': {'Destination': TOPIC}},
+}
 SUCCESS = Attempt(CONFIG, SETTINGS, 42, has_failed=False)
 FAILURE = Attempt(CONFIG, SETTINGS, {'errorMessage': 'broken'}, has_failed=True)
 THROTTLE = dataclasses.replace(FAILURE, is_throttled=True)
@@ -61,7 +65,9 @@ class Delivery(unittest.TestCase):
         """Returns the events that follow from one for the function."""
         accepted = []
         self.targets.invoke.side_effect = attempts
-        Dispatcher(self.gateway, self.targets, accepted.append).deliver(Event(FUNCTION, '{"id": 7}', **members))
+        Dispatcher(self.gateway, self.targets, accepted.append).deliver(
+            Event(FUNCTION, '{"id": 7}', **members)
+        )
         return accepted
 
     def assert_record(self, event, condition, count):
@@ -70,7 +76,10 @@ class Delivery(unittest.TestCase):
 
     def test_a_failure_reaches_both_the_dead_letter_queue_and_the_destination(self):
         letter, record = self.deliver([FAILURE, FAILURE])
-        self.assertEqual((letter.target, letter.body, letter.attributes['ErrorMessage']['StringValue']), (QUEUE, '{"id": 7}', 'broken'))
+        self.assertEqual(
+            (letter.target, letter.body, letter.attributes['ErrorMessage']['StringValue']),
+            (QUEUE, '{"id": 7}', 'broken'),
+        )
         self.assert_record(record, 'RetriesExhausted', 2)
 
     def test_throttling_uses_up_no_retry(self):
@@ -89,6 +98,7 @@ class Delivery(unittest.TestCase):
         def stall(*_):
             self.gateway.unanswered_calls += 1
             return FAILURE
+
         self.assertRaises(ConnectionError, self.deliver, stall)
 
     def test_the_message_for_a_deleted_subscriber_is_dead_lettered(self):
@@ -96,5 +106,11 @@ class Delivery(unittest.TestCase):
         self.assertEqual((letter.target, letter.source, letter.dead_letter_queue), (QUEUE, TOPIC, ''))
 
     def test_an_invalid_report_of_failures_fails_the_whole_batch(self):
-        for items, failed in (None, ''), ([{'itemIdentifier': 'a'}], 'a'), ([{'itemIdentifier': 'x'}], 'ab'), ([{'id': 'a'}], 'ab'), (['a'], 'ab'):
+        for items, failed in (
+            (None, ''),
+            ([{'itemIdentifier': 'a'}], 'a'),
+            ([{'itemIdentifier': 'x'}], 'ab'),
+            ([{'id': 'a'}], 'ab'),
+            (['a'], 'ab'),
+        ):
             self.assertEqual(deliveries.failed_messages({'batchItemFailures': items}, set('ab')), set(failed))

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """alone.py ROOT: checks that every source compiles on its own, without warnings.
 
-Unity builds can hide a missing include. This script syntax-checks each file with the flags of the `dev` preset, which has
-no unity batches, and without that preset's precompiled headers.
+Unity builds can hide a missing include. This script syntax-checks each file with the flags of the `dev`
+preset, which has no unity batches, and without that preset's precompiled headers.
 
-To save time, files with similar includes share a precompiled header. It contains only headers that all of them include,
-so it cannot hide a missing include.
+To save time, files with similar includes share a precompiled header. It contains only headers that all of
+them include, so it cannot hide a missing include.
 """
+
 import collections
 import concurrent.futures
 import functools
@@ -29,8 +30,12 @@ MOST_IN_A_JOB = 40
 def configured(root):
     """The compile commands of `dev`. The .moc files are empty stubs, since nothing is linked."""
     build = root / 'build/alone'
-    subprocess.run(['cmake', '--preset', 'dev', '-B', build, '-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON'],
-                   cwd=root, check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(
+        ['cmake', '--preset', 'dev', '-B', build, '-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON'],
+        cwd=root,
+        check=True,
+        stdout=subprocess.DEVNULL,
+    )
     entries = json.loads((build / 'compile_commands.json').read_text())
 
     (build / 'empty').mkdir(exist_ok=True)
@@ -45,12 +50,18 @@ def compiler(entry):
     """The compiler command for this file, without the input and output paths."""
     words = shlex.split(entry['command'])
     at = words.index('-o')
-    return [word for word in words[:at] + words[at + 2:] if word not in ('-c', entry['file'])]
+    return [word for word in words[:at] + words[at + 2 :] if word not in ('-c', entry['file'])]
 
 
 def run(entry, *more):
-    return subprocess.run([*compiler(entry), *more], cwd=entry['directory'], capture_output=True, text=True, errors='replace',
-                          env={'GLIBC_TUNABLES': 'glibc.malloc.hugetlb=1', **os.environ})
+    return subprocess.run(
+        [*compiler(entry), *more],
+        cwd=entry['directory'],
+        capture_output=True,
+        text=True,
+        errors='replace',
+        env={'GLIBC_TUNABLES': 'glibc.malloc.hugetlb=1', **os.environ},
+    )
 
 
 @functools.cache
@@ -60,7 +71,10 @@ def includes_of(file, folders):
     for name in INCLUDE.findall(file.read_text()):
         if name.startswith('<'):
             found.add(name)
-        elif header := next((it for folder in (file.parent, *folders) if (it := pathlib.Path(folder, name[1:-1])).is_file()), None):
+        elif header := next(
+            (it for folder in (file.parent, *folders) if (it := pathlib.Path(folder, name[1:-1])).is_file()),
+            None,
+        ):
             found |= {f'"{header}"'} | includes_of(header, folders) if header.suffix == '.h' else set()
     return found
 
@@ -72,7 +86,9 @@ def take_job(files):
     while files and len(taken) < MOST_IN_A_JOB:
         taken.append(files.pop(max(range(len(files)), key=lambda at: len(files[at][1] & shared[-1]))))
         shared.append(taken[-1][1] & shared[-1])
-    count = max(range(1, len(taken) + 1), key=lambda count: len(shared[count - 1]) * max(0, count - PRICE) / count)
+    count = max(
+        range(1, len(taken) + 1), key=lambda count: len(shared[count - 1]) * max(0, count - PRICE) / count
+    )
     files[:0] = taken[count:]
     return [entry for entry, _ in taken[:count]], shared[count - 1]
 
@@ -82,7 +98,9 @@ def jobs(entries):
     alike = collections.defaultdict(list)
     for entry in entries:
         words = compiler(entry)
-        includes = includes_of(pathlib.Path(entry['file']), tuple(word[2:] for word in words if word.startswith('-I')))
+        includes = includes_of(
+            pathlib.Path(entry['file']), tuple(word[2:] for word in words if word.startswith('-I'))
+        )
         alike[frozenset(word for word in words if word.startswith(('-f', '-DQT_')))].append((entry, includes))
 
     found = []
@@ -101,7 +119,10 @@ def diagnostics_of(job):
         header = pathlib.Path(folder) / 'shared.h'
         header.write_text(''.join(f'#include {name}\n' for name in sorted(shared)))
         made = len(entries) > PRICE and run(entries[0], '-x', 'c++-header', header).returncode == 0
-        done = [run(entry, '-fsyntax-only', *(['-include', header] if made else []), entry['file']) for entry in entries]
+        done = [
+            run(entry, '-fsyntax-only', *(['-include', header] if made else []), entry['file'])
+            for entry in entries
+        ]
     return [each.stderr for each in done if each.returncode]
 
 

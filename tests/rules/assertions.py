@@ -1,15 +1,19 @@
 """Finds assertions that print no values when they fail. tests/README.md lists what to write instead."""
+
 import re
 
 import source
 
-# The sources are formatted, so a binary operator has white space on both sides, and a template's bracket does not.
+# The sources are formatted, so a binary operator has white space on both sides, and a template's bracket does
+# not.
 COMPARISON = re.compile(r'\s(?:[=!<>]=|<|>)\s')
 TEXT_CHECK = re.compile(r'^[^!].*(?:\.|->)(?:contains|starts_with|startsWith|ends_with|endsWith)\(\)$', re.S)
 
 
 def outermost(expression):
-    """The expression without enclosing parentheses. Of the arguments of its calls, only commas and braces remain."""
+    """The expression without enclosing parentheses. Of the arguments of its calls, only commas and braces
+    remain.
+    """
     expression = expression.strip()
     kept, depth = '', 0
     for char in expression:

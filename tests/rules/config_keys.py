@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Checks that each Kafka config key is either read by the engine or listed in api/documents/ineffective_configs.cpp."""
+"""Checks that each Kafka config key is either read by the engine or listed in
+api/documents/ineffective_configs.cpp.
+"""
+
 import fnmatch
 import pathlib
 import re
@@ -17,8 +20,12 @@ class ConfigKeys(unittest.TestCase):
         keys = set(re.findall(r'key\(\s*"([^"]+)"', tables))
         exempt = set(re.findall(r'(?:layout_derived\(\s*key\(|BrokerSynonym\{)\s*"([^"]+)"', tables))
 
-        readers = [file for folder in ('kafka', 'session/local/security') for file in (ENGINE / folder).rglob('*.[ch]*')
-                   if file.parent != KEYS and file.name != 'broker_rules.cpp']
+        readers = [
+            file
+            for folder in ('kafka', 'session/local/security')
+            for file in (ENGINE / folder).rglob('*.[ch]*')
+            if file.parent != KEYS and file.name != 'broker_rules.cpp'
+        ]
         read = {name for file in readers for name in re.findall(r'"([a-z0-9.]+)"', file.read_text())}
 
         listing = re.sub(r'"\s+"', '', (ENGINE / 'api/documents/ineffective_configs.cpp').read_text())

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Checks the steps of app/run with fakes: the disk space, the installation, the number of compilers and the build."""
+"""Checks the steps of app/run with fakes: the disk space, the installation, the number of compilers and the
+build.
+"""
+
 import runpy
 import shutil
 import signal
@@ -8,9 +11,9 @@ import unittest
 from tiny_project import ROOT, TinyProject
 
 GB = 10**9
-APT = '''[ $1 = satisfy ] || exit 0
+APT = """[ $1 = satisfy ] || exit 0
 for percent in $(seq 99); do echo "pmstatus:one:amd64:$percent.0000:Unpacking one" >&3; echo Unpacking; done
-'''
+"""
 
 
 class Install(TinyProject):
@@ -67,7 +70,9 @@ class Install(TinyProject):
     def test_without_apt_and_conda_it_says_what_to_install(self):
         for program in 'bash', 'cmp', 'dirname', 'sed':
             (self.root / program).symlink_to(shutil.which(program))
-        self.assertRegex(self.call('packaging/install', 'build', code=1, PATH=self.root), 'build.txt.*\n.*micromamba')
+        self.assertRegex(
+            self.call('packaging/install', 'build', code=1, PATH=self.root), 'build.txt.*\n.*micromamba'
+        )
 
     def test_a_small_disk_is_refused_before_anything_is_installed(self):
         self.fake('df', 'echo 500')
@@ -79,7 +84,9 @@ class Install(TinyProject):
 class Jobs(TinyProject):
     def jobs(self, *arguments, available=64, **environment):
         self.fake('nproc', 'echo 16')
-        self.write('proc/meminfo', f'MemTotal: {64 * GB // 1024} kB\nMemAvailable: {available * GB // 1024} kB\n')
+        self.write(
+            'proc/meminfo', f'MemTotal: {64 * GB // 1024} kB\nMemAvailable: {available * GB // 1024} kB\n'
+        )
         return int(self.call('packaging/jobs', *arguments, RIPARIUM_SYSTEM_ROOT=self.root, **environment))
 
     def test_cores_and_available_memory_limit_the_jobs(self):
@@ -111,12 +118,14 @@ class Jobs(TinyProject):
 
 class Build(TinyProject):
     def test_a_build_configures_only_what_its_targets_need(self):
-        self.project('''add_custom_target(riparium)
+        self.project("""add_custom_target(riparium)
                         add_custom_target(ripariumctl)
-                        file(APPEND configured "ui=${RIPARIUM_UI},tests=${RIPARIUM_TESTS} ")''')
+                        file(APPEND configured "ui=${RIPARIUM_UI},tests=${RIPARIUM_TESTS} ")""")
         for targets in ['ripariumctl'], ['riparium'], ['ripariumctl'], [], ['riparium']:
             self.call('packaging/build', *targets)
-        self.assertEqual(self.read('configured').split(), ['ui=OFF,tests=OFF', 'ui=ON,tests=OFF', 'ui=ON,tests=ON'])
+        self.assertEqual(
+            self.read('configured').split(), ['ui=OFF,tests=OFF', 'ui=ON,tests=OFF', 'ui=ON,tests=ON']
+        )
 
     def test_a_changed_preset_is_applied(self):
         self.project('file(WRITE configured ${CMAKE_BUILD_TYPE})')
@@ -133,9 +142,12 @@ class Build(TinyProject):
         self.assertEqual(self.call('app/run', '--version'), 'started\n')
 
     def test_a_compilation_shows_one_line_its_warnings_and_its_first_error(self):
-        self.project('''include(packaging/cmake/CompilerJobs.cmake)
+        self.project(
+            """include(packaging/cmake/CompilerJobs.cmake)
                         file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-                        add_library(tiny ${sources})''', 'CXX')
+                        add_library(tiny ${sources})""",
+            'CXX',
+        )
         self.write('a.cpp', '')
         self.assertRegex(self.on_terminal('packaging/build'), r'^.*Building: 0%.*Built in .*\n$')
         self.assertIn('pool = compilers', self.read('build/quick/build.ninja'))
@@ -158,8 +170,10 @@ class Build(TinyProject):
 
     def test_a_lack_of_memory_or_disk_space_is_explained(self):
         self.project('add_custom_target(step ALL compiler)')
-        for error, explanation in (('Killed signal terminated program cc1plus', 'lack of memory'),
-                                   ('No space left on device', 'the disk is full')):
+        for error, explanation in (
+            ('Killed signal terminated program cc1plus', 'lack of memory'),
+            ('No space left on device', 'the disk is full'),
+        ):
             self.fake('compiler', f'echo c++: fatal error: {error}; exit 1')
             self.assertIn(explanation, self.call('packaging/build', code=1))
 

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""groups_test.py BUILD: checks tests/groups.txt against the tests and targets of a build folder, and against the nightly workflow."""
+"""groups_test.py BUILD: checks tests/groups.txt against the tests and targets of a build folder, and against
+the nightly workflow.
+"""
+
 import collections
 import pathlib
 import re
@@ -11,7 +14,11 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = pathlib.Path(sys.argv.pop(1)).resolve()
 Group = collections.namedtuple('Group', 'name preset targets selection')
-GROUPS = [Group(*line.split(maxsplit=3)) for line in (ROOT / 'tests/groups.txt').read_text().splitlines() if line[:1].isalpha()]
+GROUPS = [
+    Group(*line.split(maxsplit=3))
+    for line in (ROOT / 'tests/groups.txt').read_text().splitlines()
+    if line[:1].isalpha()
+]
 # The tests that the groups of each preset divide among themselves.
 COVERED = {'quick': '-LE ^bench$', 'asan': '-L ^(unit|core|ui)$', 'tsan': '-L ^(unit|core)$'}
 
@@ -20,7 +27,9 @@ def selected(selection):
     # CTest writes into its folder even for a listing, and another CTest is running in BUILD.
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, 'CTestTestfile.cmake').write_text(f'subdirs("{BUILD}")')
-        listing = subprocess.check_output(['ctest', '--show-only', '-FA', '.', *selection.split()], cwd=folder, text=True)
+        listing = subprocess.check_output(
+            ['ctest', '--show-only', '-FA', '.', *selection.split()], cwd=folder, text=True
+        )
     return re.findall(r'Test +#\d+: (\S+)', listing)
 
 
@@ -36,7 +45,11 @@ class Groups(unittest.TestCase):
             for test in tests:
                 owners[group.preset, test].append(group.name)
 
-        self.assertEqual({test: groups for test, groups in owners.items() if len(groups) != 1}, {}, 'correct tests/groups.txt')
+        self.assertEqual(
+            {test: groups for test, groups in owners.items() if len(groups) != 1},
+            {},
+            'correct tests/groups.txt',
+        )
 
     def test_every_target_exists(self):
         known = set(re.findall(r'^build ([\w.]+)[: ]', (BUILD / 'build.ninja').read_text(), re.M))

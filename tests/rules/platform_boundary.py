@@ -2,6 +2,7 @@
 
 Asio, Qt and the standard library include system headers themselves, so the names in the code are checked too.
 """
+
 import re
 
 import source
@@ -11,9 +12,12 @@ LIBRARY_HEADER = re.compile(r'(?:archive|cbor|crc|lz4|snappy|sqlite3|zlib|zstd)\
 SYSTEM_PATH = re.compile(r'(?<![\w/.}])/(?:proc|sys)(?=[/"])')
 
 # Functions of zlib and of the C library that only compute. engine/docs/porting.md lists the latter.
-COMPUTING = ('compress|uncompress|tolower|toupper|memmem|strdup|strcasecmp|timegm|localtime_r'
-             '|newlocale|uselocale|iswalnum_l|iswspace_l|towupper_l')
-SYSTEM_NAME = re.compile(rf'''
+COMPUTING = (
+    'compress|uncompress|tolower|toupper|memmem|strdup|strcasecmp|timegm|localtime_r'
+    '|newlocale|uselocale|iswalnum_l|iswspace_l|towupper_l'
+)
+SYSTEM_NAME = re.compile(
+    rf"""
     (?<![\w>]) (?<!decltype\(&) (?:(?<=void\))|(?<!\))) :: (?!(?:{COMPUTING})\b) [a-z_][a-z_0-9]* (?=\s*[(,)])
   | (?<![\w.>:]) (?:
         (?: prctl | syscall | ioctl | fcntl | flock | v?fork | exec[lv]p?e? | waitp?id | get(?:p?pid|e?[ug]id|rusage|addrinfo)
@@ -28,7 +32,9 @@ SYSTEM_NAME = re.compile(rf'''
       | LOCK_(?:SH|EX|NB|UN) | S_I[A-Z]+ | [FRWX]_OK | POLL(?:IN|OUT|HUP|RDHUP|ERR) | STD[A-Z]+_FILENO
       | SIG(?:HUP|QUIT|PIPE|CHLD|KILL|STOP|CONT|USR[12]|ALRM|WINCH)
       | (?: pid | uid | ssize | off | mode | sigset | socklen ) _t | sockaddr_\w+ | iovec | pollfd | environ | __linux__
-    ) \b''', re.X)
+    ) \b""",
+    re.X,
+)
 
 
 def violations(path, text, code):

@@ -3,6 +3,7 @@
 
 The allowed dependencies are read from engine/README.md, so the documentation and the check cannot differ.
 """
+
 import os
 import pathlib
 import re
@@ -15,10 +16,28 @@ import source
 import structure
 
 FOLDERS = ('app', 'engine', 'ui', 'tests')
-ASIO_HOMES = ('net', 'client', 'replication', 'schema_registry', 'kafka_connect', 'node', 'controller', 'broker', 'ipc', 'admin', 'external', 'local')
+ASIO_HOMES = (
+    'net',
+    'client',
+    'replication',
+    'schema_registry',
+    'kafka_connect',
+    'node',
+    'controller',
+    'broker',
+    'ipc',
+    'admin',
+    'external',
+    'local',
+)
 # Which headers of other libraries may be included, and by whom: pattern, folders, only in .cpp files, why.
 LIBRARIES = [
-    (r'boost/asio', ASIO_HOMES + ('http', 'pipelines', 'scenarios'), False, 'Asio lives in net, http, client, the nodes and the sessions'),
+    (
+        r'boost/asio',
+        ASIO_HOMES + ('http', 'pipelines', 'scenarios'),
+        False,
+        'Asio lives in net, http, client, the nodes and the sessions',
+    ),
     (r'boost/beast|curl/', ('http',), True, 'Beast and libcurl stay behind io/http'),
     (r'openssl/', ASIO_HOMES + ('crypto', 'security'), False, 'OpenSSL lives where Asio does'),
     (r'spdlog/', ('base', 'app'), True, 'spdlog is behind base/log.h'),
@@ -29,27 +48,38 @@ LIBRARIES = [
     (r'archive(_entry)?\.h', ('components',), True, 'libarchive is behind components/jars/archives.h'),
     (r'readline/', ('app',), True, 'Readline is behind app/ctl/features/sql/line_editor.h'),
     (r'isa-l|crc\.h', ('base',), True, 'ISA-L is behind base/crc32c.h'),
-    (r'librdkafka/', ('workload', 'pipelines', 'tests'), False, 'librdkafka is a client: workload, pipelines and tests'),
+    (
+        r'librdkafka/',
+        ('workload', 'pipelines', 'tests'),
+        False,
+        'librdkafka is a client: workload, pipelines and tests',
+    ),
     (r'Q[A-Z]|Qt[A-Z]', ('ui', 'app', 'tests'), False, 'no Qt in engine'),
 ]
 # In lines of code. Blank lines, comments and closing braces count towards no limit.
 LIMITS = {'.h': 300, '.cpp': 700, '.java': 700}
 OWN_LIMITS = {'ui/shell/main_window.cpp': 400}
 FUNCTION_LIMIT = 80
-# clang-format has the same limit for C++, but cannot break raw strings. Ruff checks Python.
-CPP_COLUMNS = 110
+# The formatters have the same limit, but cannot break literals, and only clang-format breaks comments.
+SOURCE_COLUMNS = 110
 OTHER_COLUMNS = 140
 SHELL_SCRIPT = re.compile(r'#!.*\b(?:ba)?sh\b')
+TEXT_BLOCK = re.compile(r'("{3}|\'{3}).*?\1', re.S)
 URL = re.compile(r'https?://[^\s"]+')
 # A header marked as private may be included only by its own folder, and may include Asio.
 PRIVATE = re.compile(r'^// .*\bPrivate\s+(?://\s+)?to\s+(?://\s+)?engine/', re.M)
 FORBIDDEN = [
     (r'(?<![\w.])/(?:home|root|work|Users)/', 'a path of one machine'),
-    (r'(?:deb\.debian|archive\.ubuntu|repo1?\.maven|registry\.npmjs|pypi|pypi\.python|proxy\.golang)\.'
-     r'(?:org|com|apache)', 'the host of a package registry'),
+    (
+        r'(?:deb\.debian|archive\.ubuntu|repo1?\.maven|registry\.npmjs|pypi|pypi\.python|proxy\.golang)\.'
+        r'(?:org|com|apache)',
+        'the host of a package registry',
+    ),
     (r'\b(?:TODO|FIXME|XXX)\b', 'unfinished work'),
 ]
-NUMBERED_COLUMN = re.compile(r'(?:cells_?\[|(?:At|For|By)Column\(|setColumn(?:Hidden|Width)\(|column\(\) [=!]= )\d')
+NUMBERED_COLUMN = re.compile(
+    r'(?:cells_?\[|(?:At|For|By)Column\(|setColumn(?:Hidden|Width)\(|column\(\) [=!]= )\d'
+)
 SLEEPS = r'\b(?:sleep_for|sleep_until|usleep|qSleep|qWait)\s*\(|\btime\.sleep\('
 
 
@@ -69,13 +99,17 @@ def layer_order(root):
 
 
 def layer_of(path):
-    return (structure.library_folder(path) or path.parts[:2 if path.parts[0] == 'engine' else 1])[-1]
+    return (structure.library_folder(path) or path.parts[: 2 if path.parts[0] == 'engine' else 1])[-1]
 
 
 def library_folders(root):
     for folder in sorted((root / 'engine').iterdir()):
         if folder.is_dir() and folder.name not in ('docs', 'java', 'python'):
-            yield from sorted(filter(pathlib.Path.is_dir, folder.iterdir())) if folder.name in structure.GROUPS else [folder]
+            yield from (
+                sorted(filter(pathlib.Path.is_dir, folder.iterdir()))
+                if folder.name in structure.GROUPS
+                else [folder]
+            )
 
 
 def is_private(root, name):
@@ -89,8 +123,14 @@ def check_includes(root, path, text, table):
         parts = name.split('/')
         target = parts[1] if parts[0] in structure.GROUPS and len(parts) > 2 else parts[0]
 
-        if quoted and target in table and target != 'features' and layer != 'tests' and target != layer \
-                and target not in table.get(layer, set()):
+        if (
+            quoted
+            and target in table
+            and target != 'features'
+            and layer != 'tests'
+            and target != layer
+            and target not in table.get(layer, set())
+        ):
             yield line, f'{layer} may not include {target}: engine/README.md'
         if quoted and target != layer and layer != 'tests' and is_private(root, name):
             yield line, f'{name} is private to its folder'
@@ -104,10 +144,19 @@ def check_includes(root, path, text, table):
                 yield line, f'<{name}>: {why}'
             elif re.match(pattern, name) and only_cpp and path.suffix == '.h':
                 yield line, f'<{name}>: {why}, and only in .cpp files'
-        if name.startswith('boost/asio') and path.suffix == '.h' and layer not in ('net', 'tests') \
-                and name != 'boost/asio/awaitable.hpp' and not PRIVATE.search(text):
+        if (
+            name.startswith('boost/asio')
+            and path.suffix == '.h'
+            and layer not in ('net', 'tests')
+            and name != 'boost/asio/awaitable.hpp'
+            and not PRIVATE.search(text)
+        ):
             yield line, f'<{name}>: public headers outside net take no Asio but awaitable.hpp'
-        if re.fullmatch(r'Qt[A-Z]\w*(?:/Qt[A-Z]\w*)?', name) and name not in ('QtTest', 'QtGlobal', 'QtEndian'):
+        if re.fullmatch(r'Qt[A-Z]\w*(?:/Qt[A-Z]\w*)?', name) and name not in (
+            'QtTest',
+            'QtGlobal',
+            'QtEndian',
+        ):
             yield line, f'<{name}>: name the class, a whole module is slow to compile'
 
 
@@ -116,8 +165,10 @@ def check_coroutines(code):
         return
     for awaits, marks in source.awaiting_statements(code):
         for offset in awaits[:1] if marks else []:
-            yield (source.line_of(code, offset),
-                   f'{min(marks)} in a statement with co_await: GCC 12 frees temporaries twice; name it first')
+            yield (
+                source.line_of(code, offset),
+                f'{min(marks)} in a statement with co_await: GCC 12 frees temporaries twice; name it first',
+            )
 
 
 def check_braces(code):
@@ -134,7 +185,10 @@ def check_connects(code):
 def check_columns(path, code):
     if path.parts[0] in ('app', 'ui'):
         for match in NUMBERED_COLUMN.finditer(code):
-            yield source.line_of(code, match.start()), f'{match.group(0)}: name the column with an enum (decision 0155)'
+            yield (
+                source.line_of(code, match.start()),
+                f'{match.group(0)}: name the column with an enum (decision 0155)',
+            )
 
 
 def check_sizes(path, code):
@@ -149,18 +203,20 @@ def check_sizes(path, code):
 
 def column_limit(path, text):
     """Returns None for the kinds of file that have no limit here."""
-    if path.suffix in ('.h', '.cpp'):
-        return CPP_COLUMNS
-    if path.suffix in ('.java', '.cmake', '.sh') or path.name == 'CMakeLists.txt' or SHELL_SCRIPT.match(text):
+    if path.suffix in ('.h', '.cpp', '.java', '.py'):
+        return SOURCE_COLUMNS
+    if path.suffix in ('.cmake', '.sh') or path.name == 'CMakeLists.txt' or SHELL_SCRIPT.match(text):
         return OTHER_COLUMNS
     return None
 
 
 def check_line_lengths(path, text):
-    """A URL does not count, because it must stay in one piece."""
+    """A URL must stay in one piece, and a text block has a table or another language, so neither counts."""
     limit = column_limit(path, text)
     if limit is None:
         return
+    if path.suffix in ('.java', '.py'):
+        text = TEXT_BLOCK.sub(lambda block: '\n' * block[0].count('\n'), text)
 
     for number, line in enumerate(text.split('\n'), 1):
         if len(line) > limit and len(URL.sub('', line)) > limit:
@@ -173,15 +229,26 @@ def check_words(path, text):
     for pattern, what in FORBIDDEN:
         for match in re.finditer(pattern, text):
             yield source.line_of(text, match.start()), f'{match.group(0)}: {what}'
-    if path.parts[0] == 'tests' and path.parts[1] != 'bench' and path.parts[1:] != ('interop', 'harness', 'waiting.py'):
+    if (
+        path.parts[0] == 'tests'
+        and path.parts[1] != 'bench'
+        and path.parts[1:] != ('interop', 'harness', 'waiting.py')
+    ):
         for match in re.finditer(SLEEPS, text):
-            yield source.line_of(text, match.start()), f'{match.group(0)}: a test waits for something, never for time'
+            yield (
+                source.line_of(text, match.start()),
+                f'{match.group(0)}: a test waits for something, never for time',
+            )
 
 
 def check_python_imports(text):
     for line, name in source.python_imports(text):
         if any(part.endswith('_test') for part in name.split('.')):
-            yield line, f'{name}: a test is never imported; move what is shared to a helper module, such as tests/interop/harness'
+            yield (
+                line,
+                f'{name}: a test is never imported; move what is shared to a helper module, such as '
+                'tests/interop/harness',
+            )
 
 
 def check_pages(root):
@@ -219,10 +286,17 @@ def check_index(root):
 
 def check_translations(root):
     """A finished translation must have the same placeholders as its source text."""
-    declared = {name for file in root.glob('ui/**/*.cpp') for name in re.findall(r'TR_FUNCTIONS\(ui::(\w+)', file.read_text())}
+    declared = {
+        name
+        for file in root.glob('ui/**/*.cpp')
+        for name in re.findall(r'TR_FUNCTIONS\(ui::(\w+)', file.read_text())
+    }
     for path in sorted(root.glob('translations/*.ts')):
         for name in declared & {context.text for context in ElementTree.parse(path).getroot().iter('name')}:
-            yield f'{path.relative_to(root)}: lupdate has filed {name} without ui::, where the program does not look: declare it so'
+            yield (
+                f'{path.relative_to(root)}: lupdate has filed {name} without ui::, where the program does '
+                'not look: declare it so'
+            )
 
         for message in ElementTree.parse(path).getroot().iter('message'):
             wanted = set(re.findall(r'%\d', message.findtext('source')))
@@ -231,7 +305,9 @@ def check_translations(root):
 
             for form in forms:
                 if translation.get('type') != 'unfinished' and set(re.findall(r'%\d', form or '')) != wanted:
-                    yield f'{path.relative_to(root)}: "{message.findtext("source")}": other %1 than in "{form}"'
+                    yield (
+                        f'{path.relative_to(root)}: "{message.findtext("source")}": other %1 than in "{form}"'
+                    )
 
 
 def check_batches(sources):
@@ -269,10 +345,21 @@ def check_file(root, path, text, table, sources):
 
 
 def files(root):
-    for top in FOLDERS + ('packaging', 'resources/guide', '.ci', 'README.md', 'CMakeLists.txt', 'CMakePresets.json'):
+    for top in FOLDERS + (
+        'packaging',
+        'resources/guide',
+        '.ci',
+        'README.md',
+        'CMakeLists.txt',
+        'CMakePresets.json',
+    ):
         here = root / top
         for name in [here] if here.is_file() else sorted(here.rglob('*')):
-            if name.is_file() and '__pycache__' not in name.parts and name.suffix not in ('.gz', '.png', '.qm', '.ts'):
+            if (
+                name.is_file()
+                and '__pycache__' not in name.parts
+                and name.suffix not in ('.gz', '.png', '.qm', '.ts')
+            ):
                 yield name
 
 

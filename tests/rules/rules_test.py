@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Checks that the rules report violations and accept valid code."""
+
 import pathlib
 import tempfile
 import unittest
 
 import rules
 
-TABLE = '''
+TABLE = """
 ```
 base < platform < io < net < kafka < wire < storage < client < records < security < features
 base      <-
@@ -17,7 +18,7 @@ storage   <- base wire
 ui        <- base wire
 app       <- base ui
 ```
-'''
+"""
 
 
 class Rules(unittest.TestCase):
@@ -52,37 +53,75 @@ class Rules(unittest.TestCase):
         self.accepted('engine/wire/a.cpp', '#include "base/b.h"\n#include "wire/c.h"\n')
 
     def test_only_a_url_may_exceed_the_column_limit(self):
-        for name, start, limit in (('ui/a.cpp', '', 110), ('tests/A.java', '', 140), ('CMakeLists.txt', '', 140), ('app/a', '#!/bin/sh\n', 140)):
+        for name, start, limit in (
+            ('ui/a.cpp', '', 110),
+            ('tests/A.java', '', 110),
+            ('tests/a.py', '', 110),
+            ('CMakeLists.txt', '', 140),
+            ('app/a', '#!/bin/sh\n', 140),
+        ):
             self.refused(name, start + 'x' * (limit + 1), f'columns: at most {limit}')
             self.refused(name, start + 'x' * limit + ' https://example.com', f'columns: at most {limit}')
             self.accepted(name, start + 'x' * limit)
             self.accepted(name, start + '// See https://example.com/' + 'x' * limit)
 
+    def test_a_text_block_may_be_wide_but_the_code_after_it_may_not(self):
+        block = '"""\n' + 'x' * 111 + '\n"""\n'
+        self.accepted('tests/A.java', block)
+        self.refused('tests/A.java', block + 'x' * 111 + '\n' + block, 'A.java:4: a line of 111 columns')
+
     def test_nothing_imports_a_python_test(self):
-        for statement in ('import os, b_test as b', 'from b_test import c', 'from sql import (a,\n b_test)', 'def f():\n    import sql.b_test'):
+        for statement in (
+            'import os, b_test as b',
+            'from b_test import c',
+            'from sql import (a,\n b_test)',
+            'def f():\n    import sql.b_test',
+        ):
             self.refused('tests/interop/cli/a_test.py', statement, 'a test is never imported')
-        self.accepted('tests/interop/cli/a_test.py', 'import unittest\nfrom harness import test_libraries  # import b_test\n')
+        self.accepted(
+            'tests/interop/cli/a_test.py',
+            'import unittest\nfrom harness import test_libraries  # import b_test\n',
+        )
 
     def test_an_assertion_may_not_hide_its_values(self):
-        for check, words in [('QVERIFY(a.size() == 3)', 'QCOMPARE'), ('QVERIFY((a < B{1, 2}))', 'QCOMPARE'),
-                             ('QVERIFY(a && b)', 'one check for each'), ('QVERIFY(a || b > 1)', 'into an if'),
-                             ('QVERIFY(a->text().contains("b"))', 'VERIFY_CONTAINS'),
-                             ('QVERIFY(open().has_value())', 'hides the error'),
-                             ('QTRY_VERIFY_WITH_TIMEOUT(a >= 1, 50)', 'QTRY_COMPARE')]:
+        for check, words in [
+            ('QVERIFY(a.size() == 3)', 'QCOMPARE'),
+            ('QVERIFY((a < B{1, 2}))', 'QCOMPARE'),
+            ('QVERIFY(a && b)', 'one check for each'),
+            ('QVERIFY(a || b > 1)', 'into an if'),
+            ('QVERIFY(a->text().contains("b"))', 'VERIFY_CONTAINS'),
+            ('QVERIFY(open().has_value())', 'hides the error'),
+            ('QTRY_VERIFY_WITH_TIMEOUT(a >= 1, 50)', 'QTRY_COMPARE'),
+        ]:
             with self.subTest(check):
                 self.refused('tests/engine/a.cpp', f'void f() {{ {check}; }}', words)
 
     def test_templates_lambdas_and_joint_waits_are_not_hidden_comparisons(self):
-        for check in ['QVERIFY(find<A>("a == b")->ok())', 'QVERIFY(wait([&] { return a == b && c; }))',
-                      'QTRY_VERIFY(a && a->size() == 1)', 'QVERIFY2(a == b, seed)']:
+        for check in [
+            'QVERIFY(find<A>("a == b")->ok())',
+            'QVERIFY(wait([&] { return a == b && c; }))',
+            'QTRY_VERIFY(a && a->size() == 1)',
+            'QVERIFY2(a == b, seed)',
+        ]:
             with self.subTest(check):
                 self.accepted('tests/engine/a.cpp', f'void f() {{ {check}; }}')
 
     def test_only_the_platform_implementation_uses_the_operating_system(self):
         self.write('engine/platform/README.md', '# platform\n')
-        uses = ('#include <unistd.h>', '#include <sys/prctl.h>', 'int a = ::prctl(1);', '(void)::close(1);', 'int a = getpid();',
-                'int a = pthread_setname_np(b, c);', 'int a = MSG_NOSIGNAL;', 'auto a = "/proc/self/exe";', 'auto a = "/sys";',
-                'auto a = dlopen(b, 1);', 'int a = umask(1);', 'int a = readlink(b, c, 1);')
+        uses = (
+            '#include <unistd.h>',
+            '#include <sys/prctl.h>',
+            'int a = ::prctl(1);',
+            '(void)::close(1);',
+            'int a = getpid();',
+            'int a = pthread_setname_np(b, c);',
+            'int a = MSG_NOSIGNAL;',
+            'auto a = "/proc/self/exe";',
+            'auto a = "/sys";',
+            'auto a = dlopen(b, 1);',
+            'int a = umask(1);',
+            'int a = readlink(b, c, 1);',
+        )
 
         for text in uses:
             self.accepted('engine/platform/linux/a.cpp', text)
@@ -92,8 +131,11 @@ class Rules(unittest.TestCase):
                 self.write(name, '')
 
     def test_comments_members_and_standard_names_are_not_system_calls(self):
-        self.accepted('engine/net/a.cpp', '#include <csignal>\n// ::prctl() and /proc/self\n'
-                                          'int a = f(b.fork(), B<int>::close(), std::raise(SIGINT), "/process", "SIGHUP");\n')
+        self.accepted(
+            'engine/net/a.cpp',
+            '#include <csignal>\n// ::prctl() and /proc/self\n'
+            'int a = f(b.fork(), B<int>::close(), std::raise(SIGINT), "/process", "SIGHUP");\n',
+        )
 
     def test_the_table_cannot_allow_a_higher_layer(self):
         self.refused('engine/net/a.cpp', '#include "wire/b.h"\n', 'net is below wire')
@@ -103,10 +145,14 @@ class Rules(unittest.TestCase):
         self.accepted('ui/panes/a.cpp', '#include "features/sql/api/b.h"\n')
 
     def test_a_described_enum_lists_every_enumerator(self):
-        self.refused('engine/wire/a.h', 'enum class A { b, c };\nBOOST_DESCRIBE_ENUM(A, b)\n', 'A::c is not described')
+        self.refused(
+            'engine/wire/a.h', 'enum class A { b, c };\nBOOST_DESCRIBE_ENUM(A, b)\n', 'A::c is not described'
+        )
 
     def test_java_has_the_same_size_limits(self):
-        text = 'public class A {\nrecord B(int b) {\nvoid put(R record) throws E {\nf("""\n}""");\n%s}\n}\n}\n'
+        text = (
+            'public class A {\nrecord B(int b) {\nvoid put(R record) throws E {\nf("""\n}""");\n%s}\n}\n}\n'
+        )
         self.accepted('engine/wire/A.java', text % ('f();\n' * 77))
         self.refused('engine/wire/A.java', text % ('f();\n' * 78), 'a function of 81 lines')
         self.refused('engine/wire/A.java', 'int a;\n' * 701, '701 lines')
@@ -118,29 +164,44 @@ class Rules(unittest.TestCase):
 
     def test_a_body_of_several_lines_has_braces(self):
         function = 'void f() {{\n{}\n    g();\n}}\n'.format
-        self.accepted('engine/wire/a.cpp', function('    if (a(1) &&\n        b)\n        g();\n    else\n        h();'))
+        self.accepted(
+            'engine/wire/a.cpp', function('    if (a(1) &&\n        b)\n        g();\n    else\n        h();')
+        )
         self.accepted('engine/wire/a.cpp', function('    if (a) {\n        g(1,\n          2);\n    }'))
 
-        self.refused('engine/wire/a.cpp', function('    if (a(1))\n        g(1,\n          2);'), 'needs braces')
-        self.refused('engine/wire/a.cpp', function('    for (int a : b)\n        if (a)\n            g();'), 'needs braces')
+        self.refused(
+            'engine/wire/a.cpp', function('    if (a(1))\n        g(1,\n          2);'), 'needs braces'
+        )
+        self.refused(
+            'engine/wire/a.cpp',
+            function('    for (int a : b)\n        if (a)\n            g();'),
+            'needs braces',
+        )
 
     def test_the_window_includes_no_socket(self):
         self.refused('ui/panes/a.cpp', '#include "net/b.h"\n', 'ui may not include net')
 
     def test_a_name_in_anonymous_namespaces_is_used_once_in_a_folder(self):
-        text = 'namespace wire {\nnamespace {\nconstexpr int limit = 3;\nint twice(int n) {\n    return n;\n}\n} // namespace\n}\n'
+        text = (
+            'namespace wire {\nnamespace {\nconstexpr int limit = 3;\nint twice(int n) {\n    return n;\n}\n'
+            '} // namespace\n}\n'
+        )
         self.accepted('engine/wire/a.cpp', text)
         self.accepted('engine/base/a.cpp', text)
         self.accepted('engine/wire/b.cpp', text.replace('limit', 'other').replace('int n)', 'long n)'))
         found = self.found('engine/wire/c.cpp', text)
-        self.assertEqual([line.split(': ')[1].split(' ')[0] for line in found], ['limit', 'twice(int)'], found)
+        self.assertEqual(
+            [line.split(': ')[1].split(' ')[0] for line in found], ['limit', 'twice(int)'], found
+        )
 
     def test_a_folder_missing_from_the_table_is_reported(self):
         self.refused_folder('engine/new/README.md', 'engine/new: not in the table')
 
     def test_a_translation_has_the_placeholders_of_its_source(self):
-        ts = ('<TS><context><message><source>%1 of %2</source><translation>{}</translation></message>'
-              '</context></TS>')
+        ts = (
+            '<TS><context><message><source>%1 of %2</source><translation>{}</translation></message>'
+            '</context></TS>'
+        )
         self.refused('translations/a.ts', ts.format('%1'), 'other %1')
         self.accepted('translations/a.ts', ts.format('%2: %1'))
         self.accepted('translations/a.ts', ts.replace('<translation>', '<translation type="unfinished">'))
@@ -168,7 +229,9 @@ class Rules(unittest.TestCase):
         self.accepted('engine/net/a.h', '#include <boost/asio/post.hpp>\n')
 
     def test_a_private_header_takes_asio_and_stays_private(self):
-        self.accepted('engine/net/a.h', '// Private to engine/net. One thread.\n#include <boost/asio/post.hpp>\n')
+        self.accepted(
+            'engine/net/a.h', '// Private to engine/net. One thread.\n#include <boost/asio/post.hpp>\n'
+        )
         self.write('engine/README.md', TABLE.replace('app ', 'client    <- base net\napp '))
         self.write('engine/client/README.md', '# client\n')
         self.accepted('engine/client/b.h', '// Private to engine/client.\n#include <boost/asio/post.hpp>\n')
@@ -182,21 +245,27 @@ class Rules(unittest.TestCase):
         self.accepted('ui/a.cpp', '#include <QWidget>\n')
 
     def test_a_brace_beside_co_await_is_refused(self):
-        for line in ('co_await write(Buffer{1, 2});',
-                     'auto x = co_await write(Buffer{1}, then);',
-                     'Thing x{co_await read()};',
-                     'auto x = std::vector<int>{co_await read()};',
-                     'co_await post([&] { go(); });',
-                     'if (co_await read(Options{.size = 3})) { go(); }',
-                     'co_return Pair{co_await read(), 1};'):
+        for line in (
+            'co_await write(Buffer{1, 2});',
+            'auto x = co_await write(Buffer{1}, then);',
+            'Thing x{co_await read()};',
+            'auto x = std::vector<int>{co_await read()};',
+            'co_await post([&] { go(); });',
+            'if (co_await read(Options{.size = 3})) { go(); }',
+            'co_return Pair{co_await read(), 1};',
+        ):
             with self.subTest(line):
                 self.refused('engine/net/a.cpp', f'awaitable<void> f() {{\n    {line}\n}}\n', 'co_await')
 
     def test_a_question_mark_beside_co_await_is_refused(self):
-        self.refused('engine/net/a.cpp', 'awaitable<int> f() {\n co_return a ? co_await b() : 1;\n}\n', '? in')
+        self.refused(
+            'engine/net/a.cpp', 'awaitable<int> f() {\n co_return a ? co_await b() : 1;\n}\n', '? in'
+        )
 
     def test_named_first_is_accepted(self):
-        self.accepted('engine/net/a.cpp', '''
+        self.accepted(
+            'engine/net/a.cpp',
+            """
 awaitable<void> f(int a) {
     const Buffer buffer{1, 2};
     const int size = a ? 1 : 2;
@@ -221,11 +290,14 @@ awaitable<void> f(int a) {
     }
     co_return co_await next();
 }
-''')
+""",
+        )
 
     def test_a_lambda_is_connected_with_a_context(self):
         self.refused('ui/a.cpp', 'void f() { connect(a, &A::b, [this] { go(1, 2); }); }\n', 'context object')
-        self.accepted('ui/a.cpp', 'void f() { connect(a, &A::b, this, [this] { go(1, 2); }); connect(a, &A::b, c); }\n')
+        self.accepted(
+            'ui/a.cpp', 'void f() { connect(a, &A::b, this, [this] { go(1, 2); }); connect(a, &A::b, c); }\n'
+        )
 
     def test_sizes_have_a_limit(self):
         self.refused('engine/net/a.h', 'int a;\n' * 301, 'at most 300')
@@ -243,7 +315,11 @@ awaitable<void> f(int a) {
         self.refused('engine/net/a.cpp', long + body + '}\n', '104: a function of 81 lines')
 
     def test_methods_inside_a_class_are_measured(self):
-        body = 'struct S : Base<int> {\n  S() : a_(1), b_{2} {\n' + '    go();\n' * 80 + '  }\n  int b_{3};\n};\n'
+        body = (
+            'struct S : Base<int> {\n  S() : a_(1), b_{2} {\n'
+            + '    go();\n' * 80
+            + '  }\n  int b_{3};\n};\n'
+        )
         self.refused('engine/net/a.cpp', body, 'a function of 81 lines')
 
     def test_every_engine_folder_has_a_readme(self):
@@ -270,11 +346,17 @@ awaitable<void> f(int a) {
         self.refused('engine/wire/a.cpp', '#include "kafka/raft/b.h"\n', 'wire may not include raft')
 
     def test_shared_parts_of_the_window_do_not_include_features(self):
-        self.refused('ui/core/widgets/a.cpp', '#include "ui/features/topics/b.h"\n', 'ui/core may not include ui/features')
+        self.refused(
+            'ui/core/widgets/a.cpp',
+            '#include "ui/features/topics/b.h"\n',
+            'ui/core may not include ui/features',
+        )
 
     def test_features_have_no_include_cycle(self):
         self.accepted('ui/features/topics/a.cpp', '#include "ui/features/groups/b.h"\n')
-        self.assertIn('include cycle', self.found('ui/features/groups/b.cpp', '#include "ui/features/topics/a.h"\n')[0])
+        self.assertIn(
+            'include cycle', self.found('ui/features/groups/b.cpp', '#include "ui/features/topics/a.h"\n')[0]
+        )
 
     def test_a_class_is_measured_across_its_files(self):
         methods = ('void Large::f() {\n' + '    go();\n' * 49 + '}\n') * 8

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Runs a copy of tests/run in a tiny project, whose tests exit with the code in the file of their name."""
+
 import unittest
 
 from tiny_project import TinyProject
@@ -48,7 +49,11 @@ class Runner(TinyProject):
         self.assertEqual(self.run_tests(unit=77, ci='true', code=1)[0], '1 passed, 1 failed')
 
     def test_an_ordinary_user_runs_the_tests_that_need_root_only_on_request_or_in_ci(self):
-        self.project(PROJECT + 'add_test(mount_as_root printenv SUDO_USER)\nset_tests_properties(mount_as_root PROPERTIES LABELS root)')
+        self.project(
+            PROJECT
+            + 'add_test(mount_as_root printenv SUDO_USER)\nset_tests_properties(mount_as_root PROPERTIES '
+            'LABELS root)'
+        )
         self.fake('unshare', 'exit 1')
         self.fake('sudo', '[ $1 = chown ] || { shift 2; SUDO_USER=ann "$@"; }')
 
@@ -62,12 +67,17 @@ class Runner(TinyProject):
     def test_a_test_has_no_network_privilege(self):
         cap_net_admin = 1 << 12
         capabilities = self.call('grep', 'CapEff', '/proc/self/status').split()[1]
-        self.assertFalse(int(capabilities, 16) & cap_net_admin, 'run this file through CTest or tests/unprivileged')
+        self.assertFalse(
+            int(capabilities, 16) & cap_net_admin, 'run this file through CTest or tests/unprivileged'
+        )
 
     def test_a_warning_fails_only_in_ci_with_the_reference_compiler(self):
         self.project(PROJECT + 'add_custom_target(step ALL echo a.cpp:1:1: warning: unused)')
         for version, ci, failures in (12, '', 0), (13, 'true', 0), (12, 'true', 1):
-            self.write('build/quick/CMakeFiles/0/CMakeCXXCompiler.cmake', f'set(CMAKE_CXX_COMPILER_VERSION "{version}.2.0")')
+            self.write(
+                'build/quick/CMakeFiles/0/CMakeCXXCompiler.cmake',
+                f'set(CMAKE_CXX_COMPILER_VERSION "{version}.2.0")',
+            )
             self.assertEqual(self.run_tests(ci=ci, code=failures)[0], f'2 passed, {failures} failed')
 
     def test_a_failed_build_stops_only_the_groups_that_need_it(self):
@@ -83,7 +93,10 @@ class Runner(TinyProject):
         self.assertEqual(self.call('tests/run', '--list-groups'), 'default\nlong\nasan\n')
 
     def test_resuming_repeats_only_what_has_not_passed(self):
-        self.assertEqual(self.run_tests('--all', slow=1, code=1), ('3 passed, 1 failed', ['interop', 'slow', 'unit', 'unit']))
+        self.assertEqual(
+            self.run_tests('--all', slow=1, code=1),
+            ('3 passed, 1 failed', ['interop', 'slow', 'unit', 'unit']),
+        )
         self.assertEqual(self.run_tests('--resume'), ('4 passed, 0 failed', ['slow']))
         self.assertEqual(self.run_tests('--resume'), ('4 passed, 0 failed', []))
 

@@ -1,4 +1,7 @@
-"""A minimal C++ and Java parser for the rules: text without comments and literals, statements, calls, function bodies."""
+"""A minimal C++ and Java parser for the rules: text without comments and literals, statements, calls,
+function bodies.
+"""
+
 import ast
 import re
 
@@ -7,7 +10,8 @@ LITERALS = re.compile(
     r'|R"(?P<tag>[^()\\\s]{0,16})\(.*?\)(?P=tag)"'
     r'|"(?:\\.|[^"\\\n])*"'
     r"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'",
-    re.S)
+    re.S,
+)
 BRACE = re.compile('[{}]')
 DELIMITER = re.compile('[{};]')
 BODY_HEAD = re.compile(r'^(?P<indent> +)(\} )?((else )?(if|if constexpr|for|while) \(|else\b)', re.M)
@@ -16,10 +20,12 @@ JAVA_LITERALS = re.compile(r'"""(?:\\.|[^\\])*?"""|' + LITERALS.pattern, re.S)
 
 def blank(text, literals=LITERALS):
     """The text with comments and the insides of literals replaced by spaces; offsets and lines stay."""
+
     def replace(match):
         found = match.group(0)
         kept = re.sub(r'[^\n]', ' ', found)
         return kept if found.startswith('/') else '"' + kept[1:-1] + '"'
+
     return literals.sub(replace, text)
 
 
@@ -28,12 +34,15 @@ def line_of(text, offset):
 
 
 def code_lines(code):
-    """The lines of `code`, as blank() returns it, that count towards a limit: all but empty ones and closing braces."""
+    """The lines of `code`, as blank() returns it, that count towards a limit: all but empty ones and closing
+    braces.
+    """
     return sum(1 for line in code.split('\n') if line.strip(' \t});,'))
 
 
 def unbraced_bodies(code):
-    """Yields the first and last line of each if, else, for or while whose body has several lines but no braces.
+    """Yields the first and last line of each if, else, for or while whose body has several lines but no
+    braces.
 
     `code` is formatted C++ as blank() returns it, so the indentation shows where a body ends.
     """
@@ -80,7 +89,9 @@ CONTROL = re.compile(r'\s*(?:else\s+)?(?:if|while|for|switch|catch|do|else|try)\
 
 
 class Block:
-    """An open block of statements: where the current statement began, its co_await's, and the marks { and ? in it."""
+    """An open block of statements: where the current statement began, its co_await's, and the marks { and ?
+    in it.
+    """
 
     def __init__(self, start):
         self.restart(start)
@@ -90,7 +101,8 @@ class Block:
 
 
 def awaiting_statements(code):
-    """(offsets of its co_await's, marks) of each statement with co_await; marks hold { and ? when they stand in it.
+    """(offsets of its co_await's, marks) of each statement with co_await; marks hold { and ? when they stand
+    in it.
 
     The body of a lambda is a block of its own, and its brace a mark of the statement around it.
     """
@@ -106,7 +118,7 @@ def awaiting_statements(code):
             opened.append('nested')
         elif found == '{' and opens_block(code, match.start()):
             direct = not opened or opened[-1] == 'block'
-            if direct and CONTROL.match(code[block.start:match.start()]):
+            if direct and CONTROL.match(code[block.start : match.start()]):
                 yield block.awaits, block.marks
                 block.restart(match.end())
             else:
@@ -149,12 +161,16 @@ def calls(code, name):
         yield match.start(), arguments
 
 
-SCOPE = re.compile(r'(?:\[\[.*?\]\]\s*|inline\s+|typedef\s+|static\s+)*(?:namespace|extern|class|struct|union)\b')
+SCOPE = re.compile(
+    r'(?:\[\[.*?\]\]\s*|inline\s+|typedef\s+|static\s+)*(?:namespace|extern|class|struct|union)\b'
+)
 
 
 def functions(code):
     """(first line, lines of code) of each function body that is not inside another."""
-    code = re.sub(r'^[ \t]*#(?:[^\n]*\\\n)*[^\n]*', lambda m: re.sub(r'[^\n]', ' ', m.group(0)), code, flags=re.M)
+    code = re.sub(
+        r'^[ \t]*#(?:[^\n]*\\\n)*[^\n]*', lambda m: re.sub(r'[^\n]', ' ', m.group(0)), code, flags=re.M
+    )
 
     scopes, head, offset = 0, 0, 0
     while found := DELIMITER.search(code, offset):
@@ -164,8 +180,12 @@ def functions(code):
         elif char == '}':
             scopes, head = max(0, scopes - 1), offset + 1
         elif char == '{':
-            text = re.sub(r'^\s*(?:(?:public|private|protected|signals|(?:public|private|protected)\s+slots)\s*:\s*)*'
-                          r'(?:template\s*<[^{;]*?>\s*(?=[a-z\[]))?', '', code[head:offset])
+            text = re.sub(
+                r'^\s*(?:(?:public|private|protected|signals|(?:public|private|protected)\s+slots)\s*:\s*)*'
+                r'(?:template\s*<[^{;]*?>\s*(?=[a-z\[]))?',
+                '',
+                code[head:offset],
+            )
             close = closing(code, offset)
 
             if SCOPE.match(text) and '(' not in text.split(':')[0]:
@@ -200,18 +220,24 @@ def closing(code, open_at):
     return len(code) - 1
 
 
-DECLARED = re.compile(r'^(?:using (?P<alias>\w+ = [^;]+);|(?:struct|class|enum(?: class)?) (?P<type>\w+)(?! final ;)\b[^;()]*?[{=]'
-                      r'|(?:inline |static )*(?:constexpr|const) [^=(){};]*?(?P<value>\w+)(?:\[\])?\s*[={]'
-                      r'|(?!using|namespace|return|template)[\w:][\w:<>,*& ]*[ *&](?P<function>\w+)\((?P<taken>[^)]*)\)[^;{]*\{)', re.M)
+DECLARED = re.compile(
+    r'^(?:using (?P<alias>\w+ = [^;]+);|(?:struct|class|enum(?: class)?) (?P<type>\w+)(?! final '
+    r';)\b[^;()]*?[{=]'
+    r'|(?:inline |static )*(?:constexpr|const) [^=(){};]*?(?P<value>\w+)(?:\[\])?\s*[={]'
+    r'|(?!using|namespace|return|template)[\w:][\w:<>,*& ]*[ '
+    r'*&](?P<function>\w+)\((?P<taken>[^)]*)\)[^;{]*\{)',
+    re.M,
+)
 
 
 def anonymous_names(code):
-    """(line, name) of each type, constant and function in anonymous namespaces; a function's name has its parameters, an
-    alias its meaning."""
+    """(line, name) of each type, constant and function in anonymous namespaces; a function's name has its
+    parameters, an alias its meaning.
+    """
     for space in re.finditer(r'^namespace \{\n(.*?)^\}', code, re.M | re.S):
         for match in DECLARED.finditer(space.group(1)):
             name = match.group('alias') or match.group('type') or match.group('value')
             if not name:
                 types = re.sub(r'\s+', ' ', re.sub(r'\b\w+\s*(,|$)', r'\1', match.group('taken')))
-                name = f"{match.group('function')}({types.strip()})"
+                name = f'{match.group("function")}({types.strip()})'
             yield line_of(code, space.start(1) + match.start()), name

@@ -1,4 +1,5 @@
 """Rules about the tree as a whole: the size of classes, and the dependencies between the folders of ui/."""
+
 import collections
 import graphlib
 import re
@@ -14,7 +15,9 @@ EXEMPT_CLASSES = ('groups::Coordinator', 'metadata::ControllerCore', 'storage::L
 
 
 def library_folder(path):
-    """The folder of the engine library that contains `path`, as a tuple of names. None outside the libraries."""
+    """The folder of the engine library that contains `path`, as a tuple of names.
+    None outside the libraries.
+    """
     parts = path.parts
     depth = 3 if len(parts) > 1 and parts[1] in GROUPS else 2
     return parts[:depth] if parts[0] == 'engine' and len(parts) > depth else None
@@ -87,7 +90,7 @@ def class_sizes(sources):
         lines = code.split('\n')
         library = (library_folder(path) or path.parts[:1])[-1]
         for first, length in source.functions(code):
-            head = ' '.join(lines[first - 1:first + 2]).split('(')[0]
+            head = ' '.join(lines[first - 1 : first + 2]).split('(')[0]
             if member := re.search(r'(\w+(?:::\w+)*)::(?:~?\w+|operator\S*)\s*$', head):
                 sizes[f'{library}::{member.group(1)}'] += length
 
@@ -105,7 +108,9 @@ def check_described_enums(sources):
     for path, (_, code) in sources.items():
         for name, listed in re.findall(r'BOOST_DESCRIBE_ENUM\((\w+),([^)]*)', code):
             homes = library_folder(path), ('engine', 'api')
-            library = ''.join(it for home in homes for other, (_, it) in sources.items() if library_folder(other) == home)
+            library = ''.join(
+                it for home in homes for other, (_, it) in sources.items() if library_folder(other) == home
+            )
             declared = re.search(rf'^enum class {name}\b[^{{]*{{([^}}]*)', library, re.M)[1]
             for missing in sorted(set(re.findall(r'\w+', declared)) - set(re.findall(r'\w+', listed))):
                 yield f'{path}: {name}::{missing} is not described'

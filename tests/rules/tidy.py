@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Usage: tidy.py BUILD [WORD ...]. Runs clang-tidy on the product's unity batches, or on those whose path has one of the words."""
+"""Usage: tidy.py BUILD [WORD ...]. Runs clang-tidy on the product's unity batches, or on those whose path has
+one of the words.
+"""
+
 import concurrent.futures
 import json
 import pathlib
@@ -17,8 +20,11 @@ from harness import registries
 def clang_flags(command):
     """Keeps the definitions and include paths. Clang cannot use GCC's warnings and precompiled headers."""
     words = shlex.split(command)
-    return [word for before, word in zip(words, words[1:], strict=False)
-            if word.startswith(('-D', '-I', '-isystem', '-std', '-fPIC')) or before == '-isystem']
+    return [
+        word
+        for before, word in zip(words, words[1:], strict=False)
+        if word.startswith(('-D', '-I', '-isystem', '-std', '-fPIC')) or before == '-isystem'
+    ]
 
 
 def main(build, words):
@@ -28,11 +34,28 @@ def main(build, words):
         registries.skip_or_fail(error)
 
     def check(entry):
-        return subprocess.run([tidy, '--quiet', f'--config-file={ROOT}/.clang-tidy', entry['file'], '--', '-w', *clang_flags(entry['command'])],
-                              capture_output=True, text=True, check=False)
-    entries = [entry for entry in json.loads((build / 'compile_commands.json').read_text())
-               if ' -o tests/' not in entry['command'] and not any(part in entry['file'] for part in ('cmake_pch', '_autogen', 'qrc_'))
-               and any(word in entry['file'] for word in words or [''])]
+        return subprocess.run(
+            [
+                tidy,
+                '--quiet',
+                f'--config-file={ROOT}/.clang-tidy',
+                entry['file'],
+                '--',
+                '-w',
+                *clang_flags(entry['command']),
+            ],
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+
+    entries = [
+        entry
+        for entry in json.loads((build / 'compile_commands.json').read_text())
+        if ' -o tests/' not in entry['command']
+        and not any(part in entry['file'] for part in ('cmake_pch', '_autogen', 'qrc_'))
+        and any(word in entry['file'] for word in words or [''])
+    ]
     entries = shard.select(entries)
 
     failures = 0

@@ -1,4 +1,5 @@
 """A copy of the build scripts in an empty project, for the tests of those scripts."""
+
 import os
 import pathlib
 import shutil
@@ -7,8 +8,20 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SCRIPTS = ('app/run', 'tests/run', 'packaging/build', 'packaging/install', 'packaging/jobs', 'packaging/progress', 'packaging/space',
-           'packaging/activate', 'packaging/environment.yml', 'packaging/cmake/CompilerJobs.cmake', 'CMakePresets.json', 'tests/groups.txt')
+SCRIPTS = (
+    'app/run',
+    'tests/run',
+    'packaging/build',
+    'packaging/install',
+    'packaging/jobs',
+    'packaging/progress',
+    'packaging/space',
+    'packaging/activate',
+    'packaging/environment.yml',
+    'packaging/cmake/CompilerJobs.cmake',
+    'CMakePresets.json',
+    'tests/groups.txt',
+)
 
 
 class TinyProject(unittest.TestCase):
@@ -37,12 +50,22 @@ class TinyProject(unittest.TestCase):
         self.write(f'fakes/{program}', f'#!/bin/sh\n{script}\n').chmod(0o755)
 
     def project(self, body, language='NONE'):
-        self.write('CMakeLists.txt', f'cmake_minimum_required(VERSION 3.25)\nproject(Tiny {language})\n{body}\n')
+        self.write(
+            'CMakeLists.txt', f'cmake_minimum_required(VERSION 3.25)\nproject(Tiny {language})\n{body}\n'
+        )
 
     def call(self, *command, code=0, **environment):
         """Returns both outputs together, after checking the exit code."""
-        done = subprocess.run(command, cwd=self.root, env=self.environment | environment, stdin=subprocess.DEVNULL,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=120, check=False)
+        done = subprocess.run(
+            command,
+            cwd=self.root,
+            env=self.environment | environment,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            timeout=120,
+            check=False,
+        )
         output = done.stdout.decode()
         self.assertEqual(done.returncode, code, output)
         return output

@@ -1,4 +1,7 @@
-"""Checks that every count has plural forms, that Vietnamese has one word for each term, and that scenarios and labs are translated."""
+"""Checks that every count has plural forms, that Vietnamese has one word for each term, and that scenarios
+and labs are translated.
+"""
+
 import pathlib
 import re
 import runpy
@@ -6,21 +9,41 @@ import sys
 from xml.etree import ElementTree
 
 # The English term, its Vietnamese word, and the other words that must not translate it.
-TERMS = (('cluster', 'cluster', 'cụm'), ('client', 'client', 'máy khách|trình khách'), ('broker', 'broker', 'môi giới'),
-         ('topic', 'topic', 'chủ đề'), ('partition', 'partition', 'phân vùng'), ('replica', 'replica', 'bản sao'),
-         ('leader', 'leader', 'dẫn đầu'), ('follower', 'follower', 'theo sau'), ('controller', 'controller', 'bộ điều khiển'),
-         ('consumer', 'consumer', 'người tiêu thụ|trình tiêu thụ'), ('producer', 'producer', 'nhà sản xuất|trình sản xuất'),
-         ('offset', 'offset', 'độ dời'), ('group(?! by)', 'group', 'nhóm'), ('segment', 'segment', 'phân đoạn'),
-         ('schema', 'schema', 'lược đồ'), ('node', 'node', 'nút'), ('record', 'bản ghi', 'mẩu tin|thông điệp'))
+TERMS = (
+    ('cluster', 'cluster', 'cụm'),
+    ('client', 'client', 'máy khách|trình khách'),
+    ('broker', 'broker', 'môi giới'),
+    ('topic', 'topic', 'chủ đề'),
+    ('partition', 'partition', 'phân vùng'),
+    ('replica', 'replica', 'bản sao'),
+    ('leader', 'leader', 'dẫn đầu'),
+    ('follower', 'follower', 'theo sau'),
+    ('controller', 'controller', 'bộ điều khiển'),
+    ('consumer', 'consumer', 'người tiêu thụ|trình tiêu thụ'),
+    ('producer', 'producer', 'nhà sản xuất|trình sản xuất'),
+    ('offset', 'offset', 'độ dời'),
+    ('group(?! by)', 'group', 'nhóm'),
+    ('segment', 'segment', 'phân đoạn'),
+    ('schema', 'schema', 'lược đồ'),
+    ('node', 'node', 'nút'),
+    ('record', 'bản ghi', 'mẩu tin|thông điệp'),
+)
 # These also have everyday meanings. The other words are wrong whatever the English text says.
 AMBIGUOUS = ('bản sao', 'nhóm', 'nút', 'theo sau', 'mẩu tin|thông điệp')
 
-NOUNS = ('ACLs|AZs|alarms|batches|brokers|bytes|changes|characters|clients|connections|connectors|consumers|controllers|days|entries|'
-         'errors|events|faults|fields|files|groups|hours|keys|leaders|lines|matches|members|minutes|moves|nodes|objects|offsets|'
-         'partitions|problems|processes|producers|queries|racks|records|replicas|requests|rows|schemas|seconds|segments|settings|'
-         'statements|steps|subjects|tasks|times|topics|transactions|users|versions|warnings|workers')
+NOUNS = (
+    'ACLs|AZs|alarms|batches|brokers|bytes|changes|characters|clients|connections|connectors|consumers|'
+    'controllers|days|entries|'
+    'errors|events|faults|fields|files|groups|hours|keys|leaders|lines|matches|members|minutes|moves|nodes|'
+    'objects|offsets|'
+    'partitions|problems|processes|producers|queries|racks|records|replicas|requests|rows|schemas|seconds|'
+    'segments|settings|'
+    'statements|steps|subjects|tasks|times|topics|transactions|users|versions|warnings|workers'
+)
 # A noun that "the" or "its" follows is a verb, as in "%1 matches the document".
-COUNT = re.compile(rf'%L?[\dn] (?:(?:more|new|other|live|internal|acknowledged) )?(?:{NOUNS})\b(?! the| its)|\w\(e?s\)')
+COUNT = re.compile(
+    rf'%L?[\dn] (?:(?:more|new|other|live|internal|acknowledged) )?(?:{NOUNS})\b(?! the| its)|\w\(e?s\)'
+)
 
 
 def wrong_terms(english, vietnamese):
@@ -42,7 +65,10 @@ def untranslated_engine_texts(root):
 
 def violations(root):
     english = ElementTree.parse(root / 'translations/riparium_en.ts')
-    forms = {message.findtext('source'): [form.text for form in message.iter('numerusform')] for message in english.iter('message')}
+    forms = {
+        message.findtext('source'): [form.text for form in message.iter('numerusform')]
+        for message in english.iter('message')
+    }
 
     for message in ElementTree.parse(root / 'translations/riparium_vi.ts').iter('message'):
         source = message.findtext('source')
@@ -51,7 +77,9 @@ def violations(root):
 
         if not message.get('numerus') and COUNT.search(source):
             yield f'"{source}": pass the count to tr(); see format::plural and Text::plural'
-        if message.get('numerus') and not all(form and not re.search(r'\w\(e?s\)', form) for form in forms.get(source, [''])):
+        if message.get('numerus') and not all(
+            form and not re.search(r'\w\(e?s\)', form) for form in forms.get(source, [''])
+        ):
             yield f'"{source}": write both English forms in riparium_en.ts'
 
     yield from untranslated_engine_texts(root)

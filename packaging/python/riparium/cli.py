@@ -1,4 +1,5 @@
 """Finds and starts ripariumctl."""
+
 import os
 import shutil
 import sys
@@ -16,7 +17,9 @@ def executable() -> str:
     name = os.environ.get('RIPARIUMCTL') or (str(BUNDLED) if BUNDLED.exists() else 'ripariumctl')
     found = shutil.which(name)
     if not found:
-        raise RipariumError(f'{name} was not found. Put ripariumctl on the PATH, or set RIPARIUMCTL to its path.')
+        raise RipariumError(
+            f'{name} was not found. Put ripariumctl on the PATH, or set RIPARIUMCTL to its path.'
+        )
     return found
 
 

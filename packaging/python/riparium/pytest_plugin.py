@@ -1,4 +1,5 @@
 """The fixtures `kafka_cluster`, for one test, and `shared_kafka_cluster`, for the whole run."""
+
 from __future__ import annotations
 
 from collections.abc import Generator, Iterator
@@ -14,7 +15,11 @@ _SHARED_OPTIONS = pytest.StashKey[dict]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line('markers', 'riparium(preset, file=, topics=, ...): the parameters of riparium.Cluster for the fixture kafka_cluster')
+    config.addinivalue_line(
+        'markers',
+        'riparium(preset, file=, topics=, ...): the parameters of riparium.Cluster for the fixture '
+        'kafka_cluster',
+    )
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -27,15 +32,21 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
 
 def _shared_cluster_of(item: pytest.Item) -> Cluster | None:
     """Returns the shared cluster if the test uses it, directly or through another fixture."""
-    return item.config.stash.get(_SHARED_CLUSTER, None) if 'shared_kafka_cluster' in getattr(item, 'fixturenames', ()) else None
+    return (
+        item.config.stash.get(_SHARED_CLUSTER, None)
+        if 'shared_kafka_cluster' in getattr(item, 'fixturenames', ())
+        else None
+    )
 
 
 def _options(request: pytest.FixtureRequest) -> dict[str, Any]:
-    """A test's mark overrides single parameters of its class's and its module's. `file` is relative to the test's file."""
+    """A test's mark overrides single parameters of its class's and its module's. `file` is relative to the
+    test's file.
+    """
     options: dict[str, Any] = {}
     for mark in reversed(list(request.node.iter_markers('riparium'))):
         if mark.args:
-            options['preset'], = mark.args
+            (options['preset'],) = mark.args
         options.update(mark.kwargs)
     if options.get('file'):
         options['file'] = (request.path.parent / options['file']).resolve()
@@ -52,7 +63,9 @@ def _set_variables(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def kafka_cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
-    """A new Riparium cluster for this test. Its variables, such as KAFKA_BOOTSTRAP_SERVERS, are set meanwhile."""
+    """A new Riparium cluster for this test. Its variables, such as KAFKA_BOOTSTRAP_SERVERS, are set
+    meanwhile.
+    """
     with Cluster(**_options(request)) as cluster:
         request.node.stash[_OWN_CLUSTER] = cluster
         _set_variables(cluster, monkeypatch)
@@ -66,8 +79,12 @@ def shared_kafka_cluster_options() -> dict[str, Any]:
 
 
 @pytest.fixture(scope='session')
-def shared_kafka_cluster(pytestconfig: pytest.Config, shared_kafka_cluster_options: dict[str, Any]) -> Iterator[Cluster]:
-    """One cluster, with its variables, from its first use to the end of the run. Faults are cleared after each test, and records stay."""
+def shared_kafka_cluster(
+    pytestconfig: pytest.Config, shared_kafka_cluster_options: dict[str, Any]
+) -> Iterator[Cluster]:
+    """One cluster, with its variables, from its first use to the end of the run. Faults are cleared after
+    each test, and records stay.
+    """
     with Cluster(**shared_kafka_cluster_options) as cluster, pytest.MonkeyPatch.context() as monkeypatch:
         _set_variables(cluster, monkeypatch)
         pytestconfig.stash[_SHARED_CLUSTER] = cluster
@@ -81,13 +98,21 @@ def _riparium_shared_cluster_test(request: pytest.FixtureRequest) -> Iterator[No
     cluster = _shared_cluster_of(request.node)
     shared = request.config.stash.get(_SHARED_OPTIONS, {})
     if cluster and request.getfixturevalue('shared_kafka_cluster_options') != shared:
-        pytest.fail('shared_kafka_cluster already runs with other parameters. Define shared_kafka_cluster_options only once, '
-                    'in the top conftest.py.', pytrace=False)
+        pytest.fail(
+            'shared_kafka_cluster already runs with other parameters. Define shared_kafka_cluster_options '
+            'only once, '
+            'in the top conftest.py.',
+            pytrace=False,
+        )
 
     marked = _options(request) if cluster and 'kafka_cluster' not in request.fixturenames else {}
     if any(shared.get(name) != value for name, value in marked.items()):
-        pytest.fail('The mark riparium cannot change shared_kafka_cluster. Return its parameters from a session fixture '
-                    'named shared_kafka_cluster_options, or use kafka_cluster.', pytrace=False)
+        pytest.fail(
+            'The mark riparium cannot change shared_kafka_cluster. Return its parameters from a session '
+            'fixture '
+            'named shared_kafka_cluster_options, or use kafka_cluster.',
+            pytrace=False,
+        )
 
     yield
     if cluster:

@@ -2,10 +2,12 @@
 """Writes an invoice for each order, and loses some of them when a broker fails.
 
     pip install confluent-kafka
-    ripariumctl scenario run broker-failure --input-topic orders --output-topic invoices -- python3 acks_one.py
+    ripariumctl scenario run broker-failure --input-topic orders --output-topic invoices \\
+        -- python3 acks_one.py
 
 Add --fixed at the end, and the scenario passes.
 """
+
 import contextlib
 import json
 import os
@@ -31,7 +33,9 @@ def require_delivery(error, _record):
 # The bug: with acks=1, the leader acknowledges an invoice before any other broker has a copy.
 durability = {'acks': 'all', 'enable.idempotence': True} if FIXED else {'acks': 1}
 producer = Producer({**CLUSTER, **durability})
-consumer = Consumer({**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False})
+consumer = Consumer(
+    {**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False}
+)
 consumer.subscribe(['orders'])
 signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 
@@ -39,7 +43,9 @@ try:
     while True:
         records = [record for record in consumer.consume(500, timeout=0.2) if not record.error()]
         for record in records:
-            producer.produce('invoices', invoice_for(record.value()), record.key(), on_delivery=require_delivery)
+            producer.produce(
+                'invoices', invoice_for(record.value()), record.key(), on_delivery=require_delivery
+            )
         producer.flush()
         # The consumer commits only stored offsets, so it never gets ahead of the producer.
         for record in records:

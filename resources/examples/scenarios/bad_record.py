@@ -6,6 +6,7 @@
 
 Add --fixed at the end, and the scenario passes.
 """
+
 import contextlib
 import json
 import os
@@ -29,7 +30,9 @@ def require_delivery(error, _record):
 
 
 producer = Producer({**CLUSTER, 'enable.idempotence': True})
-consumer = Consumer({**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False})
+consumer = Consumer(
+    {**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False}
+)
 consumer.subscribe(['orders'])
 signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 
@@ -41,8 +44,12 @@ try:
                 invoice = invoice_for(record.value())
             except (ValueError, KeyError, TypeError) as error:
                 if not FIXED:
-                    raise  # The bug: the application ends here, and again at the same record after each restart.
-                print(f'Skipped offset {record.offset()} of partition {record.partition()}: {error}', file=sys.stderr)
+                    # The bug: the application ends here, and again at the same record after each restart.
+                    raise
+                print(
+                    f'Skipped offset {record.offset()} of partition {record.partition()}: {error}',
+                    file=sys.stderr,
+                )
                 continue
             producer.produce('invoices', invoice, record.key(), on_delivery=require_delivery)
         producer.flush()

@@ -1,4 +1,7 @@
-"""`ripariumctl components` with package indexes that fail. components_slow_test.py covers the real installation."""
+"""`ripariumctl components` with package indexes that fail. components_slow_test.py covers the real
+installation.
+"""
+
 import fcntl
 import http.server
 import json
@@ -35,16 +38,31 @@ class ComponentsTest(unittest.TestCase):
         self.cache = self.home / 'riparium/components'
 
     def components(self, *words, code=0, **variables):
-        environment = {name: value for name, value in os.environ.items() if not name.startswith('PIP_') and 'proxy' not in name.lower()}
-        environment.update({'XDG_CACHE_HOME': str(self.home), 'PIP_CONFIG_FILE': os.devnull, 'PIP_RETRIES': '0',
-                            'PIP_INDEX_URL': 'http://127.0.0.1:1/', **variables})
-        result = subprocess.run([CTL, 'components', *words], env=environment, capture_output=True, text=True, timeout=120)
+        environment = {
+            name: value
+            for name, value in os.environ.items()
+            if not name.startswith('PIP_') and 'proxy' not in name.lower()
+        }
+        environment.update(
+            {
+                'XDG_CACHE_HOME': str(self.home),
+                'PIP_CONFIG_FILE': os.devnull,
+                'PIP_RETRIES': '0',
+                'PIP_INDEX_URL': 'http://127.0.0.1:1/',
+                **variables,
+            }
+        )
+        result = subprocess.run(
+            [CTL, 'components', *words], env=environment, capture_output=True, text=True, timeout=120
+        )
         self.assertEqual(result.returncode, code, result.stderr)
         return result
 
     def failed_install(self, **variables):
         message = self.components('install', 'aws-emulator', code=1, **variables).stderr
-        self.assertEqual(json.loads(self.components('list', '-o', 'json').stdout)[0]['state'], 'NOT_INSTALLED')
+        self.assertEqual(
+            json.loads(self.components('list', '-o', 'json').stdout)[0]['state'], 'NOT_INSTALLED'
+        )
         return message
 
     def test_list_shows_the_pinned_version_and_writes_nothing(self):
@@ -56,25 +74,35 @@ class ComponentsTest(unittest.TestCase):
         self.assertEqual(list(self.home.iterdir()), [])
 
     def test_names_are_completed_and_checked(self):
-        self.assertTrue(subprocess.check_output([CTL, '__complete', 'components', 'install', 'a'], text=True).startswith('aws-emulator\t'))
+        self.assertTrue(
+            subprocess.check_output([CTL, '__complete', 'components', 'install', 'a'], text=True).startswith(
+                'aws-emulator\t'
+            )
+        )
         self.assertIn('no component named other', self.components('install', 'other', code=1).stderr)
 
     def test_an_unreachable_mirror_is_reported_without_its_password(self):
         message = self.failed_install(PIP_INDEX_URL='http://user:hunter2@127.0.0.1:1/')
-        self.assertRegex(message, r'(?s)MB to download.*Licence: MIT.*Cannot download .* package index .*pip config list')
+        self.assertRegex(
+            message, r'(?s)MB to download.*Licence: MIT.*Cannot download .* package index .*pip config list'
+        )
         self.assertNotIn('hunter2', message)
 
     def test_a_tampered_wheel_from_the_proxy_is_discarded(self):
         with http.server.HTTPServer(('127.0.0.1', 0), TamperedIndex) as proxy:
             threading.Thread(target=proxy.serve_forever, args=(0.01,)).start()
             try:
-                self.assertIn('checksum', self.failed_install(http_proxy=f'http://127.0.0.1:{proxy.server_port}'))
+                self.assertIn(
+                    'checksum', self.failed_install(http_proxy=f'http://127.0.0.1:{proxy.server_port}')
+                )
             finally:
                 proxy.shutdown()
         self.assertEqual(list(self.cache.rglob('*.whl')), [])
 
     def test_missing_python_or_pip_names_the_package(self):
-        self.assertRegex(self.failed_install(PATH=str(self.home)), 'packages python3 and python3-pip.*riparium-full')
+        self.assertRegex(
+            self.failed_install(PATH=str(self.home)), 'packages python3 and python3-pip.*riparium-full'
+        )
         python = self.home / 'python3'
         python.write_text('#!/bin/sh\nexec /usr/bin/python3 -I -S "$@"\n')
         python.chmod(0o755)

@@ -1,4 +1,5 @@
 """Uploaded functions have the same outcomes in every runtime. Their sources are in handlers/."""
+
 import base64
 import io
 import json
@@ -25,22 +26,22 @@ OUTCOMES = (
     ('exit', True, {'errorType': 'Runtime.ExitError'}),
     ('return nothing', False, None),
 )
-CUSTOM_RUNTIME = '''#!/usr/bin/env python3
+CUSTOM_RUNTIME = """#!/usr/bin/env python3
 import json, os, urllib.request
 api = f'http://{os.environ["AWS_LAMBDA_RUNTIME_API"]}/2018-06-01/runtime/invocation'
 while True:
     request_id = urllib.request.urlopen(f'{api}/next').headers['Lambda-Runtime-Aws-Request-Id']
     urllib.request.urlopen(f'{api}/{request_id}/response', iter([json.dumps(api).encode()]))
-'''
+"""
 # Starts at the end of the 16 invocations that a loop may have, and returns the error of the next one.
-RECURSIVE = '''
+RECURSIVE = """
 import boto3
 def handle(event, context):
     try:
         return boto3.client('lambda').invoke(FunctionName=context.function_name, Payload='false')['Payload'].read().decode() if event else 'ran'
     except Exception as error:
         return str(error)
-'''
+"""
 
 
 def archive(files):
@@ -52,10 +53,17 @@ def archive(files):
 
 
 def compiled_handlers():
-    core = next(pathlib.Path(aws_emulator.cache_home('lambda-java')).glob('*/*/lambda-java/**/*java-core*.jar'))
+    core = next(
+        pathlib.Path(aws_emulator.cache_home('lambda-java')).glob('*/*/lambda-java/**/*java-core*.jar')
+    )
     with tempfile.TemporaryDirectory() as classes:
-        subprocess.run(['javac', '-encoding', 'UTF-8', '-cp', core, '-d', classes, HANDLERS / 'App.java'], check=True)
-        return {path.name: path.read_bytes() for path in (*HANDLERS.glob('app.*'), pathlib.Path(classes, 'App.class'))}
+        subprocess.run(
+            ['javac', '-encoding', 'UTF-8', '-cp', core, '-d', classes, HANDLERS / 'App.java'], check=True
+        )
+        return {
+            path.name: path.read_bytes()
+            for path in (*HANDLERS.glob('app.*'), pathlib.Path(classes, 'App.class'))
+        }
 
 
 class FunctionRuntimes(unittest.TestCase):
@@ -66,15 +74,33 @@ class FunctionRuntimes(unittest.TestCase):
         os.environ['PATH'] = f'{node.parent}:{os.environ["PATH"]}'
         cls.handlers = compiled_handlers()
         aws.serve(cls)
-        cls.account.session.events.unregister('after-call', aws.check_response)  # The responses are the emulator's.
+        cls.account.session.events.unregister(
+            'after-call', aws.check_response
+        )  # The responses are the emulator's.
         cls.functions, iam = cls.account.client('lambda'), cls.account.client('iam')
 
-        trust = {'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'lambda.amazonaws.com'}}}
-        cls.role = iam.create_role(RoleName='function', AssumeRolePolicyDocument=json.dumps(trust))['Role']['Arn']
+        trust = {
+            'Statement': {
+                'Effect': 'Allow',
+                'Action': 'sts:AssumeRole',
+                'Principal': {'Service': 'lambda.amazonaws.com'},
+            }
+        }
+        cls.role = iam.create_role(RoleName='function', AssumeRolePolicyDocument=json.dumps(trust))['Role'][
+            'Arn'
+        ]
         iam.attach_role_policy(RoleName='function', PolicyArn='arn:aws:iam::aws:policy/AdministratorAccess')
 
     def create(self, runtime, files, **more):
-        self.functions.create_function(FunctionName='same', Role=self.role, Runtime=runtime, Handler='app.handle', Timeout=60, Code=archive(files), **more)
+        self.functions.create_function(
+            FunctionName='same',
+            Role=self.role,
+            Runtime=runtime,
+            Handler='app.handle',
+            Timeout=60,
+            Code=archive(files),
+            **more,
+        )
         self.addCleanup(self.functions.delete_function, FunctionName='same')
 
     def update(self, **changes):
@@ -83,7 +109,11 @@ class FunctionRuntimes(unittest.TestCase):
     def invoke(self, event=None):
         """Returns whether it failed, the payload and the log."""
         response = self.functions.invoke(FunctionName='same', Payload=json.dumps(event), LogType='Tail')
-        return 'FunctionError' in response, json.load(response['Payload']), base64.b64decode(response.get('LogResult', '')).decode()
+        return (
+            'FunctionError' in response,
+            json.load(response['Payload']),
+            base64.b64decode(response.get('LogResult', '')).decode(),
+        )
 
     def assert_outcome(self, event, fails, expected):
         failed, payload, log = self.invoke(event)
@@ -109,7 +139,9 @@ class FunctionRuntimes(unittest.TestCase):
                 self.assertFalse(os.path.exists(f'/proc/{pid}'))
 
                 self.update(Handler=handler, Timeout=1)
-                self.assertIn('timed out', self.assert_outcome('hang', True, {'errorType': 'Sandbox.Timedout'}))
+                self.assertIn(
+                    'timed out', self.assert_outcome('hang', True, {'errorType': 'Sandbox.Timedout'})
+                )
 
     def test_a_python_handler_can_import_only_what_lambda_provides(self):
         self.create('python3.12', {'app.py': 'def handle(name, _): __import__(name)'})
@@ -119,15 +151,21 @@ class FunctionRuntimes(unittest.TestCase):
 
     def test_an_asynchronous_error_fails_a_node_handler(self):
         self.create('nodejs22.x', self.handlers)
-        for event, error_type in (('call back with an error', 'string'), ('throw later', 'SyntaxError'), ('never settle', 'Runtime.NodeJsExit'),
-                                  ('ignore a rejection', 'Runtime.UnhandledPromiseRejection')):
+        for event, error_type in (
+            ('call back with an error', 'string'),
+            ('throw later', 'SyntaxError'),
+            ('never settle', 'Runtime.NodeJsExit'),
+            ('ignore a rejection', 'Runtime.UnhandledPromiseRejection'),
+        ):
             self.assert_outcome(event, True, {'errorType': error_type})
 
     def test_an_es_module_imports_a_layer_and_ends_after_its_sdk_call(self):
-        layer = self.functions.publish_layer_version(LayerName='l', Content=archive({'nodejs/node_modules/shared/index.js': 'exports.key = "Account"'}))
-        source = '''import {key} from 'shared';
+        layer = self.functions.publish_layer_version(
+            LayerName='l', Content=archive({'nodejs/node_modules/shared/index.js': 'exports.key = "Account"'})
+        )
+        source = """import {key} from 'shared';
             import {STS} from '@aws-sdk/client-sts';
-            export const handle = (event, context, callback) => void new STS().getCallerIdentity({}).then((it) => callback(null, it[key]));'''
+            export const handle = (event, context, callback) => void new STS().getCallerIdentity({}).then((it) => callback(null, it[key]));"""
         self.create('nodejs22.x', {'app.mjs': source}, Layers=[layer['LayerVersionArn']])
         self.assert_outcome(None, False, '000000000000')
 
@@ -137,16 +175,30 @@ class FunctionRuntimes(unittest.TestCase):
         with self.assertRaisesRegex(OSError, 'reset|closed|Broken pipe'):
             urllib.request.urlopen(f'{api}/next', timeout=20)
 
-        self.functions.create_function(FunctionName='other', Role=self.role, Runtime='python3.12', Handler='app.handle', Timeout=60,
-                                       Code=archive({'app.py': 'import urllib.request\ndef handle(url, _): urllib.request.urlopen(url)'}))
-        error = json.load(self.functions.invoke(FunctionName='other', Payload=json.dumps(f'{api}/unknown'))['Payload'])
+        self.functions.create_function(
+            FunctionName='other',
+            Role=self.role,
+            Runtime='python3.12',
+            Handler='app.handle',
+            Timeout=60,
+            Code=archive(
+                {'app.py': 'import urllib.request\ndef handle(url, _): urllib.request.urlopen(url)'}
+            ),
+        )
+        error = json.load(
+            self.functions.invoke(FunctionName='other', Payload=json.dumps(f'{api}/unknown'))['Payload']
+        )
         self.assertRegex(error['errorMessage'], 'reset|closed|Broken pipe')
 
     def test_a_recursive_loop_is_stopped(self):
         self.create('python3.12', {'app.py': RECURSIVE})
         functions = self.account.client('lambda')
-        functions.meta.events.register('before-call', lambda params, **_: params['headers'].update({'X-Amzn-Trace-Id': 'Lineage=15:0:0'}))
-        self.assertIn('RecursiveInvocation', json.load(functions.invoke(FunctionName='same', Payload='true')['Payload']))
+        functions.meta.events.register(
+            'before-call', lambda params, **_: params['headers'].update({'X-Amzn-Trace-Id': 'Lineage=15:0:0'})
+        )
+        self.assertIn(
+            'RecursiveInvocation', json.load(functions.invoke(FunctionName='same', Payload='true')['Payload'])
+        )
 
 
 if __name__ == '__main__':

@@ -1,4 +1,5 @@
 """Tests the bash, zsh and fish completion and the man page, which are generated from the command table."""
+
 import os
 import re
 import shutil
@@ -9,21 +10,39 @@ from harness.server import BIN, CTL
 
 # Each prints the candidates of "$@", of which the last one is being typed.
 SHELLS = {
-    'bash': ['bash', '-c', '''source <("$0" completion bash)
+    'bash': [
+        'bash',
+        '-c',
+        '''source <("$0" completion bash)
         compopt() { :; }
-        COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _ripariumctl; printf '%s\\n' "${COMPREPLY[@]}"'''],
-    'zsh': ['zsh', '-fc', '''compdef() { }; _describe() { print -rl -- "${(@)found%%:*}" }
-        source <("$0" completion zsh); words=("$@") CURRENT=$#; _ripariumctl'''],
-    'fish': ['fish', '-c', '''$argv[1] completion fish | source
-        complete -C (string join ' ' -- $argv[2..]) | string replace -r '\\t.*' '' '''],
+        COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _ripariumctl; printf '%s\\n' "${COMPREPLY[@]}"''',
+    ],
+    'zsh': [
+        'zsh',
+        '-fc',
+        """compdef() { }; _describe() { print -rl -- "${(@)found%%:*}" }
+        source <("$0" completion zsh); words=("$@") CURRENT=$#; _ripariumctl""",
+    ],
+    'fish': [
+        'fish',
+        '-c',
+        """$argv[1] completion fish | source
+        complete -C (string join ' ' -- $argv[2..]) | string replace -r '\\t.*' '' """,
+    ],
 }
 
 
 class Completion(unittest.TestCase):
     def completed(self, shell, *args):
         environment = {**os.environ, 'PATH': f'{BIN}:{os.environ["PATH"]}'}
-        done = subprocess.run([*SHELLS[shell], CTL, 'ripariumctl', *args], capture_output=True, text=True, timeout=30,
-                              check=False, env=environment)
+        done = subprocess.run(
+            [*SHELLS[shell], CTL, 'ripariumctl', *args],
+            capture_output=True,
+            text=True,
+            timeout=30,
+            check=False,
+            env=environment,
+        )
         self.assertEqual(done.stderr, '')
         return set(done.stdout.split())
 
@@ -33,19 +52,43 @@ class Completion(unittest.TestCase):
                 self.assertNotEqual(os.environ.get('CI'), 'true', f'{shell} is missing')
                 print(f'{shell} is not installed: skipped')
                 continue
-            for args, expected in ((['topic', ''], {'list', 'create', 'describe', 'alter', 'delete', 'delete-records', 'clean',
-                                                    'trace', 'send-back', 'elect-leaders', 'segments'}),
-                                   (['fault', 'az', 'c'], {'cut'}), (['produce', 'orders', '--acks', ''], {'all', '1', '0'}),
-                                   (['consume', 'orders', '--tail', '1', '--fo'], {'--follow', '--format'}),
-                                   (['cluster', 'maintenance', 's'], {'stop'}), (['run', '--preset', 'ha'], {'ha', 'ha6'})):
+            for args, expected in (
+                (
+                    ['topic', ''],
+                    {
+                        'list',
+                        'create',
+                        'describe',
+                        'alter',
+                        'delete',
+                        'delete-records',
+                        'clean',
+                        'trace',
+                        'send-back',
+                        'elect-leaders',
+                        'segments',
+                    },
+                ),
+                (['fault', 'az', 'c'], {'cut'}),
+                (['produce', 'orders', '--acks', ''], {'all', '1', '0'}),
+                (['consume', 'orders', '--tail', '1', '--fo'], {'--follow', '--format'}),
+                (['cluster', 'maintenance', 's'], {'stop'}),
+                (['run', '--preset', 'ha'], {'ha', 'ha6'}),
+            ):
                 with self.subTest(shell, args=args):
                     self.assertEqual(self.completed(shell, *args), expected)
 
     def test_topics_brokers_and_azs_of_the_cluster_are_offered(self):
         def offered(*args):
-            done = subprocess.run([CTL, 'run', '--topic', 'orders', '--topic', 'other', '--', CTL, '__complete', *args],
-                                  capture_output=True, text=True, timeout=30, check=True)
+            done = subprocess.run(
+                [CTL, 'run', '--topic', 'orders', '--topic', 'other', '--', CTL, '__complete', *args],
+                capture_output=True,
+                text=True,
+                timeout=30,
+                check=True,
+            )
             return [line.split('\t')[0] for line in done.stdout.splitlines()]
+
         self.assertEqual(offered('topic', 'delete', 'or'), ['orders'])
         self.assertEqual(offered('topic', 'delete', 'orders', ''), ['orders', 'other'])
         self.assertEqual(offered('fault', 'az', 'cut', ''), ['a', 'b', 'c'])
@@ -59,7 +102,9 @@ class Completion(unittest.TestCase):
         for command in commands:
             self.assertIn(('.SS ' + command.replace('-', '\\-')).encode(), page)
         if shutil.which('groff'):
-            printed = subprocess.run(['groff', '-man', '-Tutf8', '-ww'], input=page, capture_output=True, check=True)
+            printed = subprocess.run(
+                ['groff', '-man', '-Tutf8', '-ww'], input=page, capture_output=True, check=True
+            )
             self.assertEqual(printed.stderr, b'')
 
 

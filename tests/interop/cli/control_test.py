@@ -1,4 +1,5 @@
 """Tests the control socket of a running cluster and the `ripariumctl --data-dir DIR` commands that use it."""
+
 import json
 import os
 import pathlib
@@ -66,18 +67,28 @@ class Control(unittest.TestCase):
 
     def test_garbage_gets_an_error_and_the_cluster_keeps_running(self):
         with Server('--preset', 'single', '--data-dir', self.folder):
-            for line in (b'garbage\n', b'[]\n', b'{"id":7}\n', b'{"command":"fault broker kill","args":{"id":1}}\n', b'\xff\xfe{}\n'):
+            for line in (
+                b'garbage\n',
+                b'[]\n',
+                b'{"id":7}\n',
+                b'{"command":"fault broker kill","args":{"id":1}}\n',
+                b'\xff\xfe{}\n',
+            ):
                 self.assertIn("accepts only 'attach'", json.loads(self.exchange(line))['message'])
             self.assertEqual(self.exchange(b'x' * 20000), b'')
             self.assertEqual(status(self.folder)['brokers_online'], 1)
 
     def test_stopping_and_starting_a_broker_emits_events(self):
         with Server('--preset', 'ha', '--data-dir', self.folder):
-            follower = subprocess.Popen([CTL, '--data-dir', self.folder, 'cluster', 'events', '--follow'], stdout=subprocess.PIPE)
+            follower = subprocess.Popen(
+                [CTL, '--data-dir', self.folder, 'cluster', 'events', '--follow'], stdout=subprocess.PIPE
+            )
             self.addCleanup(follower.stdout.close)
 
             events = []
-            reader = threading.Thread(target=lambda: events.extend(json.loads(line) for line in follower.stdout))
+            reader = threading.Thread(
+                target=lambda: events.extend(json.loads(line) for line in follower.stdout)
+            )
             reader.start()
 
             self.assertEqual(ctl(self.folder, 'fault', 'broker', 'stop', '2')[0], 0)
@@ -105,7 +116,9 @@ class Control(unittest.TestCase):
             client.create_topics([NewTopic('orders', 6, replication_factor=3)])['orders'].result(30)
 
             def partition():
-                rows = json.loads(ctl(self.folder, 'status', '-o', 'json', '--partitions')[1])['partition_details']
+                rows = json.loads(ctl(self.folder, 'status', '-o', 'json', '--partitions')[1])[
+                    'partition_details'
+                ]
                 return next(row for row in rows if row['partition'] == 0)
 
             def replica_counts():
@@ -120,8 +133,10 @@ class Control(unittest.TestCase):
             row, now = partition(), replica_counts()
             self.assertEqual((row['replicas'], sorted(row['isr'])), (goal, sorted(goal)))
             self.assertEqual(row.get('adding', []) + row.get('removing', []), [])
-            self.assertEqual({broker: now[broker] - before[broker] for broker in unused[:2] + original[1:]},
-                             {unused[0]: 1, unused[1]: 1, original[1]: -1, original[2]: -1})
+            self.assertEqual(
+                {broker: now[broker] - before[broker] for broker in unused[:2] + original[1:]},
+                {unused[0]: 1, unused[1]: 1, original[1]: -1, original[2]: -1},
+            )
             self.assertEqual(ctl(self.folder, 'broker', 'delete', str(goal[0]))[:2], (0, ''))
             self.assertNotIn(goal[0], replica_counts())
             self.assertEqual(sum(replica_counts().values()), 18)
@@ -129,27 +144,43 @@ class Control(unittest.TestCase):
 
     def test_a_new_broker_has_no_setting_of_a_removed_one(self):
         with Folder() as data, Server('--data-dir', data, '--preset', 'single'):
-            for args in ('broker create a', 'config set broker 2 message.max.bytes=777', 'broker delete 2', 'broker create a'):
+            for args in (
+                'broker create a',
+                'config set broker 2 message.max.bytes=777',
+                'broker delete 2',
+                'broker create a',
+            ):
                 self.assertEqual(ctl(data, *args.split())[0], 0, args)
             self.assertIn('1048588', ctl(data, 'config', 'describe', 'broker', '2', 'message.max.bytes')[1])
 
     def test_usage_errors_exit_with_code_2(self):
-        for args in (['broker'], ['fault', 'broker', 'kill'], ['dance'], ['fault', 'link', 'set', 'a'], ['status', '--nonsense'],
-                     ['fault', 'link', 'set', 'a', 'b', '--latency', 'long']):
+        for args in (
+            ['broker'],
+            ['fault', 'broker', 'kill'],
+            ['dance'],
+            ['fault', 'link', 'set', 'a'],
+            ['status', '--nonsense'],
+            ['fault', 'link', 'set', 'a', 'b', '--latency', 'long'],
+        ):
             code, _, error = ctl(self.folder, *args)
             self.assertEqual(code, 2, args)
             self.assertIn('ripariumctl: ', error)
 
     def test_out_of_range_values_are_reported_as_typed(self):
         for args, message in (
-                ('fault link set a c --loss 200%', '--loss must be between 0% and 100%, not 200%.'),
-                ('fault link set a c --latency 2min', '--latency must be between 0ms and 1min, not 2min.'),
-                ('broker create a --storage-gib 0', '--storage-gib must be between 1 GiB and 16384 GiB, not 0.'),
-                ('fault disk slow 1 --delay 0ms', '--delay must be between 1ms and 1min, not 0ms.'),
-                ('cluster maintenance --hold 90min', '--hold must be between 0ms and 60min, not 90min.'),
-                ('reassign lst', 'reassign requires TOPIC PARTITION ID,ID,ID, or a subcommand: plan, execute, list, pause, resume, cancel, revert, dismiss.'),
-                ('fault broker kill 1.5', 'fault broker kill requires the number of a node.'),
-                ('fault link set a', 'fault link set requires two AZs, e.g. a b.')):
+            ('fault link set a c --loss 200%', '--loss must be between 0% and 100%, not 200%.'),
+            ('fault link set a c --latency 2min', '--latency must be between 0ms and 1min, not 2min.'),
+            ('broker create a --storage-gib 0', '--storage-gib must be between 1 GiB and 16384 GiB, not 0.'),
+            ('fault disk slow 1 --delay 0ms', '--delay must be between 1ms and 1min, not 0ms.'),
+            ('cluster maintenance --hold 90min', '--hold must be between 0ms and 60min, not 90min.'),
+            (
+                'reassign lst',
+                'reassign requires TOPIC PARTITION ID,ID,ID, or a subcommand: plan, execute, list, pause, '
+                'resume, cancel, revert, dismiss.',
+            ),
+            ('fault broker kill 1.5', 'fault broker kill requires the number of a node.'),
+            ('fault link set a', 'fault link set requires two AZs, e.g. a b.'),
+        ):
             code, _, error = ctl(self.folder, *args.split())
             self.assertEqual((code, error.splitlines()[0]), (2, 'ripariumctl: ' + message), args)
 
@@ -159,7 +190,11 @@ class Control(unittest.TestCase):
             self.assertIn('1 topic, 1 partition: 0 offline', ctl(self.folder, 'status')[1])
 
             create_topic(server, 'payments', 6)
-            for args in ('fault disk full 3', 'fault link set a c --loss 5% --latency 20ms', 'fault power-loss b'):
+            for args in (
+                'fault disk full 3',
+                'fault link set a c --loss 5% --latency 20ms',
+                'fault power-loss b',
+            ):
                 self.assertEqual(ctl(self.folder, *args.split())[0], 0, args)
 
             text = ctl(self.folder, 'status', '--partitions')[1]
@@ -168,9 +203,11 @@ class Control(unittest.TestCase):
             self.assertIn('Link AZ a → AZ c: +20 ms · 5 % loss\n', text)
             self.assertNotRegex(text.replace(self.folder, ''), '[a-z]_[a-z]')
 
-            table = text[text.index('PARTITION'):].splitlines()[1:8]
-            self.assertEqual(sorted(line.split()[0] for line in table),
-                             ['orders-0'] + [f'payments-{number}' for number in range(6)])
+            table = text[text.index('PARTITION') :].splitlines()[1:8]
+            self.assertEqual(
+                sorted(line.split()[0] for line in table),
+                ['orders-0'] + [f'payments-{number}' for number in range(6)],
+            )
             offline = ['offline' in line for line in table]
             self.assertEqual(offline, sorted(offline, reverse=True))
             self.assertIn(True, offline)

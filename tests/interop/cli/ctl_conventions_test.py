@@ -1,4 +1,7 @@
-"""The conventions of ripariumctl: spellings, cluster selection, confirmations, prompts, progress and dry runs."""
+"""The conventions of ripariumctl: spellings, cluster selection, confirmations, prompts, progress and dry
+runs.
+"""
+
 import contextlib
 import json
 import os
@@ -36,30 +39,53 @@ class Spellings(CtlTest):
             for example in examples:
                 args = example.split(' -- ')[0].rstrip(') ').split()
                 args += ['x'] if args[-1] in ('--where', '--format', '--topic', '--key', '-e') else []
-                self.assertIn('unknown option --the-end', self.ctl('', *args, '--the-end', code=2).stderr, example)
+                self.assertIn(
+                    'unknown option --the-end', self.ctl('', *args, '--the-end', code=2).stderr, example
+                )
 
     def test_help_for_an_unknown_command_fails(self):
-        for line in 'help nope', 'help topic nope', 'help status nope', 'help topic list nope', 'nope --help', 'topic nope -h':
+        for line in (
+            'help nope',
+            'help topic nope',
+            'help status nope',
+            'help topic list nope',
+            'nope --help',
+            'topic nope -h',
+        ):
             self.assertIn('nope"', self.ctl(line, code=2).stderr)
         self.assertIn('topic create', self.ctl('help topic').stdout)
 
     def test_help_shows_short_flags(self):
-        self.assertRegex(self.ctl('topic create -h').stdout, r'(?s)Examples:.*-r, --replication-factor N.*help options')
+        self.assertRegex(
+            self.ctl('topic create -h').stdout, r'(?s)Examples:.*-r, --replication-factor N.*help options'
+        )
         self.assertIn('-b, --bootstrap-server', self.ctl('help options').stdout)
 
     def test_usage_errors_name_the_right_spelling(self):
-        for line, message in (('topic ls --outpt', 'Did you mean --output?'), ('topic ls -o yaml', 'one of text, json'),
-                              ('az cut b', 'Did you mean fault az?'), ('broker kill 1', 'Did you mean fault broker kill?'),
-                              ('status --timeout 5', 'with a unit'), ('fault rule', 'create, list, delete'),
-                              ('cluster stop -b a:1', 'only on a local cluster'), ('topic create x -p', '-p requires a value'),
-                              ('config set --rolling a=b -b a:1', 'cannot be used together'),
-                              ('config set --rolling topic t a=b', 'whole cluster'), ('cluster export-kafka', 'requires --data-dir')):
+        for line, message in (
+            ('topic ls --outpt', 'Did you mean --output?'),
+            ('topic ls -o yaml', 'one of text, json'),
+            ('az cut b', 'Did you mean fault az?'),
+            ('broker kill 1', 'Did you mean fault broker kill?'),
+            ('status --timeout 5', 'with a unit'),
+            ('fault rule', 'create, list, delete'),
+            ('cluster stop -b a:1', 'only on a local cluster'),
+            ('topic create x -p', '-p requires a value'),
+            ('config set --rolling a=b -b a:1', 'cannot be used together'),
+            ('config set --rolling topic t a=b', 'whole cluster'),
+            ('cluster export-kafka', 'requires --data-dir'),
+        ):
             self.assertIn(message, self.ctl(line, code=2).stderr)
 
     def test_only_config_unset_accepts_a_key_without_a_value(self):
-        self.assertIn('requires KEY=VALUE', self.ctl('config set --rolling log.retention.hours 720', code=2).stderr)
+        self.assertIn(
+            'requires KEY=VALUE', self.ctl('config set --rolling log.retention.hours 720', code=2).stderr
+        )
         # The cluster is selected after the arguments have been accepted.
-        self.assertIn('cannot be used together', self.ctl('config unset --rolling log.retention.hours -b a:1', code=2).stderr)
+        self.assertIn(
+            'cannot be used together',
+            self.ctl('config unset --rolling log.retention.hours -b a:1', code=2).stderr,
+        )
 
 
 class Selection(CtlTest):
@@ -103,16 +129,28 @@ class Selection(CtlTest):
         self.assertIn('no cluster is running', self.ctl('topic ls', code=2).stderr)
 
         with self.server('one') as first_server:
-            self.assertEqual(self.json('cluster list'), [{'name': first_server.ready['cluster'], 'state': 'running',
-                                                          'bootstrap': first_server.bootstrap, 'default_port': True,
-                                                          'data_dir': str(self.folder / 'one')}])
+            self.assertEqual(
+                self.json('cluster list'),
+                [
+                    {
+                        'name': first_server.ready['cluster'],
+                        'state': 'running',
+                        'bootstrap': first_server.bootstrap,
+                        'default_port': True,
+                        'data_dir': str(self.folder / 'one'),
+                    }
+                ],
+            )
             self.assertIn('requires --data-dir', self.ctl('topic ls --data-dir', '', code=2).stderr)
 
             with self.server('two'):
                 error = self.ctl('status', code=2).stderr
                 for name in ('one', 'two'):
                     self.assertIn(f'--data-dir {self.folder / name} ', error)
-                self.assertEqual(self.json('status -d', self.folder / 'one')['cluster']['bootstrap'], first_server.bootstrap)
+                self.assertEqual(
+                    self.json('status -d', self.folder / 'one')['cluster']['bootstrap'],
+                    first_server.bootstrap,
+                )
 
             self.assertEqual(self.states(), {'one': 'running', 'two': 'stopped'})
             self.assertEqual(self.json('status')['cluster']['bootstrap'], first_server.bootstrap)
@@ -131,31 +169,47 @@ class Selection(CtlTest):
     def test_a_selection_variable_disables_the_implicit_selection(self):
         with self.server('one') as one:
             self.ctl('topic create kept')
-            for name, value, line in (('RIPARIUM_DATA_DIR', '', 'topic delete kept'), ('KAFKA_BOOTSTRAP_SERVERS', '', 'topic delete kept'),
-                                      ('KAFKA_BOOTSTRAP_SERVERS', 'elsewhere:9092', 'cluster stop')):
+            for name, value, line in (
+                ('RIPARIUM_DATA_DIR', '', 'topic delete kept'),
+                ('KAFKA_BOOTSTRAP_SERVERS', '', 'topic delete kept'),
+                ('KAFKA_BOOTSTRAP_SERVERS', 'elsewhere:9092', 'cluster stop'),
+            ):
                 with mock.patch.dict(os.environ, {name: value}):
                     self.assertRegex(self.ctl(line, code=2).stderr, f'requires --data-dir.*{name}')
             with mock.patch.dict(os.environ, KAFKA_BOOTSTRAP_SERVERS=one.bootstrap):
                 self.assertIn('kept', self.ctl('topic ls').stdout)
 
     def stop_while_starting(self, *arguments):
-        """Sends `stop` as soon as the control socket exists, and returns the exit code of the cluster's process."""
-        with subprocess.Popen([CTL, *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-                              env={**os.environ, 'TMPDIR': str(self.folder)}) as process:
+        """Sends `stop` as soon as the control socket exists, and returns the exit code of the cluster's
+        process.
+        """
+        with subprocess.Popen(
+            [CTL, *arguments],
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            env={**os.environ, 'TMPDIR': str(self.folder)},
+        ) as process:
             try:
                 for _ in attempts('the process exits', TIMEOUT):
                     if process.poll() is not None:
                         break
                     for name in os.listdir(self.folder):
                         if os.path.exists(self.folder / name / 'control.sock'):
-                            subprocess.run([CTL, 'cluster', 'stop', '-d', self.folder / name], capture_output=True, timeout=TIMEOUT, check=False)
+                            subprocess.run(
+                                [CTL, 'cluster', 'stop', '-d', self.folder / name],
+                                capture_output=True,
+                                timeout=TIMEOUT,
+                                check=False,
+                            )
             finally:
                 process.kill()
 
         return process.returncode
 
     def test_serve_exits_if_it_is_stopped_while_starting(self):
-        self.assertEqual(self.stop_while_starting('serve', '--preset', 'ha', '--data-dir', self.folder / 'early'), 0)
+        self.assertEqual(
+            self.stop_while_starting('serve', '--preset', 'ha', '--data-dir', self.folder / 'early'), 0
+        )
 
     def test_run_exits_if_it_is_stopped_while_starting(self):
         # The code is 0 if the cluster was ready before the stop arrived.
@@ -214,7 +268,9 @@ class Selection(CtlTest):
         with Server('--preset', 'single') as server:
             code, shown = self.on_terminal(f'cluster stop -d {server.ready["data_dir"]}', 'n')
             self.assertEqual((code, 'temporary' in shown), (1, True), shown)
-            self.assertIn('deleted its temporary data', self.ctl('cluster stop -d', server.ready['data_dir']).stderr)
+            self.assertIn(
+                'deleted its temporary data', self.ctl('cluster stop -d', server.ready['data_dir']).stderr
+            )
 
 
 class OnOneCluster(CtlTest):
@@ -229,10 +285,17 @@ class OnOneCluster(CtlTest):
             self.assertEqual((done.stdout, done.stderr), ('', 'Created topic short.\n'))
 
             topic = self.json(f'topic describe short {where}')[0]
-            self.assertEqual((topic['partitions'], topic['replicas'], topic['config']), (4, 2, {'retention.ms': '60000'}))
-            self.assertEqual(self.ctl(f'topic ls -ojson {where}').stdout, self.ctl('topic list -o json').stdout)
+            self.assertEqual(
+                (topic['partitions'], topic['replicas'], topic['config']), (4, 2, {'retention.ms': '60000'})
+            )
+            self.assertEqual(
+                self.ctl(f'topic ls -ojson {where}').stdout, self.ctl('topic list -o json').stdout
+            )
 
-            self.assertEqual(self.ctl(f'produce short -p 3 -K : -H a=b {where}', stdin='k:v\nk:w\n').stderr, 'Produced 2 records to short.\n')
+            self.assertEqual(
+                self.ctl(f'produce short -p 3 -K : -H a=b {where}', stdin='k:v\nk:w\n').stderr,
+                'Produced 2 records to short.\n',
+            )
             record = self.json(f'consume short -n 1 {where}')
             self.assertEqual((record['partition'], record['key'], record['value']), (3, 'k', 'v'))
 
@@ -244,14 +307,28 @@ class OnOneCluster(CtlTest):
         self.ctl('user create asked')
         self.ctl('acl allow --principal asked --operation read -g other')
 
-        for line in ('topic rm asked', 'group rm asked', 'group reset asked --to-latest', 'user rm asked', 'acl rm --principal asked',
-                     'broker delete 3', 'fault power-loss', 'topic elect-leaders --unclean', 'alarm rm any'):
+        for line in (
+            'topic rm asked',
+            'group rm asked',
+            'group reset asked --to-latest',
+            'user rm asked',
+            'acl rm --principal asked',
+            'broker delete 3',
+            'fault power-loss',
+            'topic elect-leaders --unclean',
+            'alarm rm any',
+        ):
             code, shown = self.on_terminal(line, 'n')
             self.assertEqual(code, 1, line)
             self.assertRegex(shown, r'(?s)Cluster: /.*\[y/N\] .*Cancelled')
         self.assertEqual(self.json('status')['brokers_online'], 3)
 
-        for line, reply in (('group rm asked', 'y'), ('user rm asked --yes', 'n'), ('acl rm --principal asked -y', 'n'), ('topic rm asked', 'y')):
+        for line, reply in (
+            ('group rm asked', 'y'),
+            ('user rm asked --yes', 'n'),
+            ('acl rm --principal asked -y', 'n'),
+            ('topic rm asked', 'y'),
+        ):
             code, shown = self.on_terminal(line, reply)
             self.assertEqual((code, '[y/N]' in shown, 'Deleted' in shown), (0, reply == 'y', True), shown)
 
@@ -271,7 +348,10 @@ class OnOneCluster(CtlTest):
         self.ctl('group reset billing -t orders --to-latest')
 
         done = self.ctl('group reset billing -t orders:0,2 --to-earliest --dry-run -o json')
-        self.assertEqual([(row['partition'], row['before'], row['after']) for row in json.loads(done.stdout)], [(0, 5, 0), (2, 5, 0)])
+        self.assertEqual(
+            [(row['partition'], row['before'], row['after']) for row in json.loads(done.stdout)],
+            [(0, 5, 0), (2, 5, 0)],
+        )
         self.assertIn('Dry run', done.stderr)
         self.assertEqual(offsets(), [5, 5, 5])
 
@@ -281,7 +361,9 @@ class OnOneCluster(CtlTest):
         self.ctl('group reset billing -t orders -p 1 --shift-by -2 -b', self.server.bootstrap)
         self.assertEqual(offsets(), [0, 3, 0])
 
-        self.assertIn('no partition 3', self.ctl('group reset billing -t orders:1,3 --to-latest', code=1).stderr)
+        self.assertIn(
+            'no partition 3', self.ctl('group reset billing -t orders:1,3 --to-latest', code=1).stderr
+        )
         for scope, code in ('-t orders:', 1), ('-t orders:x', 1), ('-p 1', 2):
             self.ctl(f'group reset billing {scope} --to-latest', code=code)
         self.assertEqual(offsets(), [0, 3, 0])
@@ -289,7 +371,10 @@ class OnOneCluster(CtlTest):
     def test_a_static_config_needs_rolling(self):
         def value():
             return self.json('config describe broker 1 auto.create.topics.enable')[0]['value']
-        self.assertIn('--rolling', self.ctl('config set cluster auto.create.topics.enable=true', code=1).stderr)
+
+        self.assertIn(
+            '--rolling', self.ctl('config set cluster auto.create.topics.enable=true', code=1).stderr
+        )
         self.assertEqual(value(), 'false')
         code, shown = self.on_terminal('config set --rolling auto.create.topics.enable=true', '')
         self.assertEqual((code, value()), (0, 'true'))
@@ -305,7 +390,11 @@ class OnOneCluster(CtlTest):
         self.ctl('topic create moved:1:1')
         done = self.ctl('reassign moved 0 2,3')
         self.assertEqual(done.stdout, '')
-        self.assertRegex(done.stderr, r'^Reassigning moved-0 to brokers 2,3\.\.\.\n(.* move done.*\n)*Reassigned moved-0 to brokers 2,3\.\n$')
+        self.assertRegex(
+            done.stderr,
+            r'^Reassigning moved-0 to brokers 2,3\.\.\.\n(.* move done.*\n)*Reassigned moved-0 to brokers '
+            r'2,3\.\n$',
+        )
 
 
 if __name__ == '__main__':

@@ -1,7 +1,9 @@
 """Scripts depend on the JSON of ripariumctl, so no key of data/cli_json.txt may disappear or change its type.
 
-RIPARIUM_REGENERATE=1 rewrites that file. Review the difference, and leave out keys that appear only for a moment.
+RIPARIUM_REGENERATE=1 rewrites that file. Review the difference, and leave out keys that appear only for a
+moment.
 """
+
 import json
 import os
 import re
@@ -19,7 +21,9 @@ TYPES = {dict: 'object', list: 'array', str: 'string', bool: 'boolean', int: 'nu
 
 
 def shape(value, path=''):
-    """Yields a line such as ".brokers[].id: number" for each value. A key that is not a word, such as a config's name, becomes *."""
+    """Yields a line such as ".brokers[].id: number" for each value. A key that is not a word, such as a
+    config's name, becomes *.
+    """
     if isinstance(value, dict) and value:
         for key, member in value.items():
             yield from shape(member, f'{path}.{key if key.isidentifier() else "*"}')
@@ -49,35 +53,63 @@ class JsonOutput(unittest.TestCase):
         shop.create_pipelines()
         shop.await_delivery()
 
-        for line in ('quota set --client-id idle producer_byte_rate=1MB/s', 'acl allow --principal bob --operation read --topic other',
-                     'workload consume orders --group generated',
-                     'user create bob', 'fault rule create --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
-                     f'certificate issue --name CN=app --out {shop.folder}/app', 'alarm create lag --metric SumOffsetLag --above 1000'):
+        for line in (
+            'quota set --client-id idle producer_byte_rate=1MB/s',
+            'acl allow --principal bob --operation read --topic other',
+            'workload consume orders --group generated',
+            'user create bob',
+            'fault rule create --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
+            f'certificate issue --name CN=app --out {shop.folder}/app',
+            'alarm create lag --metric SumOffsetLag --above 1000',
+        ):
             shop.ctl(*line.split())
 
         bootstrap = json.loads(shop.ctl('status', '-o', 'json'))['cluster']['bootstrap']
-        confluent_kafka.Producer({'bootstrap.servers': bootstrap, 'transactional.id': 'idle'}).init_transactions(120)
+        confluent_kafka.Producer(
+            {'bootstrap.servers': bootstrap, 'transactional.id': 'idle'}
+        ).init_transactions(120)
         shop.ctl('consume', 'orders', '-g', os.fsdecode(b'not-utf-8-\xff'), '-n', '1')
         ripariumctl('context', 'create', 'shop', '-b', bootstrap)
 
         cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
-        listed = 'topic group quota transaction acl user schema connector broker client workload certificate metrics alarm reassign template'
-        return {**{f'{name} list': cluster for name in (*listed.split(), 'fault rule')},
-                **{f'{name} list': account for name in ('aws function', 'aws mapping', 'aws firehose')},
-                **{f'{name} list': [] for name in ('cluster', 'context', 'connect plugin', 'components', 'scenario', 'lab')},
-                'scenario describe': ['patching'], 'lab describe': ['keys'], 'template describe': ['sample-orders', *cluster],
-                'cluster key list': [*cluster, '--master-key', next((shop.folder / 'account/keys').iterdir())],
-                'approval list': [shop.data_dir], 'context describe': ['shop'], 'status': ['--partitions', *cluster],
-                'topic describe': ['orders', *cluster], 'group describe': ['connect-sink', *cluster],
-                'config describe': ['topic', 'orders', *cluster], 'connector describe': ['sink', *cluster], 'cluster tiered-storage describe': cluster,
-                'schema describe': ['--id', '1', *cluster], 'aws mapping describe': ['handler', *account], 'aws firehose describe': ['archive', *account]}
+        listed = (
+            'topic group quota transaction acl user schema connector broker client workload certificate '
+            'metrics alarm reassign template'
+        )
+        return {
+            **{f'{name} list': cluster for name in (*listed.split(), 'fault rule')},
+            **{f'{name} list': account for name in ('aws function', 'aws mapping', 'aws firehose')},
+            **{
+                f'{name} list': []
+                for name in ('cluster', 'context', 'connect plugin', 'components', 'scenario', 'lab')
+            },
+            'scenario describe': ['patching'],
+            'lab describe': ['keys'],
+            'template describe': ['sample-orders', *cluster],
+            'cluster key list': [*cluster, '--master-key', next((shop.folder / 'account/keys').iterdir())],
+            'approval list': [shop.data_dir],
+            'context describe': ['shop'],
+            'status': ['--partitions', *cluster],
+            'topic describe': ['orders', *cluster],
+            'group describe': ['connect-sink', *cluster],
+            'config describe': ['topic', 'orders', *cluster],
+            'connector describe': ['sink', *cluster],
+            'cluster tiered-storage describe': cluster,
+            'schema describe': ['--id', '1', *cluster],
+            'aws mapping describe': ['handler', *account],
+            'aws firehose describe': ['archive', *account],
+        }
 
     def test_every_list_and_describe_command_keeps_its_keys(self):
         commands = self.create_one_of_everything()
-        self.assertCountEqual(commands, re.findall(r'(?m)^  ((?:[a-z-]+ )*(?:list|describe|status))\b', ripariumctl('help', 'all')))
+        self.assertCountEqual(
+            commands,
+            re.findall(r'(?m)^  ((?:[a-z-]+ )*(?:list|describe|status))\b', ripariumctl('help', 'all')),
+        )
 
         def printed():
             return set().union(*(printed_shape(*each) for each in commands.items()))
+
         if os.environ.get('RIPARIUM_REGENERATE'):
             GOLDEN.write_text(''.join(line + '\n' for line in sorted(printed())))
         golden = set(GOLDEN.read_text().splitlines())

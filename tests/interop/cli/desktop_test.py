@@ -1,4 +1,5 @@
 """The desktop program as a process: a second launch, a crash, and the user's locale."""
+
 import json
 import pathlib
 import resource
@@ -16,14 +17,26 @@ class Desktop(unittest.TestCase):
     def setUp(self):
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
         self.home = pathlib.Path(self.enterContext(Folder()))
-        self.runtime = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))  # A socket's path must be short.
+        self.runtime = pathlib.Path(
+            self.enterContext(tempfile.TemporaryDirectory())
+        )  # A socket's path must be short.
 
         self.document = self.home / 'secret-name.riparium'
-        self.document.write_text(json.dumps({'name': 'secret-name', 'preset': 'single', 'listeners': {'iam': True}}))
+        self.document.write_text(
+            json.dumps({'name': 'secret-name', 'preset': 'single', 'listeners': {'iam': True}})
+        )
 
     def launch(self, *arguments, **variables):
-        environment = {'HOME': self.home, 'XDG_RUNTIME_DIR': self.runtime, 'QT_QPA_PLATFORM': 'offscreen', 'LANG': 'C.UTF-8', **variables}
-        process = self.enterContext(subprocess.Popen([BIN / 'riparium', *arguments], env=environment, preexec_fn=die_with_parent))
+        environment = {
+            'HOME': self.home,
+            'XDG_RUNTIME_DIR': self.runtime,
+            'QT_QPA_PLATFORM': 'offscreen',
+            'LANG': 'C.UTF-8',
+            **variables,
+        }
+        process = self.enterContext(
+            subprocess.Popen([BIN / 'riparium', *arguments], env=environment, preexec_fn=die_with_parent)
+        )
         self.addCleanup(process.kill)
         return process
 
@@ -46,7 +59,10 @@ class Desktop(unittest.TestCase):
         self.assertEqual(window.wait(60), -signal.SIGABRT)
 
         report = self.home / '.local/state/riparium/riparium-crash.txt'
-        self.assertRegex(report.read_text(), r'(?s)^riparium [\d.]+, commit \w+\nDied of SIGABRT.*\n  riparium\+0x\w+ main\n')
+        self.assertRegex(
+            report.read_text(),
+            r'(?s)^riparium [\d.]+, commit \w+\nDied of SIGABRT.*\n  riparium\+0x\w+ main\n',
+        )
         self.assertNotIn('secret-name', report.read_text())
         self.assertEqual(report.stat().st_mode & 0o777, 0o600)
 
@@ -56,7 +72,10 @@ class Desktop(unittest.TestCase):
     def test_a_turkish_locale_changes_no_config_key(self):
         subprocess.check_call(['localedef', '-i', 'tr_TR', '-f', 'UTF-8', self.home / 'tr_TR.UTF-8'])
         self.launch('--start', self.document, LOCPATH=self.home, LANG='tr_TR.UTF-8')
-        self.assertIn('listener.name.sasl_iam.', ctl(self.wait_for_cluster(), 'config', 'describe', 'broker', '1', '--all')[1])
+        self.assertIn(
+            'listener.name.sasl_iam.',
+            ctl(self.wait_for_cluster(), 'config', 'describe', 'broker', '1', '--all')[1],
+        )
 
 
 if __name__ == '__main__':

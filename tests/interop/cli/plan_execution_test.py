@@ -1,4 +1,7 @@
-"""Plans run in batches, can be controlled from another process, survive kill -9, and leave no throttle behind."""
+"""Plans run in batches, can be controlled from another process, survive kill -9, and leave no throttle
+behind.
+"""
+
 import json
 import os
 import pathlib
@@ -81,8 +84,14 @@ class AnyCluster:
         self.assertRegex(self.ctl('reassign orders 0 1,3', code=1).stderr, 'orders-0.*Nothing was changed')
 
         other_tool.reassign(self.server.address(), 'orders', 0, [1, 3])
-        until(lambda: 'adding 3, removing 2' in self.ctl('topic describe orders').stdout, 'the topic shows the move')
-        until(lambda: 'stuck: broker 3 is offline' in self.ctl('reassign list').stdout, 'the list shows the cause')
+        until(
+            lambda: 'adding 3, removing 2' in self.ctl('topic describe orders').stdout,
+            'the topic shows the move',
+        )
+        until(
+            lambda: 'stuck: broker 3 is offline' in self.ctl('reassign list').stdout,
+            'the list shows the cause',
+        )
         self.assertIn('reassignment_stuck', self.problems())
 
         self.assertIn('add --all', self.ctl('reassign cancel', code=1).stderr)
@@ -155,7 +164,10 @@ class LocalCluster(AnyCluster, plan_case.PlanTest):
         self.start_slow_plan()
         self.server.stop()
 
-        self.assertIn('a plan has not ended', run_cli('cluster', 'edit', self.folder, '--move-broker', '5=a', code=1).stderr)
+        self.assertIn(
+            'a plan has not ended',
+            run_cli('cluster', 'edit', self.folder, '--move-broker', '5=a', code=1).stderr,
+        )
         run_cli('cluster', 'edit', self.folder, '--storage-gib', '200')
         self.server.start()
 

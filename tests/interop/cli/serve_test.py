@@ -1,4 +1,7 @@
-"""Tests `ripariumctl serve`: it prints one line of JSON, shuts down cleanly, and changes nothing when it refuses to start."""
+"""Tests `ripariumctl serve`: it prints one line of JSON, shuts down cleanly, and changes nothing when it
+refuses to start.
+"""
+
 import json
 import os
 import pathlib
@@ -31,7 +34,9 @@ class Serve(unittest.TestCase):
                 self.assertEqual(ready['state'], 'ready')
                 self.assertEqual(len({broker['az'] for broker in ready['brokers']}), azs)
                 self.assertEqual(len({broker['id'] for broker in ready['brokers']}), brokers)
-                self.assertEqual(ready['bootstrap'].split(','), [broker['address'] for broker in ready['brokers']])
+                self.assertEqual(
+                    ready['bootstrap'].split(','), [broker['address'] for broker in ready['brokers']]
+                )
                 topic = clients.create_topic(running, 'ready', brokers)
                 clients.Confluent.produce(running, topic, RECORDS, partition=brokers - 1)
 
@@ -76,7 +81,9 @@ class Serve(unittest.TestCase):
             clients.Confluent.produce(running, 'mine', RECORDS)
 
             # The first server goes on writing its metrics.
-            others = lambda: {path: metadata for path, metadata in snapshot(self.folder).items() if '/watch.db' not in path}
+            others = lambda: {
+                path: metadata for path, metadata in snapshot(self.folder).items() if '/watch.db' not in path
+            }
             before = others()
 
             error = refused('--preset', 'single', '--data-dir', self.folder)
@@ -94,7 +101,9 @@ class Serve(unittest.TestCase):
 
     def test_an_address_in_use_by_another_program_is_skipped(self):
         def first_cluster():
-            return Server('--preset', 'single', environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()})
+            return Server(
+                '--preset', 'single', environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()}
+            )
 
         with first_cluster() as running:
             host = running.address()[0]
@@ -108,14 +117,25 @@ class Serve(unittest.TestCase):
 
     def test_a_document_is_served_with_its_azs_brokers_and_settings(self):
         document = pathlib.Path(self.folder, 'shop.riparium')
-        document.write_text(json.dumps({
-            'version': 1, 'name': 'shop', 'broker_config': {'num.partitions': '4'},
-            'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 10}]},
-                    {'name': 'b', 'brokers': [{'id': 7, 'storage_gib': 10}]}]}))
+        document.write_text(
+            json.dumps(
+                {
+                    'version': 1,
+                    'name': 'shop',
+                    'broker_config': {'num.partitions': '4'},
+                    'azs': [
+                        {'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 10}]},
+                        {'name': 'b', 'brokers': [{'id': 7, 'storage_gib': 10}]},
+                    ],
+                }
+            )
+        )
         text = document.read_text()
 
         with Server(str(document)) as running:
-            self.assertEqual([(broker['id'], broker['az']) for broker in running.ready['brokers']], [(1, 'a'), (7, 'b')])
+            self.assertEqual(
+                [(broker['id'], broker['az']) for broker in running.ready['brokers']], [(1, 'a'), (7, 'b')]
+            )
             clients.create_topic(running, 'defaults', -1)
             topics = clients.admin(running).list_topics('defaults', timeout=30).topics
             self.assertEqual(len(topics['defaults'].partitions), 4)
@@ -125,10 +145,16 @@ class Serve(unittest.TestCase):
         document = pathlib.Path(self.folder, 'shop.riparium')
         az = '{"name": "a", "brokers": [{"id": 1, "storage_gib": 10}]}'
 
-        for text, message in [('{', ''), ('[]', ''), ('{"version": 999}', 'version'),
-                              ('{"version": 1, "name": "x", "surprise": 1, "azs": [%s]}' % az, 'surprise'),
-                              ('{"version": 1, "name": "x", "azs": [%s, {"name": "b", "brokers": [{"id": "2"}]}]}' % az,
-                               'azs[1].brokers[0].id')]:
+        for text, message in [
+            ('{', ''),
+            ('[]', ''),
+            ('{"version": 999}', 'version'),
+            ('{"version": 1, "name": "x", "surprise": 1, "azs": [%s]}' % az, 'surprise'),
+            (
+                '{"version": 1, "name": "x", "azs": [%s, {"name": "b", "brokers": [{"id": "2"}]}]}' % az,
+                'azs[1].brokers[0].id',
+            ),
+        ]:
             document.write_text(text)
             with self.subTest(text):
                 self.assertIn(message, refused(str(document)))
@@ -159,14 +185,18 @@ class Serve(unittest.TestCase):
     def test_as_root_a_start_on_a_nearly_full_disk_fails_only_if_it_cannot_store_a_changed_password(self):
         self.mount_small_disk()
         file, filler = (pathlib.Path(self.folder, name) for name in ('a.json', 'filler'))
-        users = [{'name': f'{number:0200}', 'password_env': 'PASSWORD'} for number in range(140)]  # Their credentials exceed the free space.
+        users = [
+            {'name': f'{number:0200}', 'password_env': 'PASSWORD'} for number in range(140)
+        ]  # Their credentials exceed the free space.
         file.write_text(json.dumps({'name': 'a', 'preset': 'single', 'users': users}))
 
         for _ in range(2):
             with Server(file, environment=os.environ | {'PASSWORD': 'former'}):
                 pass
             filler.unlink(missing_ok=True)
-            filler.write_bytes(bytes(shutil.disk_usage(self.folder).free - 32768))  # Enough to register the broker.
+            filler.write_bytes(
+                bytes(shutil.disk_usage(self.folder).free - 32768)
+            )  # Enough to register the broker.
 
         self.assertIn('Cannot change the password', refused(file, env=os.environ | {'PASSWORD': 'changed'}))
 
@@ -183,7 +213,12 @@ class Serve(unittest.TestCase):
             self.assertEqual(clients.Confluent.consume(running, 'full', 100), RECORDS)
 
     def test_wrong_arguments_fail_and_help_and_version_succeed(self):
-        for arguments in (['serve', '--preset', 'nine'], ['serve', '--threads', 'x'], ['serve', '--nonsense'], ['nonsense']):
+        for arguments in (
+            ['serve', '--preset', 'nine'],
+            ['serve', '--threads', 'x'],
+            ['serve', '--nonsense'],
+            ['nonsense'],
+        ):
             done = subprocess.run([CTL, *arguments], capture_output=True, timeout=60, check=False)
             self.assertNotEqual(done.returncode, 0, arguments)
             self.assertTrue(done.stderr, arguments)
@@ -196,8 +231,10 @@ class Serve(unittest.TestCase):
             with Server('--preset', 'ha', '--threads', loops) as running:
                 clients.create_topic(running, 'loops', 3)
                 clients.Confluent.produce(running, 'loops', RECORDS, partition=2)
-                names = {pathlib.Path(f'/proc/{running.pid}/task/{task}/comm').read_text().strip()
-                         for task in os.listdir(f'/proc/{running.pid}/task')}
+                names = {
+                    pathlib.Path(f'/proc/{running.pid}/task/{task}/comm').read_text().strip()
+                    for task in os.listdir(f'/proc/{running.pid}/task')
+                }
                 self.assertEqual(len([name for name in names if name.startswith('loop')]), int(loops), names)
 
 

@@ -1,4 +1,5 @@
 """Every feature works when the nodes share 127.0.0.1, and every address that is printed really listens."""
+
 import json
 import re
 import shutil
@@ -61,7 +62,9 @@ class SharedAddress(unittest.TestCase):
         copy = shutil.copytree(self.data, self.enterContext(Folder()), dirs_exist_ok=True)
         with Server('--preset', 'ha'), Server('--data-dir', copy), Server('--data-dir', self.data):
             self.assertEqual(self.listeners(), after)
-            self.assertEqual(len({address for address in ','.join(after.values()).split(',') if connects(address)}), 12)
+            self.assertEqual(
+                len({address for address in ','.join(after.values()).split(',') if connects(address)}), 12
+            )
 
     def test_a_cluster_without_plaintext_can_open_it_later(self):
         with Server('--preset', 'single', '--listeners', 'tls', '--data-dir', self.data) as server:
@@ -80,7 +83,9 @@ class SharedAddress(unittest.TestCase):
         with Server('--preset', 'ha', '--schema-registry') as server:
             server.ctl('cluster', 'firewall', 'set', '127.0.0.0/8:8081-9092')
             self.assertEqual(json.loads(page(server.ready['schema_registry'] + '/subjects')), [])
-            subprocess.run(['kcat', '-L', '-m', '30', '-b', server.bootstrap], capture_output=True, check=True)
+            subprocess.run(
+                ['kcat', '-L', '-m', '30', '-b', server.bootstrap], capture_output=True, check=True
+            )
 
             in_az_b = server.bootstrap.split(',')[1]
             server.ctl('fault', 'az', 'cut', 'b')

@@ -1,4 +1,5 @@
 """After SIGTERM, a process ends within its deadline, whatever hangs (decision 0107)."""
+
 import os
 import signal
 import subprocess
@@ -11,7 +12,9 @@ DEADLINE_SECONDS = 15  # Ten, and some more for a busy machine.
 
 class Shutdown(unittest.TestCase):
     def start(self, *arguments):
-        process = self.enterContext(subprocess.Popen([CTL, *arguments], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+        process = self.enterContext(
+            subprocess.Popen([CTL, *arguments], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+        )
         self.addCleanup(process.kill)
         return process
 
@@ -21,7 +24,9 @@ class Shutdown(unittest.TestCase):
         slow.ctl('topic', 'create', 'orders:3')
         slow.ctl('produce', 'orders', stdin='a')
         slow.ctl('fault', 'disk', 'slow', '1', '--delay', '10s')
-        run = self.start('run', '--preset', 'single', '--', 'sh', '-c', "trap '' TERM; echo ready; kill -STOP $$")
+        run = self.start(
+            'run', '--preset', 'single', '--', 'sh', '-c', "trap '' TERM; echo ready; kill -STOP $$"
+        )
         run.stdout.readline()
         # A standard error that is full and unread blocks every thread that logs.
         blocked = self.start('serve', '--preset', 'single', '--data-dir', self.enterContext(Folder()))

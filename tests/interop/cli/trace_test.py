@@ -1,4 +1,5 @@
 """ripariumctl topic trace and send-back."""
+
 import json
 import unittest
 
@@ -15,7 +16,9 @@ class Trace(unittest.TestCase):
         self.server.ctl('produce', topic, *options, stdin=lines)
 
     def trace(self, *words, code=0):
-        return json.loads(run_cli('topic', 'trace', *words, '-o', 'json', '--data-dir', self.data_dir, code=code).stdout)
+        return json.loads(
+            run_cli('topic', 'trace', *words, '-o', 'json', '--data-dir', self.data_dir, code=code).stdout
+        )
 
     def test_a_field_and_a_traceparent_lead_through_the_topics(self):
         first, second = (f'traceparent=00-{"a" * 32}-{span * 16}-01' for span in '12')
@@ -30,7 +33,9 @@ class Trace(unittest.TestCase):
 
     def test_a_field_of_another_type_is_named(self):
         self.fill('carts', '{"items": [7]}')
-        self.assertIn('$.items cannot be compared', self.server.ctl('topic', 'trace', 'carts', '--field', 'items=7'))
+        self.assertIn(
+            '$.items cannot be compared', self.server.ctl('topic', 'trace', 'carts', '--field', 'items=7')
+        )
 
     def test_a_search_that_was_cut_short_fails(self):
         self.fill('clicks', 'x\n' * 150, '--key', 'hot')
@@ -42,30 +47,58 @@ class Trace(unittest.TestCase):
         self.fill('scans.dlq', '\x08\x07\x12\x03abc', '--header', '__connect.errors.topic=scans')
         self.addCleanup(self.server.ctl, 'topic', 'delete', 'scans.dlq', '--yes')
 
-        self.assertEqual(self.trace('scans.dlq', '--field', 'id=7', code=1)['topics'][0]['status'], 'undecodable')
+        self.assertEqual(
+            self.trace('scans.dlq', '--field', 'id=7', code=1)['topics'][0]['status'], 'undecodable'
+        )
         self.assertTrue(self.trace('scans.dlq', '--key', 'other')['complete'])
         for where in '$.id != 7', '!$.id':
-            refused = run_cli('topic', 'send-back', 'scans.dlq', '--where', where, '--yes', '--data-dir', self.data_dir, code=1)
+            refused = run_cli(
+                'topic',
+                'send-back',
+                'scans.dlq',
+                '--where',
+                where,
+                '--yes',
+                '--data-dir',
+                self.data_dir,
+                code=1,
+            )
             self.assertIn('could not decode', refused.stderr)
 
     def test_the_fields_of_malformed_json_are_unknown(self):
         self.fill('broken', '{"id": 7, "total":')
         self.addCleanup(self.server.ctl, 'topic', 'delete', 'broken', '--yes')
-        self.assertEqual(self.trace('broken', '--field', 'id=7', code=1)['topics'][0]['status'], 'undecodable')
+        self.assertEqual(
+            self.trace('broken', '--field', 'id=7', code=1)['topics'][0]['status'], 'undecodable'
+        )
 
     def test_send_back_warns_of_a_compacted_destination(self):
         self.server.ctl('topic', 'create', 'prices', '--config', 'cleanup.policy=compact')
         self.fill('prices.dlq', 'old', '--key', 'tea', '--header', '__connect.errors.topic=prices')
-        result = run_cli('topic', 'send-back', 'prices.dlq', '--all', '--dry-run', '--data-dir', self.data_dir)
+        result = run_cli(
+            'topic', 'send-back', 'prices.dlq', '--all', '--dry-run', '--data-dir', self.data_dir
+        )
         self.assertIn('prices is compacted', result.stdout + result.stderr)
 
     def test_an_import_points_out_an_edited_key_and_refuses_a_missing_partition(self):
         self.server.ctl('topic', 'create', 'keyed:3')
-        self.server.ctl('produce', 'keyed', '--key-separator', ':', stdin=''.join(f'k{n}:v\n' for n in range(9)))
-        records = [json.loads(line) for line in self.server.ctl('consume', 'keyed', '-o', 'json').splitlines()]
+        self.server.ctl(
+            'produce', 'keyed', '--key-separator', ':', stdin=''.join(f'k{n}:v\n' for n in range(9))
+        )
+        records = [
+            json.loads(line) for line in self.server.ctl('consume', 'keyed', '-o', 'json').splitlines()
+        ]
 
         def send(code=0):
-            return run_cli('produce', 'keyed', '--json', '-d', self.data_dir, stdin='\n'.join(map(json.dumps, records)) + '\n', code=code).stderr
+            return run_cli(
+                'produce',
+                'keyed',
+                '--json',
+                '-d',
+                self.data_dir,
+                stdin='\n'.join(map(json.dumps, records)) + '\n',
+                code=code,
+            ).stderr
 
         self.assertNotIn('Warning', send())
         records[4]['key'] = next(it['key'] for it in records if it['partition'] != records[4]['partition'])
@@ -79,12 +112,32 @@ class Trace(unittest.TestCase):
         self.server.ctl('produce', 'jobs.dlq', '--header', '__connect.errors.topic=_schemas', stdin='forged')
         for guard, options in ('read-only', []), ('production', ['--read-write', '--production']):
             ripariumctl('context', 'create', guard, '--bootstrap-server', self.server.bootstrap, *options)
-            self.assertIn('send by key', run_cli('topic', 'send-back', 'jobs.dlq', '--all', '--yes', '--context', guard, code=1).stdout)
+            self.assertIn(
+                'send by key',
+                run_cli(
+                    'topic', 'send-back', 'jobs.dlq', '--all', '--yes', '--context', guard, code=1
+                ).stdout,
+            )
             ripariumctl('context', 'set', guard, '--read-write')
-        self.assertIn('the topic is internal', self.server.ctl('topic', 'send-back', 'jobs.dlq', '--all', '--dry-run'))
-        self.assertIn('--original-topic', run_cli('topic', 'send-back', 'jobs.dlq', '--all', '--data-dir', self.data_dir, code=1).stderr)
+        self.assertIn(
+            'the topic is internal', self.server.ctl('topic', 'send-back', 'jobs.dlq', '--all', '--dry-run')
+        )
+        self.assertIn(
+            '--original-topic',
+            run_cli('topic', 'send-back', 'jobs.dlq', '--all', '--data-dir', self.data_dir, code=1).stderr,
+        )
 
-        ripariumctl('topic', 'send-back', 'jobs.dlq', '--original-topic', 'jobs', '--context', 'production', '--confirm', 'jobs')
+        ripariumctl(
+            'topic',
+            'send-back',
+            'jobs.dlq',
+            '--original-topic',
+            'jobs',
+            '--context',
+            'production',
+            '--confirm',
+            'jobs',
+        )
         self.assertEqual(self.server.ctl('consume', 'jobs', '--format', '%h%s,'), 'first,again,and again,')
 
 

@@ -1,4 +1,7 @@
-"""Real clients read each other's records, with every codec and with keys, headers, null, empty and 10 MB values."""
+"""Real clients read each other's records, with every codec and with keys, headers, null, empty and 10 MB
+values.
+"""
+
 import random
 import struct
 import unittest
@@ -21,10 +24,15 @@ RECORDS = [
 
 
 def writable_by(client):
-    """Returns the records that a client can produce. kafka-python can read null header values but not write them."""
+    """Returns the records that a client can produce. kafka-python can read null header values but not write
+    them.
+    """
     if client.null_headers:
         return RECORDS
-    return [(key, value, [header for header in headers if header[1] is not None]) for key, value, headers in RECORDS]
+    return [
+        (key, value, [header for header in headers if header[1] is not None])
+        for key, value, headers in RECORDS
+    ]
 
 
 class Clients(unittest.TestCase):
@@ -44,13 +52,17 @@ class Clients(unittest.TestCase):
 
                 for reader in clients.ALL:
                     with self.subTest(writer=writer.name, codec=codec, reader=reader.name):
-                        self.assertEqual(reader.consume(self.server, topic, len(records), partition=1), records)
+                        self.assertEqual(
+                            reader.consume(self.server, topic, len(records), partition=1), records
+                        )
 
     def test_ten_megabyte_records(self):
         noise = random.Random(20).randbytes(2_600_000).hex().encode()
         records = [(b'large', noise * 2, []), (b'small', b'after', [])]
         for writer in clients.ALL:
-            topic = clients.create_topic(self.server, f'{writer.name}-large', 1, max_message_bytes=clients.LARGE)
+            topic = clients.create_topic(
+                self.server, f'{writer.name}-large', 1, max_message_bytes=clients.LARGE
+            )
             for record in records:  # kafka-python hangs if a request is queued behind a partially sent one.
                 writer.produce(self.server, topic, [record])
             for reader in clients.ALL:
@@ -85,7 +97,12 @@ class Clients(unittest.TestCase):
 
         batch = record_batch(1)
         header = struct.pack('>hhi', -1, 0, 1000)  # No transactional ID, acks and the timeout.
-        topics = struct.pack('>i', 1) + encode_string(topic.encode()) + struct.pack('>iii', 1, 0, len(batch)) + batch
+        topics = (
+            struct.pack('>i', 1)
+            + encode_string(topic.encode())
+            + struct.pack('>iii', 1, 0, len(batch))
+            + batch
+        )
         for broker in self.server.bootstrap.split(','):  # Only the leader accepts it.
             with RawConnection(broker) as connection:
                 connection.socket.sendall(framing.request(0, 3, 1, header + topics, client=b'sarama'))

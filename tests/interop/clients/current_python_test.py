@@ -1,4 +1,7 @@
-"""Runs the client contract (contract.py) with the current releases of confluent-kafka (librdkafka) and kafka-python."""
+"""Runs the client contract (contract.py) with the current releases of confluent-kafka (librdkafka) and
+kafka-python.
+"""
+
 import subprocess
 import sys
 import unittest
@@ -12,8 +15,14 @@ from harness.server import Server
 class Current(Contract):
     @classmethod
     def start(cls):
-        return Peer(sys.executable, '-B', registries.PEERS / 'pythons.py', cls.name, cls.server.bootstrap,
-                    env=registries.python_environment(registries.PEERS.parent))
+        return Peer(
+            sys.executable,
+            '-B',
+            registries.PEERS / 'pythons.py',
+            cls.name,
+            cls.server.bootstrap,
+            env=registries.python_environment(registries.PEERS.parent),
+        )
 
 
 class Librdkafka(Current, unittest.TestCase):
@@ -28,8 +37,14 @@ class Resubscribe(unittest.TestCase):
     def test_a_kip_848_consumer_survives_resubscribing(self):
         with Server('--preset', 'single') as server:
             topics = [clients.create_topic(server, name, 4) for name in ('orders', 'payments')]
-            done = subprocess.run([sys.executable, '-B', registries.PEERS / 'resubscriber.py', server.bootstrap, *topics],
-                                  env=registries.python_environment(), capture_output=True, text=True, timeout=120, check=False)
+            done = subprocess.run(
+                [sys.executable, '-B', registries.PEERS / 'resubscriber.py', server.bootstrap, *topics],
+                env=registries.python_environment(),
+                capture_output=True,
+                text=True,
+                timeout=120,
+                check=False,
+            )
             self.assertEqual(done.returncode, 0, done.stderr)
 
 

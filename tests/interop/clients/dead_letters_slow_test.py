@@ -2,6 +2,7 @@
 
 With UPDATE_FIXTURES=1, the dead letters are saved in tests/data/dead_letters.
 """
+
 import json
 import os
 import pathlib
@@ -29,12 +30,26 @@ class DeadLetters(unittest.TestCase):
         for topic in *TOPICS, *(f'{topic}-dlt' for topic in TOPICS), 'spring_retries-retry':
             cls.server.ctl('topic', 'create', topic, '--partitions', '4')
         for topic in TOPICS:
-            cls.server.ctl('produce', topic, '--partition', '3', '--key', 'customer-42', '--header', 'source=web', stdin='\n'.join(ORDERS))
+            cls.server.ctl(
+                'produce',
+                topic,
+                '--partition',
+                '3',
+                '--key',
+                'customer-42',
+                '--header',
+                'source=web',
+                stdin='\n'.join(ORDERS),
+            )
 
         folder = pathlib.Path(cls.enterClassContext(Folder()))
         processes = cls.start_consumers(folder), cls.start_connect(folder)
         try:
-            until(lambda: all(len(cls.records(f'{topic}-dlt')) == len(ORDERS) for topic in TOPICS), 'the dead letters', apache_kafka.START_SECONDS)
+            until(
+                lambda: all(len(cls.records(f'{topic}-dlt')) == len(ORDERS) for topic in TOPICS),
+                'the dead letters',
+                apache_kafka.START_SECONDS,
+            )
         finally:
             for process in processes:
                 process.kill()
@@ -42,25 +57,45 @@ class DeadLetters(unittest.TestCase):
 
         if os.environ.get('UPDATE_FIXTURES'):
             for topic in TOPICS:
-                (FIXTURES / f'{topic}.jsonl').write_text(cls.server.ctl('consume', f'{topic}-dlt', '-o', 'json'))
+                (FIXTURES / f'{topic}.jsonl').write_text(
+                    cls.server.ctl('consume', f'{topic}-dlt', '-o', 'json')
+                )
 
     @classmethod
     def start_consumers(cls, folder):
         spring = apache_kafka.FOLDER / SPRING
-        apache_kafka.compile_java(folder, [apache_kafka.PEERS / 'java-spring/FailingConsumers.java'], spring.glob('*.jar'))
+        apache_kafka.compile_java(
+            folder, [apache_kafka.PEERS / 'java-spring/FailingConsumers.java'], spring.glob('*.jar')
+        )
 
-        command = ['java', f'-Djava.io.tmpdir={folder}', '-cp', f'{folder}:{apache_kafka.JARS}/*:{spring}/*', 'FailingConsumers']
+        command = [
+            'java',
+            f'-Djava.io.tmpdir={folder}',
+            '-cp',
+            f'{folder}:{apache_kafka.JARS}/*:{spring}/*',
+            'FailingConsumers',
+        ]
         return subprocess.Popen([*command, cls.server.bootstrap], preexec_fn=die_with_parent)
 
     @classmethod
     def start_connect(cls, folder):
         """The converter expects a schema in each record, and so rejects the orders."""
-        worker = {'bootstrap.servers': cls.server.bootstrap, 'listeners': 'http://127.0.0.1:0', 'plugin.discovery': 'service_load',
-                  'offset.storage.file.filename': folder / 'offsets',
-                  'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
-                  'value.converter': 'org.apache.kafka.connect.json.JsonConverter'}
-        sink = {'name': 'archive', 'connector.class': 'FileStreamSink', 'topics': 'connect', 'errors.tolerance': 'all',
-                'errors.deadletterqueue.topic.name': 'connect-dlt', 'errors.deadletterqueue.context.headers.enable': 'true'}
+        worker = {
+            'bootstrap.servers': cls.server.bootstrap,
+            'listeners': 'http://127.0.0.1:0',
+            'plugin.discovery': 'service_load',
+            'offset.storage.file.filename': folder / 'offsets',
+            'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
+            'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
+        }
+        sink = {
+            'name': 'archive',
+            'connector.class': 'FileStreamSink',
+            'topics': 'connect',
+            'errors.tolerance': 'all',
+            'errors.deadletterqueue.topic.name': 'connect-dlt',
+            'errors.deadletterqueue.context.headers.enable': 'true',
+        }
 
         files = {folder / 'worker.properties': worker, folder / 'sink.properties': sink}
         for file, settings in files.items():
@@ -76,8 +111,11 @@ class DeadLetters(unittest.TestCase):
             with self.subTest(topic):
                 self.server.ctl('topic', 'send-back', f'{topic}-dlt', '--all', '--yes')
 
-                records = [[record[field] for field in ('partition', 'key', 'value', 'headers')] for record in self.records(topic)]
-                self.assertEqual(records[len(ORDERS):], records[:len(ORDERS)])
+                records = [
+                    [record[field] for field in ('partition', 'key', 'value', 'headers')]
+                    for record in self.records(topic)
+                ]
+                self.assertEqual(records[len(ORDERS) :], records[: len(ORDERS)])
 
     def test_a_trace_shows_the_root_cause(self):
         trace = self.server.ctl('topic', 'trace', '--where', '$.order_id == 9120')

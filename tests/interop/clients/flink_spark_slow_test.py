@@ -1,7 +1,10 @@
-"""Runs every block of resources/guide/flink-spark.md as it is written, and checks the output that the page shows.
+"""Runs every block of resources/guide/flink-spark.md as it is written, and checks the output that the page
+shows.
 
-The installation blocks run once, into build/. The others run under tests/isolate, because the page uses a fixed address.
+The installation blocks run once, into build/. The others run under tests/isolate, because the page uses a
+fixed address.
 """
+
 import contextlib
 import hashlib
 import os
@@ -21,7 +24,7 @@ guide_shell.TIMEOUT = 900
 
 def install(engine):
     """Runs the engine's installation block if needed, and returns the folder that it creates."""
-    code, = (block.code for block in BLOCKS if block.heading == f'Install {engine}')
+    (code,) = (block.code for block in BLOCKS if block.heading == f'Install {engine}')
     cache = registries.CACHE.resolve() / f'{engine.lower()}-{hashlib.sha256(code.encode()).hexdigest()[:12]}'
     if not (cache / 'installed').exists():
         shutil.rmtree(cache, ignore_errors=True)
@@ -34,11 +37,15 @@ def install(engine):
 class Recipes(unittest.TestCase):
     def run_recipe(self, engine):
         shared = [block for block in BLOCKS if not any(name in block.heading for name in ENGINES)]
-        recipe = [block for block in BLOCKS if engine in block.heading and block.heading != f'Install {engine}']
+        recipe = [
+            block for block in BLOCKS if engine in block.heading and block.heading != f'Install {engine}'
+        ]
         self.assertEqual(recipe[-1].kind, 'text output')
         with Folder() as root, contextlib.closing(guide_shell.Terminal(pathlib.Path(root))) as terminal:
             (terminal.folder / engine.lower()).symlink_to(install(engine))
-            terminal.environment['JAVA_TOOL_OPTIONS'] = f'-XX:TieredStopAtLevel=1 -Duser.home={root} -Djava.io.tmpdir={root}'
+            terminal.environment['JAVA_TOOL_OPTIONS'] = (
+                f'-XX:TieredStopAtLevel=1 -Duser.home={root} -Djava.io.tmpdir={root}'
+            )
             for block in shared + recipe:
                 terminal.run(block._replace(kind=block.kind.removesuffix(' not-run')))
 
@@ -57,5 +64,9 @@ if __name__ == '__main__':
                 install(each)
         except registries.Unreachable as reason:
             registries.skip_or_fail(reason)
-        os.execve(ROOT / 'tests/isolate', ['isolate', sys.executable, '-B', *sys.argv], {**os.environ, ISOLATED: '1'})
+        os.execve(
+            ROOT / 'tests/isolate',
+            ['isolate', sys.executable, '-B', *sys.argv],
+            {**os.environ, ISOLATED: '1'},
+        )
     unittest.main(warnings='ignore')

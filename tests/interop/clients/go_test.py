@@ -1,4 +1,5 @@
 """Runs the client contract (contract.py) with franz-go, sarama and kafka-go."""
+
 import contextlib
 import unittest
 
@@ -28,9 +29,13 @@ class KafkaGo(Go, unittest.TestCase):
 
 class AutoCreatedTopic(unittest.TestCase):
     def test_a_kafka_go_reader_gets_the_topic_that_its_writer_creates(self):
-        """kafka-go assigns partitions once, so the initial rebalance delay must outlast the creation of the topic (decision 0045)."""
-        with Server('--preset', 'ha', '--config', 'auto.create.topics.enable=true') as server, \
-                contextlib.closing(Peer(registries.CACHE / 'go-peers', 'kafka-go', server.bootstrap)) as peer:
+        """kafka-go assigns partitions once, so the initial rebalance delay must outlast the creation of the
+        topic (decision 0045).
+        """
+        with (
+            Server('--preset', 'ha', '--config', 'auto.create.topics.enable=true') as server,
+            contextlib.closing(Peer(registries.CACHE / 'go-peers', 'kafka-go', server.bootstrap)) as peer,
+        ):
             for topic in 'first', 'second', 'third':  # The first also waits for __consumer_offsets.
                 peer.call('subscribe', topic, topic, 1, 'classic')
                 peer.call('produce', topic, 0, 5, 'none', 'plain')

@@ -1,4 +1,5 @@
 """Runs the client contract (contract.py) with Java's kafka-clients 3.9 and with the newest release."""
+
 import unittest
 
 from harness import apache_kafka
@@ -27,6 +28,10 @@ class Newest(Java, unittest.TestCase):
 
 
 if __name__ == '__main__':
-    if reason := apache_kafka.missing() or apache_kafka.missing(apache_kafka.OLDER) or apache_kafka.missing(apache_kafka.NEWEST_CLIENT):
+    if (
+        reason := apache_kafka.missing()
+        or apache_kafka.missing(apache_kafka.OLDER)
+        or apache_kafka.missing(apache_kafka.NEWEST_CLIENT)
+    ):
         apache_kafka.skip_or_fail(reason)
     unittest.main(warnings='ignore')

@@ -1,4 +1,5 @@
 """Runs the client contract (contract.py) with kafkajs and @platformatic/kafka."""
+
 import unittest
 
 from harness import registries

@@ -1,4 +1,7 @@
-"""Each client produces 200,000 records to 6 partitions. They must be read back byte for byte, once and in order."""
+"""Each client produces 200,000 records to 6 partitions. They must be read back byte for byte, once and in
+order.
+"""
+
 import random
 import unittest
 
@@ -33,9 +36,16 @@ class Order(unittest.TestCase):
     def test_confluent_kafka_idempotent_and_interleaved(self):
         topic = clients.create_topic(self.server, 'confluent', PARTITIONS)
         import confluent_kafka
-        producer = confluent_kafka.Producer({
-            'bootstrap.servers': self.server.bootstrap, 'enable.idempotence': True, 'compression.type': 'lz4',
-            'queue.buffering.max.messages': RECORDS, 'linger.ms': 5})
+
+        producer = confluent_kafka.Producer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'enable.idempotence': True,
+                'compression.type': 'lz4',
+                'queue.buffering.max.messages': RECORDS,
+                'linger.ms': 5,
+            }
+        )
 
         for number in range(RECORDS):
             key, value, _ = record(number % PARTITIONS, number)
@@ -61,7 +71,9 @@ class Order(unittest.TestCase):
         records = [record(0, number) for number in range(20_000)]
         clients.Confluent.produce(self.server, topic, records, 'gzip')
         for offset in random.Random(7).sample(range(20_000), 20):
-            self.assertEqual(clients.Confluent.consume(self.server, topic, 1, offset=offset), [records[offset]])
+            self.assertEqual(
+                clients.Confluent.consume(self.server, topic, 1, offset=offset), [records[offset]]
+            )
 
 
 if __name__ == '__main__':

@@ -1,4 +1,5 @@
 """Runs the client contract (contract.py) with kcat, librdkafka and kafka-python."""
+
 import os
 import sys
 import unittest
@@ -11,8 +12,14 @@ from harness.registries import PEERS
 class Python(Contract):
     @classmethod
     def start(cls):
-        return Peer(sys.executable, '-B', PEERS / 'pythons.py', cls.name, cls.server.bootstrap,
-                    env={**os.environ, 'PYTHONPATH': str(PEERS.parent)})
+        return Peer(
+            sys.executable,
+            '-B',
+            PEERS / 'pythons.py',
+            cls.name,
+            cls.server.bootstrap,
+            env={**os.environ, 'PYTHONPATH': str(PEERS.parent)},
+        )
 
 
 class Kcat(Python, unittest.TestCase):

@@ -1,4 +1,5 @@
 """Checks that the client table in engine/FIDELITY.md matches clients.tsv."""
+
 import unittest
 
 from harness import support
@@ -11,6 +12,7 @@ class Support(unittest.TestCase):
 
     def test_every_listed_capability_is_tested(self):
         from harness.contract import CAPABILITIES  # pylint: disable=import-outside-toplevel
+
         self.assertEqual(list(CAPABILITIES), list(support.TITLES))
         for client, capabilities in support.allowed().items():
             self.assertLessEqual(capabilities, set(CAPABILITIES), client)

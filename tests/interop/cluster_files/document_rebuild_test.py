@@ -1,4 +1,5 @@
 """Dump and apply with Lambda mappings, Firehose streams and SQL."""
+
 import json
 import subprocess
 import unittest
@@ -24,8 +25,31 @@ class Rebuilding(DocumentTest):
         self.ctl('topic', 'create', 't', '-d', first.data_dir('shop'))
         self.ctl('aws', 'function', 'create', 'f', '--command', 'cat > event.json', '--account', 'a')
         source = '--cluster', 'shop', '--account', 'a'
-        self.ctl('aws', 'mapping', 'create', 'f', 't', '--from-time', '1h', '--filter', '{"value": {"n": [1]}}', *source)
-        self.ctl('aws', 'firehose', 'create', 'lake', '--topic', 't', '--bucket', 'lake', '--from-beginning', '--newline', *source)
+        self.ctl(
+            'aws',
+            'mapping',
+            'create',
+            'f',
+            't',
+            '--from-time',
+            '1h',
+            '--filter',
+            '{"value": {"n": [1]}}',
+            *source,
+        )
+        self.ctl(
+            'aws',
+            'firehose',
+            'create',
+            'lake',
+            '--topic',
+            't',
+            '--bucket',
+            'lake',
+            '--from-beginning',
+            '--newline',
+            *source,
+        )
         self.write('dump.yaml', self.ctl('dump', '-d', first.data_dir('shop')).stdout)
         self.ctl('apply', '-f', 'dump.yaml', '--dry-run', *self.cluster)
         self.assertEqual(second.call_raw('DescribePipelines')['pipelines'], [])
@@ -33,7 +57,10 @@ class Rebuilding(DocumentTest):
         self.ctl('cluster', 'compare', first.data_dir('shop'), second.data_dir('shop'))
 
         self.ctl('produce', 't', *self.cluster, stdin='{"n": 1}\n')
-        until(lambda: 'approv' in self.ctl('aws', 'mapping', 'describe', 'f', '--account', 'b').stdout, 'the function is blocked')
+        until(
+            lambda: 'approv' in self.ctl('aws', 'mapping', 'describe', 'f', '--account', 'b').stdout,
+            'the function is blocked',
+        )
         self.assertFalse((self.folder / 'event.json').exists())
         self.ctl('approval', 'grant', 'b', '--yes')
         until((self.folder / 'event.json').exists, 'the function has run')
@@ -44,11 +71,24 @@ class Rebuilding(DocumentTest):
         document['firehose'][0]['ExtendedS3DestinationConfiguration']['Prefix'] = 'new/'
         self.assertIn('2 to update', self.apply(document))
         self.assertIn('No changes', self.apply(document, '--prune'))
-        self.assertIn('cannot change StartingPosition', self.apply({'mappings': [{**mapping, 'StartingPosition': 'LATEST'}]}, code=1))
-        self.assertIn('BatchSise is an unknown key', self.apply({'mappings': [{**mapping, 'BatchSise': 1}]}, code=1))
-        self.assertIn('cannot change command', self.apply({'functions': [{'name': 'f', 'command': 'other'}]}, code=1))
-        self.assertIn('local AWS account', self.ctl('run', '--preset', 'single', '-f', 'a.json', '--', 'true', code=None).stderr)
-        self.assertIn('Firehose streams were left out', self.ctl('cluster', 'clone', '--from', second.data_dir('shop'), 'twin.yaml').stderr)
+        self.assertIn(
+            'cannot change StartingPosition',
+            self.apply({'mappings': [{**mapping, 'StartingPosition': 'LATEST'}]}, code=1),
+        )
+        self.assertIn(
+            'BatchSise is an unknown key', self.apply({'mappings': [{**mapping, 'BatchSise': 1}]}, code=1)
+        )
+        self.assertIn(
+            'cannot change command', self.apply({'functions': [{'name': 'f', 'command': 'other'}]}, code=1)
+        )
+        self.assertIn(
+            'local AWS account',
+            self.ctl('run', '--preset', 'single', '-f', 'a.json', '--', 'true', code=None).stderr,
+        )
+        self.assertIn(
+            'Firehose streams were left out',
+            self.ctl('cluster', 'clone', '--from', second.data_dir('shop'), 'twin.yaml').stderr,
+        )
         self.assertNotIn('mappings', (self.folder / 'twin.yaml').read_text())
         self.apply({'mappings': [], 'firehose': []}, '--prune')
         self.assertEqual(second.call_raw('DescribePipelines')['pipelines'], [])
@@ -56,8 +96,12 @@ class Rebuilding(DocumentTest):
     def test_each_insert_runs_once_and_a_dump_has_the_properties_of_queries(self):
         server = self.enterContext(SqlCluster('--preset', 'single'))
         self.cluster = '-d', server.ready['data_dir']
-        stream = "CREATE STREAM s (n INT) WITH (KAFKA_TOPIC = 's', PARTITIONS = 1, VALUE_FORMAT = 'DELIMITED');"
-        rows = lambda *numbers: {'sql': [{'text': stream}, *({'text': f'INSERT INTO s VALUES ({n});'} for n in numbers)]}
+        stream = (
+            "CREATE STREAM s (n INT) WITH (KAFKA_TOPIC = 's', PARTITIONS = 1, VALUE_FORMAT = 'DELIMITED');"
+        )
+        rows = lambda *numbers: {
+            'sql': [{'text': stream}, *({'text': f'INSERT INTO s VALUES ({n});'} for n in numbers)]
+        }
         self.apply(rows(1))
         server.execute('INSERT INTO s VALUES (8); INSERT INTO s VALUES (9);')
         command = [CTL, 'apply', '-f', self.write('a.json', rows(2, 1, 3)), *self.cluster]

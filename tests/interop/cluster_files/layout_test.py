@@ -1,4 +1,7 @@
-"""Checks that a running cluster gains and loses AZs, and that a stopped layout can be edited without losing data."""
+"""Checks that a running cluster gains and loses AZs, and that a stopped layout can be edited without losing
+data.
+"""
+
 import json
 import pathlib
 import shutil
@@ -21,11 +24,17 @@ class Layout(unittest.TestCase):
         self.data = str(self.folder / 'shop.data')
 
     def write_document(self, **brokers_by_az):
-        azs = [{'name': az, 'brokers': [{'id': broker} for broker in brokers]} for az, brokers in brokers_by_az.items()]
+        azs = [
+            {'name': az, 'brokers': [{'id': broker} for broker in brokers]}
+            for az, brokers in brokers_by_az.items()
+        ]
         self.document.write_text(json.dumps({'version': 1, 'name': 'shop', 'azs': azs}))
 
     def documented(self):
-        return {az['name']: [broker['id'] for broker in az['brokers']] for az in json.loads(self.document.read_text())['azs']}
+        return {
+            az['name']: [broker['id'] for broker in az['brokers']]
+            for az in json.loads(self.document.read_text())['azs']
+        }
 
     def addresses(self):
         return {broker['id']: broker['address'] for broker in status(self.data)['brokers']}
@@ -47,7 +56,9 @@ class Layout(unittest.TestCase):
         self.produce(server)
 
         self.assertIn('--new-az', ripariumctl('broker', 'create', 'cc', '-d', self.data, code=1))
-        self.assertIn('not a space', ripariumctl('broker', 'create', 'c c', '--new-az', '-d', self.data, code=1))
+        self.assertIn(
+            'not a space', ripariumctl('broker', 'create', 'c c', '--new-az', '-d', self.data, code=1)
+        )
         server.ctl('broker', 'create', 'c', '--new-az')
         server.ctl('broker', 'delete', 2, '--yes')
 
@@ -59,7 +70,9 @@ class Layout(unittest.TestCase):
         self.assertIn('other addresses', self.edit('--remove-az b', code=1))
         with Server(self.document) as server:
             self.assertEqual(self.addresses(), before)
-            self.assertEqual([controller['az'] for controller in status(self.data)['controllers']], ['a', 'b', 'c'])
+            self.assertEqual(
+                [controller['az'] for controller in status(self.data)['controllers']], ['a', 'b', 'c']
+            )
             self.assert_records_kept(server)
 
     def test_a_new_az_takes_faults_and_goes_with_its_last_broker(self):
@@ -92,7 +105,9 @@ class Layout(unittest.TestCase):
         with aws.Account(str(self.folder / 'account')) as account:
             account.create('shop', Provisioned=aws.provisioned())
             data = account.data_dir('shop')
-            self.assertIn('Amazon MSK cannot', ripariumctl('broker', 'create', 'd', '--new-az', '-d', data, code=1))
+            self.assertIn(
+                'Amazon MSK cannot', ripariumctl('broker', 'create', 'd', '--new-az', '-d', data, code=1)
+            )
             ripariumctl('broker', 'delete', 1, '--yes', '-d', data, code=1)
 
         self.assertIn('UpdateBrokerCount', ripariumctl('cluster', 'edit', data, '--add-az', 'd', code=1))
@@ -110,9 +125,14 @@ class Layout(unittest.TestCase):
         files = (self.document, pathlib.Path(self.data, 'nodes.json'))
         before = [file.read_text() for file in files]
         self.assertIn('master key', self.edit('--remove-broker 4', code=1))
-        for options, cause in (('--remove-broker 1', 'broker delete 1'), ('--move-broker 1=b', 'Replace it'),
-                               ('--storage-gib 5', 'can only grow'), ('--add-broker x', '--add-az x'),
-                               ('--add-az a', 'Two AZs'), ('--remove-az c', 'still has broker 3')):
+        for options, cause in (
+            ('--remove-broker 1', 'broker delete 1'),
+            ('--move-broker 1=b', 'Replace it'),
+            ('--storage-gib 5', 'can only grow'),
+            ('--add-broker x', '--add-az x'),
+            ('--add-az a', 'Two AZs'),
+            ('--remove-az c', 'still has broker 3'),
+        ):
             self.assertIn(cause, self.edit(f'{key} --add-broker b {options}', code=1))
         self.assertEqual([file.read_text() for file in files], before)
 

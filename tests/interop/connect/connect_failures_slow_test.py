@@ -1,4 +1,7 @@
-"""Makes connectors fail on a real worker, and checks the cause and the fix that `ripariumctl connector` reports."""
+"""Makes connectors fail on a real worker, and checks the cause and the fix that `ripariumctl connector`
+reports.
+"""
+
 import json
 import os
 import pathlib
@@ -10,8 +13,11 @@ from harness.kafka_connect import ConnectServer
 from harness.server import Folder, run_cli
 from harness.waiting import attempts
 
-PLAIN_JSON = {'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
-              'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}
+PLAIN_JSON = {
+    'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
+    'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
+    'value.converter.schemas.enable': 'false',
+}
 
 
 def options(config):
@@ -22,7 +28,11 @@ class ConnectFailures(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(cls.enterClassContext(Folder()))
-        cls.server = cls.enterClassContext(ConnectServer('--preset', 'single', '--data-dir', str(cls.folder / 'data'), plugins=['debezium-postgres']))
+        cls.server = cls.enterClassContext(
+            ConnectServer(
+                '--preset', 'single', '--data-dir', str(cls.folder / 'data'), plugins=['debezium-postgres']
+            )
+        )
 
     def ctl(self, *arguments, target=None, fails=False):
         """Returns standard output, or standard error if the command must fail."""
@@ -38,7 +48,16 @@ class ConnectFailures(unittest.TestCase):
     def create_sink(self, name, records, config=None):
         self.ctl('topic', 'create', name, '--partitions', '1')
         self.server.ctl('produce', name, stdin=records)
-        self.create(name, {'connector.class': 'FileStreamSink', 'topics': name, 'file': self.folder / name, **PLAIN_JSON, **(config or {})})
+        self.create(
+            name,
+            {
+                'connector.class': 'FileStreamSink',
+                'topics': name,
+                'file': self.folder / name,
+                **PLAIN_JSON,
+                **(config or {}),
+            },
+        )
 
     def await_status(self, name, **expected):
         for _ in attempts(lambda: status, 240):
@@ -66,7 +85,9 @@ class ConnectFailures(unittest.TestCase):
         self.assertEqual((self.folder / 'poison').read_text().split()[-1], '4')
 
     def test_the_proposed_setting_fixes_a_converter_mismatch(self):
-        self.create_sink('plain', '{"a":1}\n', {'value.converter.schemas.enable': 'true', 'some.password': 'hunter2'})
+        self.create_sink(
+            'plain', '{"a":1}\n', {'value.converter.schemas.enable': 'true', 'some.password': 'hunter2'}
+        )
         status = self.await_status('plain', health='failed')
         self.assertNotIn('hunter2', json.dumps(status))
         self.ctl('connector', 'update', 'plain', *options({status['failure']['config_key']: 'false'}))
@@ -76,11 +97,20 @@ class ConnectFailures(unittest.TestCase):
     def test_a_wrong_password_and_a_database_that_goes_away(self):
         with PostgreSql() as database:
             database.sql('CREATE TABLE orders (id int PRIMARY KEY)', 'INSERT INTO orders VALUES (1)')
-            config = {'connector.class': 'io.debezium.connector.postgresql.PostgresConnector', 'topic.prefix': 'shop',
-                      'plugin.name': 'pgoutput', 'database.hostname': database.host, 'database.port': database.port,
-                      'database.user': database.user, 'database.password': database.password, 'database.dbname': database.database}
+            config = {
+                'connector.class': 'io.debezium.connector.postgresql.PostgresConnector',
+                'topic.prefix': 'shop',
+                'plugin.name': 'pgoutput',
+                'database.hostname': database.host,
+                'database.port': database.port,
+                'database.user': database.user,
+                'database.password': database.password,
+                'database.dbname': database.database,
+            }
 
-            error = self.ctl('connector', 'create', 'cdc', *options({**config, 'database.password': 'hunter2'}), fails=True)
+            error = self.ctl(
+                'connector', 'create', 'cdc', *options({**config, 'database.password': 'hunter2'}), fails=True
+            )
             self.assertIn('Check the user name and database.password', error)
 
             self.create('cdc', config)
@@ -89,7 +119,9 @@ class ConnectFailures(unittest.TestCase):
         status = self.await_status('cdc', health='stalled', state='RUNNING')
         self.assertEqual(status['failure']['config_key'], 'database.hostname', status['failure'])
         self.assertNotIn(database.password, json.dumps(status))
-        self.assertIn('cannot reach the server', self.ctl('connector', 'create', 'second', *options(config), fails=True))
+        self.assertIn(
+            'cannot reach the server', self.ctl('connector', 'create', 'second', *options(config), fails=True)
+        )
 
     def test_a_killed_worker_is_reported_and_offsets_are_kept(self):
         self.create_sink('kept', '1\n')
@@ -104,12 +136,33 @@ class ConnectFailures(unittest.TestCase):
         self.create_sink('guarded', '1\n')
         self.await_status('guarded', health='running', lag=0)
 
-        self.ctl('context', 'create', 'prod', '-b', self.server.bootstrap, '--production', '--connect-url', 'http://127.0.0.1:1', target=[])
-        self.assertIn('Cannot reach Kafka Connect', self.ctl('context', 'test', 'prod', target=[], fails=True))
+        self.ctl(
+            'context',
+            'create',
+            'prod',
+            '-b',
+            self.server.bootstrap,
+            '--production',
+            '--connect-url',
+            'http://127.0.0.1:1',
+            target=[],
+        )
+        self.assertIn(
+            'Cannot reach Kafka Connect', self.ctl('context', 'test', 'prod', target=[], fails=True)
+        )
 
-        self.ctl('context', 'set', 'prod', '--connect-url', 'http://127.0.0.1:1,' + self.server.ready['connect'], target=[])
+        self.ctl(
+            'context',
+            'set',
+            'prod',
+            '--connect-url',
+            'http://127.0.0.1:1,' + self.server.ready['connect'],
+            target=[],
+        )
         prod = ['--context', 'prod']
-        self.assertEqual(json.loads(self.ctl('connector', 'describe', 'guarded', '-o', 'json', target=prod))['lag'], 0)
+        self.assertEqual(
+            json.loads(self.ctl('connector', 'describe', 'guarded', '-o', 'json', target=prod))['lag'], 0
+        )
         self.assertIn('"kafka_offset":1', self.ctl('connector', 'offsets', 'guarded', target=prod))
 
         self.assertIn('read-only', self.ctl('connector', 'pause', 'guarded', target=prod, fails=True))

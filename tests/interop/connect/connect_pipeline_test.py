@@ -1,4 +1,7 @@
-"""One real Kafka Connect worker runs a pipeline from a cluster file, and `ripariumctl connector` operates it."""
+"""One real Kafka Connect worker runs a pipeline from a cluster file,
+and `ripariumctl connector` operates it.
+"""
+
 import contextlib
 import json
 import os
@@ -13,22 +16,49 @@ from harness.server import Folder, Server, run_cli
 from harness.waiting import until
 
 STRING = 'org.apache.kafka.connect.storage.StringConverter'
-JSON_VALUES = {'key.converter': STRING, 'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}
+JSON_VALUES = {
+    'key.converter': STRING,
+    'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
+    'value.converter.schemas.enable': 'false',
+}
 PASSWORD = 'correct-horse'
 
 
 class PipelineTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(Folder()))
-        self.source, self.sink, self.document = (self.folder / name for name in ('in.txt', 'out.txt', 'pipe.riparium'))
-        self.environment = {**os.environ, 'XDG_CACHE_HOME': kafka_connect.install(), 'PIPE_PASSWORD': PASSWORD}
-        self.connector = {'name': 'in', 'config_env': {'database.password': 'PIPE_PASSWORD', 'harmless.name': 'PIPE_PASSWORD'},
-                          'config': {'connector.class': 'FileStreamSource', 'file': str(self.source), 'topic': 'lines', 'value.converter': STRING,
-                                     'history.servers': '${cluster:bootstrap.servers}'}}
+        self.source, self.sink, self.document = (
+            self.folder / name for name in ('in.txt', 'out.txt', 'pipe.riparium')
+        )
+        self.environment = {
+            **os.environ,
+            'XDG_CACHE_HOME': kafka_connect.install(),
+            'PIPE_PASSWORD': PASSWORD,
+        }
+        self.connector = {
+            'name': 'in',
+            'config_env': {'database.password': 'PIPE_PASSWORD', 'harmless.name': 'PIPE_PASSWORD'},
+            'config': {
+                'connector.class': 'FileStreamSource',
+                'file': str(self.source),
+                'topic': 'lines',
+                'value.converter': STRING,
+                'history.servers': '${cluster:bootstrap.servers}',
+            },
+        }
         self.write_document()
 
     def write_document(self):
-        self.document.write_text(json.dumps({'name': 'pipe', 'preset': 'ha', 'topics': [{'name': 'lines', 'partitions': 1}], 'connectors': [self.connector]}))
+        self.document.write_text(
+            json.dumps(
+                {
+                    'name': 'pipe',
+                    'preset': 'ha',
+                    'topics': [{'name': 'lines', 'partitions': 1}],
+                    'connectors': [self.connector],
+                }
+            )
+        )
 
     def ctl(self, *words, code=0, text=''):
         done = run_cli(*words, code=code, stdin=text, env=self.environment)
@@ -42,7 +72,11 @@ class PipelineTest(unittest.TestCase):
         return until(condition, self.connectors, 120)
 
     def await_ids(self, *ids):
-        self.until(lambda: self.sink.exists() and self.sink.read_text().split() == [f'{{id={number}}}' for number in ids])
+        self.until(
+            lambda: (
+                self.sink.exists() and self.sink.read_text().split() == [f'{{id={number}}}' for number in ids]
+            )
+        )
 
     def await_poison_record(self, offset):
         record = {'topic': 'lines', 'partition': 0, 'offset': offset}
@@ -55,8 +89,19 @@ class PipelineTest(unittest.TestCase):
             self.assertEqual(self.connectors(), {})
 
             self.ctl('approval', 'grant', self.document, '--yes')
-            sink = {'name': 'out', 'config': {'connector.class': 'FileStreamSink', 'file': str(self.sink), 'topics': 'lines', **JSON_VALUES}}
-            self.assertIn('cannot contain', self.ctl('connector', 'create', 'a/b', '-f', '-', text=json.dumps(sink), code=1))
+            sink = {
+                'name': 'out',
+                'config': {
+                    'connector.class': 'FileStreamSink',
+                    'file': str(self.sink),
+                    'topics': 'lines',
+                    **JSON_VALUES,
+                },
+            }
+            self.assertIn(
+                'cannot contain',
+                self.ctl('connector', 'create', 'a/b', '-f', '-', text=json.dumps(sink), code=1),
+            )
             self.ctl('connector', 'create', '-f', '-', '--no-wait', text=json.dumps(sink))
             self.until(lambda: len(self.connectors()) == 2)
 
@@ -65,7 +110,15 @@ class PipelineTest(unittest.TestCase):
             self.await_poison_record(2)
             self.assertIn('would be skipped too', self.ctl('connector', 'offsets', 'out', '--skip', code=1))
 
-            self.ctl('connector', 'update', 'out', '--config', 'errors.tolerance=all', '--config', 'errors.deadletterqueue.topic.name=dlq')
+            self.ctl(
+                'connector',
+                'update',
+                'out',
+                '--config',
+                'errors.tolerance=all',
+                '--config',
+                'errors.deadletterqueue.topic.name=dlq',
+            )
             self.await_ids(1, 2)
             self.assertIn('JsonParseException', self.ctl('connector', 'logs', 'out', '--tail', 1000))
 
@@ -92,7 +145,9 @@ class PipelineTest(unittest.TestCase):
 
     def check_that_a_recreated_topic_is_read_from_its_beginning(self):
         pid = json.loads(self.ctl('connect', 'workers', '-o', 'json'))[0]['workers'][0]['pid']
-        os.kill(pid, signal.SIGSTOP)  # The consumer must see neither a missing topic nor an offset out of range.
+        os.kill(
+            pid, signal.SIGSTOP
+        )  # The consumer must see neither a missing topic nor an offset out of range.
         try:
             self.recreate_topic(range(3, 9))
         finally:
@@ -131,7 +186,9 @@ class PipelineTest(unittest.TestCase):
 
     def stop_sink(self, server, expected_offsets):
         """Returns its committed offsets."""
-        self.admin = self.enterContext(contextlib.closing(kafka.KafkaAdminClient(bootstrap_servers=server.bootstrap)))
+        self.admin = self.enterContext(
+            contextlib.closing(kafka.KafkaAdminClient(bootstrap_servers=server.bootstrap))
+        )
         self.ctl('connector', 'stop', 'out')
         self.until(lambda: self.admin.describe_consumer_groups(['connect-out'])[0].state == 'Empty')
         committed = self.admin.list_consumer_group_offsets('connect-out')
@@ -139,7 +196,9 @@ class PipelineTest(unittest.TestCase):
         return committed
 
     def resume_after_late_commit(self, server):
-        with contextlib.closing(kafka.KafkaConsumer(bootstrap_servers=server.bootstrap, group_id='connect-out')) as late:
+        with contextlib.closing(
+            kafka.KafkaConsumer(bootstrap_servers=server.bootstrap, group_id='connect-out')
+        ) as late:
             late.commit(self.outdated)
         self.ctl('connector', 'resume', 'out')
 
@@ -163,7 +222,9 @@ class PipelineTest(unittest.TestCase):
         self.assertIn('line 2', self.ctl('connector', 'create', 'a', '-f', '-', text='{\n,}', code=1))
         self.assertIn('connector.class', self.ctl('connector', 'create', 'a', code=2))
         for position in 'a', 'a:1', 'a=1', ':0=1', 'a:0=-1':
-            self.assertIn('TOPIC:PARTITION=OFFSET', self.ctl('connector', 'offsets', 'a', '--set', position, code=2))
+            self.assertIn(
+                'TOPIC:PARTITION=OFFSET', self.ctl('connector', 'offsets', 'a', '--set', position, code=2)
+            )
 
 
 if __name__ == '__main__':

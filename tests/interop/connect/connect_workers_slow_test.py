@@ -1,4 +1,5 @@
 """Tests real Kafka Connect workers: every listener, faults, stopping and the reports of failures."""
+
 import base64
 import json
 import os
@@ -35,15 +36,24 @@ class ConnectWorkers(unittest.TestCase):
 
     def serve(self, *options, preset='single', **variables):
         variables['XDG_STATE_HOME'] = str(self.folder / 'state')
-        server = ConnectServer('--preset', preset, '--data-dir', str(self.folder / 'data'), *options, variables=variables).start()
+        server = ConnectServer(
+            '--preset', preset, '--data-dir', str(self.folder / 'data'), *options, variables=variables
+        ).start()
         self.addCleanup(server.log.close)
-        self.addCleanup(lambda: server.process.poll() is None and self.assertEqual(server.stop(), 0, server.stderr()))
+        self.addCleanup(
+            lambda: server.process.poll() is None and self.assertEqual(server.stop(), 0, server.stderr())
+        )
         return server
 
     def create_pipeline(self, server):
         server.ctl('topic', 'create', 'lines')
-        server.create('in', {'connector.class': 'FileStreamSource', 'file': str(self.source), 'topic': 'lines', **STRINGS})
-        server.create('out', {'connector.class': 'FileStreamSink', 'file': str(self.sink), 'topics': 'lines', **STRINGS})
+        server.create(
+            'in',
+            {'connector.class': 'FileStreamSource', 'file': str(self.source), 'topic': 'lines', **STRINGS},
+        )
+        server.create(
+            'out', {'connector.class': 'FileStreamSink', 'file': str(self.sink), 'topics': 'lines', **STRINGS}
+        )
         self.copy('first')
 
     def copy(self, line):
@@ -59,11 +69,19 @@ class ConnectWorkers(unittest.TestCase):
             for resource in '--topic', '--group':
                 server.ctl('acl', 'deny', '--principal', 'User:*', '--operation', 'all', resource, '*')
             self.copy(listener)
-        worker = eventually(lambda: next((it for it in server.workers() if it['state'] == 'running'), None), 'a worker')
-        variables = dict(it.split('=', 1) for it in pathlib.Path(f'/proc/{worker["pid"]}/environ').read_text().split('\0') if it)
+        worker = eventually(
+            lambda: next((it for it in server.workers() if it['state'] == 'running'), None), 'a worker'
+        )
+        variables = dict(
+            it.split('=', 1)
+            for it in pathlib.Path(f'/proc/{worker["pid"]}/environ').read_text().split('\0')
+            if it
+        )
         login = base64.b64encode(variables['SCHEMA_REGISTRY_USER_INFO'].encode()).decode()
         tls = ssl.create_default_context(cafile=variables['KAFKA_SSL_TRUSTSTORE_LOCATION'])
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
+        opener = urllib.request.build_opener(
+            urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls)
+        )
         opener.addheaders = [('Authorization', 'Basic ' + login)]
         with opener.open(variables['SCHEMA_REGISTRY_URL'] + '/subjects') as response:
             self.assertEqual(json.load(response), [])
@@ -133,7 +151,12 @@ class ConnectWorkers(unittest.TestCase):
     def test_a_worker_out_of_memory_says_so_and_keeps_its_offsets(self):
         server = self.serve(KAFKA_HEAP_OPTS='-Xmx96m')
         self.create_pipeline(server)
-        eventually(lambda: all(server.rest('GET', f'/connectors/{name}/offsets')['offsets'] for name in ('in', 'out')), 'the commits')
+        eventually(
+            lambda: all(
+                server.rest('GET', f'/connectors/{name}/offsets')['offsets'] for name in ('in', 'out')
+            ),
+            'the commits',
+        )
 
         size = self.source.stat().st_size
         os.truncate(self.source, 1 << 28)  # One endless line.
@@ -162,9 +185,25 @@ class ConnectWorkers(unittest.TestCase):
 
     def test_run_passes_the_url_or_fails_with_the_fix(self):
         def run(**variables):
-            return subprocess.run([CTL, 'run', '--preset', 'single', '--connect', '--', 'sh', '-c', 'curl -s --noproxy "*" $KAFKA_CONNECT_URL/connectors'],
-                                  env={**os.environ, 'XDG_CACHE_HOME': install(), **variables}, capture_output=True, text=True,
-                                  timeout=ConnectServer.ready_seconds, check=False)
+            return subprocess.run(
+                [
+                    CTL,
+                    'run',
+                    '--preset',
+                    'single',
+                    '--connect',
+                    '--',
+                    'sh',
+                    '-c',
+                    'curl -s --noproxy "*" $KAFKA_CONNECT_URL/connectors',
+                ],
+                env={**os.environ, 'XDG_CACHE_HOME': install(), **variables},
+                capture_output=True,
+                text=True,
+                timeout=ConnectServer.ready_seconds,
+                check=False,
+            )
+
         self.assertIn('install connect', run(XDG_CACHE_HOME=str(self.folder)).stderr)
         self.assertIn('Java 17', run(JAVA_HOME=str(self.folder), PATH=str(self.folder)).stderr)
         self.assertIn('KAFKA_OPTS', run(KAFKA_OPTS='-Xunknown').stderr)

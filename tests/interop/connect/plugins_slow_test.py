@@ -1,4 +1,5 @@
 """`ripariumctl connect plugin` with the real Java, Maven and Maven Central."""
+
 import pathlib
 import shutil
 import unittest
@@ -22,7 +23,9 @@ def connector_classes(folder):
 class InstallationTest(PrivateCache):
     def test_each_plugin_has_the_connectors_that_the_catalogue_names(self):
         for row in self.plugin('list'):
-            packages = pathlib.Path(kafka_connect.install(row['name']), 'riparium/components/connect/packages')
+            packages = pathlib.Path(
+                kafka_connect.install(row['name']), 'riparium/components/connect/packages'
+            )
             folder = packages / ('connect' if row['origin'] == 'apache-kafka' else row['name'])
             self.assertLessEqual(set(row['connectorClasses']), connector_classes(folder))
 
@@ -41,7 +44,11 @@ class InstallationTest(PrivateCache):
         self.assertTrue(runtime.samefile(compiled.parent / runtime.name))
 
     def test_a_java_without_a_compiler_suffices(self):
-        self.write('jre/bin/java', f'#!/bin/sh\nexec {shutil.which("java")} --limit-modules java.se,jdk.zipfs,jdk.unsupported,jdk.crypto.ec "$@"')
+        self.write(
+            'jre/bin/java',
+            f'#!/bin/sh\nexec {shutil.which("java")} --limit-modules '
+            'java.se,jdk.zipfs,jdk.unsupported,jdk.crypto.ec "$@"',
+        )
         self.environment['JAVA_HOME'] = str(self.home / 'jre')
         for name in 'riparium-converters', 'riparium-connectors':
             self.assertEqual(self.plugin('install', name)['state'], 'INSTALLED')
@@ -61,11 +68,18 @@ class InstallationTest(PrivateCache):
         self.assertEqual(row['connectorClasses'], ['io.debezium.connector.postgresql.PostgresConnector'])
 
     def test_an_unreachable_mirror_is_reported_without_its_password(self):
-        self.write('.m2/settings.xml', '<settings><mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf>'
-                                       '<url>http://user:hunter2@127.0.0.1:1/</url></mirror></mirrors></settings>')
+        self.write(
+            '.m2/settings.xml',
+            '<settings><mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf>'
+            '<url>http://user:hunter2@127.0.0.1:1/</url></mirror></mirrors></settings>',
+        )
         self.environment.update(HOME=str(self.home), MAVEN_OPTS=f'-Duser.home={self.home}')
         message = self.refused('connect')
-        self.assertRegex(message, '(?s)MB to download.*Licence: .*Cannot download connect: the repository cannot be reached.*settings.xml')
+        self.assertRegex(
+            message,
+            '(?s)MB to download.*Licence: .*Cannot download connect: the repository cannot be '
+            'reached.*settings.xml',
+        )
         self.assertNotIn('hunter2', message)
 
 

@@ -1,4 +1,7 @@
-"""`ripariumctl connect plugin` with bad input. Scripts stand in for Java and Maven; plugins_slow_test.py uses the real ones."""
+"""`ripariumctl connect plugin` with bad input. Scripts stand in for Java and Maven; plugins_slow_test.py uses
+the real ones.
+"""
+
 import fcntl
 import gzip
 import os
@@ -35,7 +38,11 @@ JAR = zipped(class_file('a/Sink'))
 class PluginsTest(PrivateCache):
     def setUp(self):
         super().setUp()
-        self.environment = {'XDG_CACHE_HOME': str(self.home), 'HOME': str(self.home), 'PATH': str(self.home / 'bin')}
+        self.environment = {
+            'XDG_CACHE_HOME': str(self.home),
+            'HOME': str(self.home),
+            'PATH': str(self.home / 'bin'),
+        }
         self.java('.', '17.0.1')
 
     def java(self, folder, version):
@@ -65,16 +72,31 @@ class PluginsTest(PrivateCache):
         self.assertRegex(self.refused('connect'), 'none in JAVA_HOME or PATH.*default-jre-headless')
 
     def test_a_tampered_jar_is_not_installed(self):
-        line = next(line for line in (ROOT / 'engine/java/locks/connect.lock').read_text().splitlines() if line[0] != '#')
+        line = next(
+            line
+            for line in (ROOT / 'engine/java/locks/connect.lock').read_text().splitlines()
+            if line[0] != '#'
+        )
         coordinates, size, _ = line.split()
         group, artifact, version = coordinates.split(':')
-        jar = self.write(f'.m2/repository/{group.replace(".", "/")}/{artifact}/{version}/{artifact}-{version}.jar', bytes(int(size)))
+        jar = self.write(
+            f'.m2/repository/{group.replace(".", "/")}/{artifact}/{version}/{artifact}-{version}.jar',
+            bytes(int(size)),
+        )
         self.write('bin/mvn', f'#!/bin/sh\necho {jar} > classpath')
         self.assertIn(f'{jar} does not have the pinned checksum', self.refused('connect'))
         self.assertEqual(list((self.packages.parent / 'downloads').iterdir()), [])
 
     def test_unknown_names_and_malformed_coordinates_are_refused(self):
-        for source in 'other', 'a:b', 'a::1', 'a:b:1</version>', 'a:${env.HOME}:1', 'a:b:..', 'a:b:1:jar:all:more':
+        for source in (
+            'other',
+            'a:b',
+            'a::1',
+            'a:b:1</version>',
+            'a:${env.HOME}:1',
+            'a:b:..',
+            'a:b:1:jar:all:more',
+        ):
             self.assertIn('There is no plugin named', self.refused(source))
         self.assertIn('not a readable file', self.refused('/dev/zero'))
         self.assertIn('There is no plugin named', self.plugin('delete', '../..', code=1))
@@ -86,16 +108,34 @@ class PluginsTest(PrivateCache):
         bomb = with_declared_size(zipped({'data': b'x'}), 3 << 30)
 
         cases = {
-            'corrupt': [b'<html>' * 200, JAR[:-30], JAR.replace(b'<init>', b'<oops>'), zipped({'a.jar': b'text'}), tarred('a.jar', JAR)[:60],
-                        with_declared_size(zipped({'a.jar': JAR}), 10)],
-            'path traversal': [zipped({'a.jar': JAR, 'lib/../../../escaped.jar': JAR}), zipped({'..\\escaped.jar': JAR}),
-                               tarred(f'{self.home}/escaped.jar', JAR)],
-            'a link or a device': [zipped({link: '/etc/passwd'}), tarred('a.jar', type=tarfile.LNKTYPE, linkname='/etc/passwd'),
-                                   tarred('lib', type=tarfile.SYMTYPE, linkname='/'), tarred('a.jar', type=tarfile.FIFOTYPE)],
-            'too large when unpacked': [bomb, zipped({'a.jar': bomb, 'b.jar': bomb}), tarred('padding', size=1 << 40)],
+            'corrupt': [
+                b'<html>' * 200,
+                JAR[:-30],
+                JAR.replace(b'<init>', b'<oops>'),
+                zipped({'a.jar': b'text'}),
+                tarred('a.jar', JAR)[:60],
+                with_declared_size(zipped({'a.jar': JAR}), 10),
+            ],
+            'path traversal': [
+                zipped({'a.jar': JAR, 'lib/../../../escaped.jar': JAR}),
+                zipped({'..\\escaped.jar': JAR}),
+                tarred(f'{self.home}/escaped.jar', JAR),
+            ],
+            'a link or a device': [
+                zipped({link: '/etc/passwd'}),
+                tarred('a.jar', type=tarfile.LNKTYPE, linkname='/etc/passwd'),
+                tarred('lib', type=tarfile.SYMTYPE, linkname='/'),
+                tarred('a.jar', type=tarfile.FIFOTYPE),
+            ],
+            'too large when unpacked': [
+                bomb,
+                zipped({'a.jar': bomb, 'b.jar': bomb}),
+                tarred('padding', size=1 << 40),
+            ],
             'compressed more than once': [gzip.compress(tarred('a.jar', JAR))],
             'no jars or classes': [zipped({'README': b'text'})],
-            'contains no connector': [zipped(class_file('a/Driver', 'java/lang/Object'))]}
+            'contains no connector': [zipped(class_file('a/Driver', 'java/lang/Object'))],
+        }
 
         for expected, archives in cases.items():
             for index, content in enumerate(archives):
@@ -113,17 +153,35 @@ class PluginsTest(PrivateCache):
 
     def test_manifests_list_only_the_classes_that_a_worker_can_create(self):
         self.borrow_worker()
-        base = zipped({**class_file('a/Base', interface='a/Sink', access=PUBLIC | ABSTRACT), **class_file('a/Hidden', access=0),
-                       **class_file('a/Configured', constructor='(I)V'), **class_file('a/Line\nBreak')})
-        main = zipped({'META-INF/versions/25/a/Sink.class': class_file('a/Sink', java=25)['a/Sink.class'], **class_file('a/Sink', 'a/Base'),
-                       **class_file('a/Mask', 'java/lang/Object', TRANSFORM)})
-        self.write('acme.zip', zipped({'thư viện/a.jar': base, 'lib/a.jar': main, '__MACOSX/lib/._a.jar': b'attributes'}))
+        base = zipped(
+            {
+                **class_file('a/Base', interface='a/Sink', access=PUBLIC | ABSTRACT),
+                **class_file('a/Hidden', access=0),
+                **class_file('a/Configured', constructor='(I)V'),
+                **class_file('a/Line\nBreak'),
+            }
+        )
+        main = zipped(
+            {
+                'META-INF/versions/25/a/Sink.class': class_file('a/Sink', java=25)['a/Sink.class'],
+                **class_file('a/Sink', 'a/Base'),
+                **class_file('a/Mask', 'java/lang/Object', TRANSFORM),
+            }
+        )
+        self.write(
+            'acme.zip',
+            zipped({'thư viện/a.jar': base, 'lib/a.jar': main, '__MACOSX/lib/._a.jar': b'attributes'}),
+        )
 
         self.assertEqual(self.plugin('install', 'acme.zip')['connectorClasses'], ['a.Sink'])
         with zipfile.ZipFile(next(self.packages.rglob('*manifests.jar'))) as jar:
-            self.assertEqual({name: jar.read(name) for name in jar.namelist()},
-                             {f'META-INF/services/{SINK.replace("/", ".")}': b'a.Sink\n',
-                              f'META-INF/services/{TRANSFORM.replace("/", ".")}': b'a.Mask\n'})
+            self.assertEqual(
+                {name: jar.read(name) for name in jar.namelist()},
+                {
+                    f'META-INF/services/{SINK.replace("/", ".")}': b'a.Sink\n',
+                    f'META-INF/services/{TRANSFORM.replace("/", ".")}': b'a.Mask\n',
+                },
+            )
 
     def test_damaged_class_files_do_not_hide_the_others(self):
         self.borrow_worker()
@@ -132,8 +190,10 @@ class PluginsTest(PrivateCache):
             [(path, content)] = class_file(f'b/C{number}').items()
             damaged = bytearray(content)
             damaged[generator.randrange(8, len(content))] = generator.randrange(256)
-            entries[path] = damaged[:generator.randrange(2 * len(content))]
-        self.assertIn('a.Sink', self.plugin('install', self.write('damaged.jar', zipped(entries)))['connectorClasses'])
+            entries[path] = damaged[: generator.randrange(2 * len(content))]
+        self.assertIn(
+            'a.Sink', self.plugin('install', self.write('damaged.jar', zipped(entries)))['connectorClasses']
+        )
 
     def test_a_new_version_replaces_the_old_one_but_a_worker_keeps_its_files(self):
         self.borrow_worker()

@@ -1,4 +1,7 @@
-"""A container as a host on networks: its names, later networks, created clusters and hardened file systems."""
+"""A container as a host on networks: its names, later networks,
+created clusters and hardened file systems.
+"""
+
 import contextlib
 import http.client
 import json
@@ -29,9 +32,13 @@ def iam_message(host):
     from botocore import auth, awsrequest, credentials
 
     request = awsrequest.AWSRequest('GET', f'https://{host}/', params={'Action': 'kafka-cluster:Connect'})
-    auth.SigV4QueryAuth(credentials.Credentials('riparium', TOKEN), 'kafka-cluster', aws.REGION, 900).add_auth(request)
+    auth.SigV4QueryAuth(
+        credentials.Credentials('riparium', TOKEN), 'kafka-cluster', aws.REGION, 900
+    ).add_auth(request)
     query = urllib.parse.parse_qsl(urllib.parse.urlsplit(request.url).query)
-    return json.dumps({'version': '2020_10_22', 'host': host, **{name.lower(): value for name, value in query}}).encode()
+    return json.dumps(
+        {'version': '2020_10_22', 'host': host, **{name.lower(): value for name, value in query}}
+    ).encode()
 
 
 def await_port(address, port):
@@ -52,14 +59,24 @@ def readable_by_others(folder):
 
 class ContainerNetwork(ContainerCase):
     def test_every_port_accepts_the_names_of_its_networks_but_no_public_name(self):
-        with self.container(*WITH_ACCOUNT, RIPARIUM_TOKEN=TOKEN, RIPARIUM_HOST_NAMES='listed.example.com',
-                            EVENT_BUS_SERVICE_HOST='10.96.0.7') as server:
+        with self.container(
+            *WITH_ACCOUNT,
+            RIPARIUM_TOKEN=TOKEN,
+            RIPARIUM_HOST_NAMES='listed.example.com',
+            EVENT_BUS_SERVICE_HOST='10.96.0.7',
+        ) as server:
             ca, broker = server.ready['ca'], f'{CONTAINER}:20801'
             self.assertEqual(server.bootstrap, 'localhost:10201')
             self.assertEqual(list(readable_by_others(self.volume / 'riparium')), [ca])
             server.ctl('certificate', 'list')
 
-            for name in 'queue', 'shop-queue-1.shop-net', 'queue.dev.svc.cluster.local', 'listed.example.com', '127.0.0.1':
+            for name in (
+                'queue',
+                'shop-queue-1.shop-net',
+                'queue.dev.svc.cluster.local',
+                'listed.example.com',
+                '127.0.0.1',
+            ):
                 with self.subTest(name), RawConnection(broker, ca, name) as connection:
                     self.assertTrue(connection.log_in(b'AWS_MSK_IAM', iam_message(name)))
                     self.assertEqual(registry_status(name), 200)
@@ -72,7 +89,9 @@ class ContainerNetwork(ContainerCase):
                 self.assertFalse(connection.log_in(b'AWS_MSK_IAM', iam_message('bank.example.com')))
 
     def test_a_later_network_is_served_and_advertised(self):
-        with self.container('--preset', 'single', '--listeners', 'plaintext,tls', '--schema-registry') as server:
+        with self.container(
+            '--preset', 'single', '--listeners', 'plaintext,tls', '--schema-registry'
+        ) as server:
             for prefix, address in ([], '198.51.100.1'), (self.inside, LATER):
                 subprocess.check_call([*prefix, 'ip', 'address', 'add', f'{address}/24', 'dev', 'eth0'])
 
@@ -83,8 +102,11 @@ class ContainerNetwork(ContainerCase):
             self.assertEqual(registry_status(LATER, LATER), 200)
 
     def test_a_separate_controller_only_answers_probes_also_on_a_later_network(self):
-        with self.container(KAFKA_PROCESS_ROLES='controller', KAFKA_CONTROLLER_QUORUM_VOTERS='1@controller:9093',
-                            KAFKA_LISTENERS='CONTROLLER://controller:9093') as server:
+        with self.container(
+            KAFKA_PROCESS_ROLES='controller',
+            KAFKA_CONTROLLER_QUORUM_VOTERS='1@controller:9093',
+            KAFKA_LISTENERS='CONTROLLER://controller:9093',
+        ) as server:
             for prefix, address in ([], '203.0.113.1'), (self.inside, '203.0.113.2'):
                 subprocess.check_call([*prefix, 'ip', 'address', 'add', f'{address}/24', 'dev', 'eth0'])
 
@@ -94,7 +116,12 @@ class ContainerNetwork(ContainerCase):
     def test_only_another_container_is_reported_for_localhost_and_only_once(self):
         subprocess.check_call(['ip', 'address', 'add', f'{NEIGHBOUR}/24', 'dev', 'eth0'])
         with self.container('--preset', 'single') as server:
-            for port, source in (10201, None), (20201, (NEIGHBOUR, 0)), (10201, (NEIGHBOUR, 0)), (10201, (NEIGHBOUR, 0)):
+            for port, source in (
+                (10201, None),
+                (20201, (NEIGHBOUR, 0)),
+                (10201, (NEIGHBOUR, 0)),
+                (10201, (NEIGHBOUR, 0)),
+            ):
                 with RawConnection(f'{CONTAINER}:{port}', source=source) as connection:
                     connection.metadata()
 
@@ -102,21 +129,38 @@ class ContainerNetwork(ContainerCase):
             self.assertRegex(server.stderr(), f'{NEIGHBOUR}.*localhost:10201.* to 20201')
             self.assertEqual(server.stderr().count('in another container'), 1)
 
-            tool = run_cli('kafka-tool', 'kafka-cluster', 'cluster-id', '--bootstrap-server', f'{CONTAINER}:10201', code=None)
+            tool = run_cli(
+                'kafka-tool',
+                'kafka-cluster',
+                'cluster-id',
+                '--bootstrap-server',
+                f'{CONTAINER}:10201',
+                code=None,
+            )
             self.assertRegex(tool.stderr, 'advertises localhost:10201.*KAFKA_ADVERTISED_LISTENERS')
 
     def test_a_created_cluster_is_published_also_after_a_restart_without_a_home_folder(self):
         def hardened():
-            server = self.container(*WITH_ACCOUNT, RIPARIUM_TOKEN=TOKEN, HOME=os.devnull, RIPARIUM_SCRATCH_DIR=str(self.volume))
+            server = self.container(
+                *WITH_ACCOUNT, RIPARIUM_TOKEN=TOKEN, HOME=os.devnull, RIPARIUM_SCRATCH_DIR=str(self.volume)
+            )
             del server.environment['XDG_STATE_HOME']
             return server
 
         def active_brokers():
-            until(lambda: kafka.describe_cluster(ClusterArn=arn)['ClusterInfo']['State'] == 'ACTIVE', 'the cluster is active')
+            until(
+                lambda: kafka.describe_cluster(ClusterArn=arn)['ClusterInfo']['State'] == 'ACTIVE',
+                'the cluster is active',
+            )
             return kafka.get_bootstrap_brokers(ClusterArn=arn)['BootstrapBrokerStringTls']
 
-        kafka = aws.boto3.client('kafka', aws.REGION, endpoint_url=f'http://{CONTAINER}:4590', aws_access_key_id='riparium',
-                                 aws_secret_access_key=TOKEN)
+        kafka = aws.boto3.client(
+            'kafka',
+            aws.REGION,
+            endpoint_url=f'http://{CONTAINER}:4590',
+            aws_access_key_id='riparium',
+            aws_secret_access_key=TOKEN,
+        )
         with hardened() as server:
             arn = kafka.create_cluster(ClusterName='orders', **aws.provisioned())['ClusterArn']
             self.assertEqual(active_brokers(), f'{CONTAINER}:21401,{CONTAINER}:21402')
@@ -127,7 +171,9 @@ class ContainerNetwork(ContainerCase):
             status = json.loads(ripariumctl('status', '-o', 'json', env=server.environment))
             self.assertEqual(status['cluster']['data_dir'], server.ready['data_dir'])
 
-        subprocess.check_call(['chmod', '-R', 'g+rwX', server.ready['data_dir']])  # As Kubernetes does for fsGroup.
+        subprocess.check_call(
+            ['chmod', '-R', 'g+rwX', server.ready['data_dir']]
+        )  # As Kubernetes does for fsGroup.
         with hardened() as server:
             await_port(CONTAINER, 11401)
             with RawConnection(f'{CONTAINER}:11401', server.ready['ca'], 'queue') as connection:

@@ -1,12 +1,21 @@
 """kafka_tools.txt is what Apache Kafka's own tools print."""
+
 import unittest
 
 from harness import apache_kafka
 from harness.kafka_tools import KafkaToolsCase
 
-CLASSES = {'topics': 'TopicCommand', 'console-producer': 'ConsoleProducer', 'console-consumer': 'consumer.ConsoleConsumer',
-           'consumer-groups': 'consumer.group.ConsumerGroupCommand', 'get-offsets': 'GetOffsetShell', 'acls': 'AclCommand',
-           'cluster': 'ClusterTool', 'metadata-quorum': 'MetadataQuorumCommand', 'broker-api-versions': 'BrokerApiVersionsCommand'}
+CLASSES = {
+    'topics': 'TopicCommand',
+    'console-producer': 'ConsoleProducer',
+    'console-consumer': 'consumer.ConsoleConsumer',
+    'consumer-groups': 'consumer.group.ConsumerGroupCommand',
+    'get-offsets': 'GetOffsetShell',
+    'acls': 'AclCommand',
+    'cluster': 'ClusterTool',
+    'metadata-quorum': 'MetadataQuorumCommand',
+    'broker-api-versions': 'BrokerApiVersionsCommand',
+}
 
 
 def run_original(tool, words, stdin):

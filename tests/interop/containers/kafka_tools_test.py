@@ -1,4 +1,5 @@
 """`ripariumctl kafka-tool`, which is kafka-topics.sh and its siblings in the container image."""
+
 import os
 import pathlib
 import signal
@@ -27,7 +28,12 @@ class Behaviour(KafkaToolsCase):
         return ripariumctl(*self.words(line), **options)
 
     def test_a_consumer_waits_for_its_topic_and_gets_each_line_at_once(self):
-        consumer = self.spawn(*self.words('console-consumer --topic chat --group chat --consumer-property allow.auto.create.topics=false'))
+        consumer = self.spawn(
+            *self.words(
+                'console-consumer --topic chat --group chat --consumer-property '
+                'allow.auto.create.topics=false'
+            )
+        )
         self.assertIn('Waiting for topic chat.\n', consumer.stderr)
 
         producer = self.spawn(*self.words('console-producer --topic chat'))
@@ -42,7 +48,10 @@ class Behaviour(KafkaToolsCase):
     def test_a_new_group_starts_at_the_end(self):
         self.tool('console-producer --topic news', stdin='old')
         consumer = self.spawn(*self.words('console-consumer --topic news --group news --max-messages 1'))
-        until(lambda: self.tool('console-producer --topic news', stdin='new') or consumer.poll() is not None, 'a record is consumed')
+        until(
+            lambda: self.tool('console-producer --topic news', stdin='new') or consumer.poll() is not None,
+            'a record is consumed',
+        )
         self.assertEqual(consumer.stdout.read(), 'new\n')
 
     def test_lines_without_a_key_keep_their_order(self):
@@ -53,12 +62,22 @@ class Behaviour(KafkaToolsCase):
     def test_a_reset_stays_within_the_log(self):
         self.tool('topics --create --topic short --partitions 1')
         self.tool('console-producer --topic short', stdin='a\nb\n')
-        for target, offset in ('to-current', 2), ('to-offset 1', 1), (f'shift-by {2**63 - 1}', 2), ('by-duration P1DT0.5S', 0):
-            self.assertRegex(self.tool(f'consumer-groups --reset-offsets --group g --topic short --execute --{target}'), rf'short +0 +{offset}\n')
+        for target, offset in (
+            ('to-current', 2),
+            ('to-offset 1', 1),
+            (f'shift-by {2**63 - 1}', 2),
+            ('by-duration P1DT0.5S', 0),
+        ):
+            self.assertRegex(
+                self.tool(f'consumer-groups --reset-offsets --group g --topic short --execute --{target}'),
+                rf'short +0 +{offset}\n',
+            )
 
     def test_a_rejected_record_fails_the_producer(self):
         self.tool('topics --create --topic small --config max.message.bytes=100')
-        self.assertIn('MESSAGE_TOO_LARGE', self.tool('console-producer --topic small', stdin='x' * 200, code=1))
+        self.assertIn(
+            'MESSAGE_TOO_LARGE', self.tool('console-producer --topic small', stdin='x' * 200, code=1)
+        )
 
     def test_a_tool_waits_for_the_broker(self):
         self.server.ctl('fault', 'broker', 'stop', '1')
@@ -69,7 +88,12 @@ class Behaviour(KafkaToolsCase):
         self.assertIn('TimeoutException', self.tool('ready 2 0', code=1))
 
     def test_an_address_may_have_any_form_that_java_accepts(self):
-        self.assertIn('Cluster ID', ripariumctl('kafka-tool', 'kafka-cluster', 'cluster-id', '-b', f'http://{self.server.bootstrap},:1'))
+        self.assertIn(
+            'Cluster ID',
+            ripariumctl(
+                'kafka-tool', 'kafka-cluster', 'cluster-id', '-b', f'http://{self.server.bootstrap},:1'
+            ),
+        )
 
     def test_only_the_containers_own_zookeeper_stands_for_its_cluster(self):
         environment = {**os.environ, 'KAFKA_ZOOKEEPER_CONNECT': 'zk:2181', 'RIPARIUM_DATA_DIR': self.data_dir}
@@ -79,31 +103,44 @@ class Behaviour(KafkaToolsCase):
 
         acls = 'kafka-tool', 'kafka-acls', '--list', '--authorizer-properties'
         ripariumctl(*acls, 'zookeeper.connect=zk:2181', env=environment)
-        self.assertIn('--bootstrap-server', ripariumctl(*acls, 'zookeeper.connect=production:2181', env=environment, code=1))
+        self.assertIn(
+            '--bootstrap-server',
+            ripariumctl(*acls, 'zookeeper.connect=production:2181', env=environment, code=1),
+        )
 
     def test_the_login_comes_from_the_client_section_of_a_jaas_file(self):
         file = pathlib.Path(self.enterContext(Folder()), 'jaas.conf')
-        file.write_text('// KafkaClient follows.\nKafkaServer { a.Server required; };\n'
-                        'KafkaClient { org.apache.kafka.common.security.plain.PlainLoginModule required username="u" password="a};b"; };')
+        file.write_text(
+            '// KafkaClient follows.\nKafkaServer { a.Server required; };\n'
+            'KafkaClient { org.apache.kafka.common.security.plain.PlainLoginModule required username="u" '
+            'password="a};b"; };'
+        )
         login = '--command-property security.protocol=SASL_PLAINTEXT --command-property sasl.mechanism=PLAIN'
         environment = {**os.environ, 'KAFKA_OPTS': f'-Xmx1g -Djava.security.auth.login.config={file}'}
-        self.assertIn('ILLEGAL_SASL_STATE', self.tool(f'console-consumer --topic t {login}', env=environment, code=1))  # It has no SASL.
+        self.assertIn(
+            'ILLEGAL_SASL_STATE', self.tool(f'console-consumer --topic t {login}', env=environment, code=1)
+        )  # It has no SASL.
 
     def test_everything_else_is_refused_by_name(self):
         for line, expected in {
-                'topics --create --topic t --replica-assignment 1': "--replica-assignment .*'ripariumctl topic'",
-                'topics --delete --topic t --describe': '--delete with --describe',
-                'topics --de --topic t': '--de is not',
-                'console-consumer --topic t --property schema.registry.url=x': "schema.registry.url .*'ripariumctl consume'",
-                'console-consumer --topic t --formatter my.Formatter': 'my.Formatter',
-                'console-producer --topic t --producer-property transactional.id=x': 'transactional.id',
-                'consumer-groups --reset-offsets --group g --all-topics --to-latest --execute --dry-run': '--execute, --dry-run',
-                'acls --remove --topic t --operation Read --force': '--allow-principal',
-                'acls --remove --topic t': '--force',
-                'configs --describe --entity-type users --client c --entity-name u': 'cannot be combined',
-                'configs --describe --broker 9': 'Broker 9 is not available',
-                'cluster unregister': 'unregister',
-                'producer-perf-test': "'ripariumctl workload run'"}.items():
+            'topics --create --topic t --replica-assignment 1': "--replica-assignment .*'ripariumctl topic'",
+            'topics --delete --topic t --describe': '--delete with --describe',
+            'topics --de --topic t': '--de is not',
+            'console-consumer --topic t --property schema.registry.url=x': (
+                "schema.registry.url .*'ripariumctl consume'"
+            ),
+            'console-consumer --topic t --formatter my.Formatter': 'my.Formatter',
+            'console-producer --topic t --producer-property transactional.id=x': 'transactional.id',
+            'consumer-groups --reset-offsets --group g --all-topics --to-latest --execute --dry-run': (
+                '--execute, --dry-run'
+            ),
+            'acls --remove --topic t --operation Read --force': '--allow-principal',
+            'acls --remove --topic t': '--force',
+            'configs --describe --entity-type users --client c --entity-name u': 'cannot be combined',
+            'configs --describe --broker 9': 'Broker 9 is not available',
+            'cluster unregister': 'unregister',
+            'producer-perf-test': "'ripariumctl workload run'",
+        }.items():
             with self.subTest(line):
                 self.assertRegex(self.tool(line, code=1), expected)
 

@@ -1,4 +1,5 @@
 """Tests `ripariumctl copy` between two clusters."""
+
 import contextlib
 import json
 import os
@@ -26,7 +27,9 @@ class CopyTest(unittest.TestCase):
         stack = contextlib.ExitStack()
         cls.addClassCleanup(stack.close)
         cls.folders = [stack.enter_context(Folder()) for _ in range(2)]
-        cls.source, cls.target = (stack.enter_context(Server('--preset', 'single', '--data-dir', folder)) for folder in cls.folders)
+        cls.source, cls.target = (
+            stack.enter_context(Server('--preset', 'single', '--data-dir', folder)) for folder in cls.folders
+        )
 
     def copy(self, topic, *arguments, code=0):
         return copying.run_copy(*self.folders, '--topic', topic, *arguments, code=code)
@@ -44,8 +47,10 @@ class CopyTest(unittest.TestCase):
         self.assertEqual(producer.flush(60), 0)
 
     def contents(self, server, topic, partitions=1, isolation='read_uncommitted'):
-        found = [(item.partition(), item.key(), item.value(), item.headers(), item.timestamp()[1])
-                 for item in copying.records(server.bootstrap, topic, partitions, isolation)]
+        found = [
+            (item.partition(), item.key(), item.value(), item.headers(), item.timestamp()[1])
+            for item in copying.records(server.bootstrap, topic, partitions, isolation)
+        ]
         return sorted(found, key=lambda record: record[0])
 
     def assert_copied(self, topic, count, partitions=1):
@@ -55,7 +60,9 @@ class CopyTest(unittest.TestCase):
 
     def await_records(self, topic, count, partitions=1):
         with Consumer(self.target.bootstrap) as consumer:
-            until(lambda: total_end_offset(consumer, topic, partitions) >= count, f'{count} records in {topic}')
+            until(
+                lambda: total_end_offset(consumer, topic, partitions) >= count, f'{count} records in {topic}'
+            )
 
     def target_config(self, topic, name):
         admin, resource = clients.admin(self.target), confluent_kafka.admin.ConfigResource('topic', topic)
@@ -64,12 +71,23 @@ class CopyTest(unittest.TestCase):
     def test_records_and_configs_are_copied_and_a_second_run_adds_only_what_is_new(self):
         topic = clients.create_topic(self.source, 'plain', 5, retention_ms=-1, max_message_bytes=3_000_000)
         for partition, codec in enumerate(clients.CODECS):
-            self.write(self.source, topic, [b'', None, *(b'%d' % i for i in range(98))], {'compression.type': codec, 'batch.num.messages': 7},
-                       partition=partition, key=codec, headers=[('a', b'1'), ('a', None)], timestamp=1000 + partition)
+            self.write(
+                self.source,
+                topic,
+                [b'', None, *(b'%d' % i for i in range(98))],
+                {'compression.type': codec, 'batch.num.messages': 7},
+                partition=partition,
+                key=codec,
+                headers=[('a', b'1'), ('a', None)],
+                timestamp=1000 + partition,
+            )
         self.write(self.source, topic, [os.urandom(2_000_000)], {'message.max.bytes': 3_000_000})
 
         summary = self.copy('pla.*')
-        self.assertEqual((summary['state'], summary['records'], summary['topics'][0]['verification']), ('finished', 501, 'matches'))
+        self.assertEqual(
+            (summary['state'], summary['records'], summary['topics'][0]['verification']),
+            ('finished', 501, 'matches'),
+        )
         self.assertEqual(self.target_config(topic, 'retention.ms'), '-1')
 
         self.write(self.source, topic, [b'new'])
@@ -89,8 +107,17 @@ class CopyTest(unittest.TestCase):
             producer.flush(60)
             (producer.abort_transaction if number % 10 == 3 else producer.commit_transaction)(60)
 
-        offsets = [item.offset() for item in copying.records(self.source.bootstrap, topic, 1, 'read_committed')]
-        groups = {'early': 31, 'aborted': 10, 'late': 295, 'done': 300, 'active': 6, '_confluent-ksql-query': 6}
+        offsets = [
+            item.offset() for item in copying.records(self.source.bootstrap, topic, 1, 'read_committed')
+        ]
+        groups = {
+            'early': 31,
+            'aborted': 10,
+            'late': 295,
+            'done': 300,
+            'active': 6,
+            '_confluent-ksql-query': 6,
+        }
         for group, offset in groups.items():
             commit(self.source.bootstrap, group, topic, {0: offset})
 
@@ -102,7 +129,11 @@ class CopyTest(unittest.TestCase):
 
         self.assert_copied(topic, 180)
         for group, offset in groups.items():
-            expected = {} if group in ('active', '_confluent-ksql-query') else {0: sum(item < offset for item in offsets)}
+            expected = (
+                {}
+                if group in ('active', '_confluent-ksql-query')
+                else {0: sum(item < offset for item in offsets)}
+            )
             self.assertEqual(committed(self.target.bootstrap, group, topic, 1), expected, group)
 
         self.assertNotIn('__riparium', ctl_output(self.folders[0], 'topic', 'list', '--internal'))
@@ -111,15 +142,28 @@ class CopyTest(unittest.TestCase):
         for offset in range(0, 300, 7):  # Some of these fall between two offset syncs.
             commit(self.source.bootstrap, f'at-{offset}', topic, {0: offset})
         with RawConnection(self.source.bootstrap) as connection:  # DeleteRecords before offset 297
-            connection.call(21, 0, struct.pack('>i', 1) + encode_string(topic.encode()) + struct.pack('>iiqi', 1, 0, 297, 30_000))
+            connection.call(
+                21,
+                0,
+                struct.pack('>i', 1)
+                + encode_string(topic.encode())
+                + struct.pack('>iiqi', 1, 0, 297, 30_000),
+            )
         self.assertIn('may be too early', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings']))
 
     def test_timestamps_are_kept_and_the_timestamp_configs_are_restored(self):
         clients.create_topic(self.source, 'time-append', message_timestamp_type='LogAppendTime')
         clients.create_topic(self.source, 'time-old')
-        clients.create_topic(self.target, 'time-old', message_timestamp_before_max_ms=1000, max_message_bytes=2000)
+        clients.create_topic(
+            self.target, 'time-old', message_timestamp_before_max_ms=1000, max_message_bytes=2000
+        )
         for topic in 'time-append', 'time-old':
-            self.write(self.source, topic, [os.urandom(500) for _ in range(20)], timestamp=int(time.time() * 1000) - 3_600_000)
+            self.write(
+                self.source,
+                topic,
+                [os.urandom(500) for _ in range(20)],
+                timestamp=int(time.time() * 1000) - 3_600_000,
+            )
 
         self.copy('time-.*')
         for topic in 'time-append', 'time-old':
@@ -159,7 +203,10 @@ class CopyTest(unittest.TestCase):
 
         self.await_records('live-a', 3, 2)
         self.await_records('live-b', 1)
-        until(lambda: committed(self.target.bootstrap, 'follower', 'live-b', 1) == {0: 1}, 'the offset is synchronized')
+        until(
+            lambda: committed(self.target.bootstrap, 'follower', 'live-b', 1) == {0: 1},
+            'the offset is synchronized',
+        )
 
         copy.process.send_signal(signal.SIGINT)
         self.assertEqual(copy.finish()['state'], 'stopped')
@@ -171,7 +218,11 @@ class CopyTest(unittest.TestCase):
         self.copy(topic, '--newest', 2)
         self.write(self.source, topic, [b'deleted', b'kept'])
         with RawConnection(self.source.bootstrap) as connection:  # DeleteRecords before offset 11
-            connection.call(21, 0, struct.pack('>i', 1) + encode_string(b'newest') + struct.pack('>iiqi', 1, 0, 11, 30_000))
+            connection.call(
+                21,
+                0,
+                struct.pack('>i', 1) + encode_string(b'newest') + struct.pack('>iiqi', 1, 0, 11, 30_000),
+            )
         self.assertIn('Offsets 10 to 10 of newest-0 were deleted', self.copy(topic)['warnings'][0])
         self.assertEqual([record[2] for record in self.contents(self.target, topic)], [b'8', b'9', b'kept'])
 
@@ -180,7 +231,9 @@ class CopyTest(unittest.TestCase):
         self.write(self.source, topic, [b'1', b'2', b'3'])
         self.copy(topic, '--newest', 1)
         self.write(self.source, topic, [b'4'])
-        self.assertRegex(self.copy(topic, code=1)['error'], 'only its newest records.*Delete the topic on the target')
+        self.assertRegex(
+            self.copy(topic, code=1)['error'], 'only its newest records.*Delete the topic on the target'
+        )
         self.assertEqual(self.copy(topic, '--newest', 1)['records'], 1)
         ctl_output(self.folders[1], 'topic', 'delete', topic)
         self.copy(topic)
@@ -193,7 +246,10 @@ class CopyTest(unittest.TestCase):
 
         def target_state():
             with Consumer(self.target.bootstrap) as consumer:
-                partitions = {name: len(topic.partitions) for name, topic in consumer.list_topics(timeout=30).topics.items()}
+                partitions = {
+                    name: len(topic.partitions)
+                    for name, topic in consumer.list_topics(timeout=30).topics.items()
+                }
                 partitions.pop('__consumer_offsets', None)  # This consumer creates it.
                 return partitions, total_end_offset(consumer, '__riparium_copy', 1)
 
@@ -204,7 +260,11 @@ class CopyTest(unittest.TestCase):
     def test_a_running_copy_fails_when_its_target_becomes_read_only(self):
         topic = clients.create_topic(self.source, 'locked')
         self.write(self.source, topic, [b'1'])
-        subprocess.run([CTL, 'context', 'create', 'prod', '-b', self.target.bootstrap, '--read-write'], check=True, capture_output=True)
+        subprocess.run(
+            [CTL, 'context', 'create', 'prod', '-b', self.target.bootstrap, '--read-write'],
+            check=True,
+            capture_output=True,
+        )
         copy = self.enterContext(Copy(self.folders[0], 'prod', '--topic', topic, '--follow'))
         self.await_records(topic, 1)
         subprocess.run([CTL, 'context', 'set', 'prod', '--read-only'], check=True, capture_output=True)
@@ -213,12 +273,19 @@ class CopyTest(unittest.TestCase):
     def test_sighup_restores_the_announced_timestamp_type(self):
         topic = clients.create_topic(self.source, 'hangup', message_timestamp_type='LogAppendTime')
         self.write(self.source, topic, [b'1'])
-        self.addCleanup(signal.signal, signal.SIGHUP, signal.signal(signal.SIGHUP, signal.SIG_DFL))  # The test may run under nohup.
+        self.addCleanup(
+            signal.signal, signal.SIGHUP, signal.signal(signal.SIGHUP, signal.SIG_DFL)
+        )  # The test may run under nohup.
         copy = self.start_copy(topic, '--follow')
         self.await_records(topic, 1)
         copy.process.send_signal(signal.SIGHUP)
-        self.assertIn('temporarily has message.timestamp.type=CreateTime', ' '.join(copy.finish()['warnings']))
-        until(lambda: self.target_config(topic, 'message.timestamp.type') == 'LogAppendTime', 'the timestamp type is restored')
+        self.assertIn(
+            'temporarily has message.timestamp.type=CreateTime', ' '.join(copy.finish()['warnings'])
+        )
+        until(
+            lambda: self.target_config(topic, 'message.timestamp.type') == 'LogAppendTime',
+            'the timestamp type is restored',
+        )
 
     def test_a_topic_whose_offsets_were_not_read_is_not_reported_as_empty(self):
         for server in self.source, self.target:
@@ -230,7 +297,10 @@ class CopyTest(unittest.TestCase):
         for server in self.source, self.target:
             self.write(server, clients.create_topic(server, 'foreign'), [b'x'])
         self.assertIn('did not write', self.copy('foreign', code=1)['error'])
-        self.assertIn('same cluster', copying.run_copy(self.folders[0], self.folders[0], '--topic', 'foreign', code=1)['error'])
+        self.assertIn(
+            'same cluster',
+            copying.run_copy(self.folders[0], self.folders[0], '--topic', 'foreign', code=1)['error'],
+        )
         self.assertIn('No topic', self.copy('missing', code=1)['error'])
         self.assertIn('regular expression', self.copy('*', code=1)['error'])
 
@@ -249,7 +319,8 @@ class CopyTest(unittest.TestCase):
         self.write(self.source, topic, [os.urandom(5000)])
         self.write(self.source, topic, [os.urandom(5000)])
 
-        # At this rate, the second record is announced at once and sent much later. A foreign record takes its place.
+        # At this rate, the second record is announced at once and sent much later. A foreign record takes its
+        # place.
         copy = self.start_copy(topic, '--throttle', '0.1KB/s', '--follow')
         self.await_records(topic, 1)
         copy.kill()
@@ -261,12 +332,20 @@ class CopyTest(unittest.TestCase):
 
     def test_a_compacted_topic_is_copied_and_verified_after_further_compaction(self):
         clients.enable_eager_compaction(self.source)
-        topic = clients.create_topic(self.source, 'compacted', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0)
+        topic = clients.create_topic(
+            self.source, 'compacted', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0
+        )
 
         def write_until_compacted(key):
             self.write(self.source, topic, [b'old', b'new'], key=key)
-            until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
-                  [record[2] for record in self.contents(self.source, topic) if record[1] == key] == [b'new'], 'compaction')
+            until(
+                lambda: (
+                    self.write(self.source, topic, [b'roll'], key='roll')
+                    or [record[2] for record in self.contents(self.source, topic) if record[1] == key]
+                    == [b'new']
+                ),
+                'compaction',
+            )
 
         write_until_compacted(b'a')
         self.copy(topic)
@@ -275,29 +354,49 @@ class CopyTest(unittest.TestCase):
 
     def test_verification_fails_if_a_tombstone_was_removed_before_it_was_copied(self):
         clients.enable_eager_compaction(self.source)
-        topic = clients.create_topic(self.source, 'tombstone', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0,
-                                     delete_retention_ms=0)
+        topic = clients.create_topic(
+            self.source,
+            'tombstone',
+            cleanup_policy='compact',
+            segment_ms=1,
+            min_cleanable_dirty_ratio=0,
+            delete_retention_ms=0,
+        )
         self.write(self.source, topic, [b'value'], key=b'deleted')
         self.copy(topic)
         self.write(self.source, topic, [None], key=b'deleted')
-        until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
-              all(record[1] != b'deleted' for record in self.contents(self.source, topic)), 'the tombstone is removed')
+        until(
+            lambda: (
+                self.write(self.source, topic, [b'roll'], key='roll')
+                or all(record[1] != b'deleted' for record in self.contents(self.source, topic))
+            ),
+            'the tombstone is removed',
+        )
         self.assertEqual(self.copy(topic, code=1)['topics'][0]['verification'], 'differs')
 
     def test_group_offsets_that_are_counted_in_a_compacted_log_give_a_warning(self):
         clients.enable_eager_compaction(self.source)
-        topic = clients.create_topic(self.source, 'sparse', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0)
+        topic = clients.create_topic(
+            self.source, 'sparse', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0
+        )
 
         producer = self.producer(self.source)
         for number in range(400):  # Compaction leaves more gaps than there are offset syncs.
             producer.produce(topic, b'value', 'roll' if number % 2 else str(number))
         self.assertEqual(producer.flush(60), 0)
 
-        until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
-              all(item.offset() != 1 for item in copying.records(self.source.bootstrap, topic, 1)), 'compaction')
+        until(
+            lambda: (
+                self.write(self.source, topic, [b'roll'], key='roll')
+                or all(item.offset() != 1 for item in copying.records(self.source.bootstrap, topic, 1))
+            ),
+            'compaction',
+        )
 
         commit(self.source.bootstrap, 'behind', topic, {0: 10})
-        self.assertIn('too early, because compaction', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings']))
+        self.assertIn(
+            'too early, because compaction', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings'])
+        )
         self.assertEqual(committed(self.target.bootstrap, 'behind', topic, 1), {0: 5})
 
     def test_newest_is_kept_if_the_copy_was_killed_between_its_first_checkpoints(self):
@@ -306,7 +405,11 @@ class CopyTest(unittest.TestCase):
             self.write(self.source, topic, [b'1', b'2', b'3'], partition=partition)
         self.copy(topic, '--newest', 0)
 
-        saved = [record for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')]
+        saved = [
+            record
+            for record in self.contents(self.target, '__riparium_copy')
+            if record[1].startswith(b'halfway-')
+        ]
         # Only the first checkpoint remains, as after a kill.
         with Consumer(self.target.bootstrap) as consumer:
             end = total_end_offset(consumer, '__riparium_copy', 1)
@@ -315,15 +418,31 @@ class CopyTest(unittest.TestCase):
         admin, api = clients.admin(self.target), confluent_kafka.admin
         resource = api.ConfigResource('topic', '__riparium_copy', {'cleanup.policy': 'compact,delete'})
         admin.alter_configs([resource])[resource].result(30)
-        until(lambda: self.target_config('__riparium_copy', 'cleanup.policy') == 'compact,delete', 'records can be deleted')
+        until(
+            lambda: self.target_config('__riparium_copy', 'cleanup.policy') == 'compact,delete',
+            'records can be deleted',
+        )
         with RawConnection(self.target.bootstrap) as connection:  # DeleteRecords
-            connection.call(21, 0, struct.pack('>i', 1) + encode_string(b'__riparium_copy') + struct.pack('>iiqi', 1, 0, end, 30_000))
+            connection.call(
+                21,
+                0,
+                struct.pack('>i', 1)
+                + encode_string(b'__riparium_copy')
+                + struct.pack('>iiqi', 1, 0, end, 30_000),
+            )
 
         producer = self.producer(self.target)
         for _, key, value, _, _ in kept:
             producer.produce('__riparium_copy', value, key)
         self.assertEqual(producer.flush(60), 0)
-        self.assertEqual([record[1] for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')], [saved[0][1]])
+        self.assertEqual(
+            [
+                record[1]
+                for record in self.contents(self.target, '__riparium_copy')
+                if record[1].startswith(b'halfway-')
+            ],
+            [saved[0][1]],
+        )
 
         self.assertEqual(self.copy(topic, '--newest', 0)['records'], 0)
 
@@ -343,18 +462,27 @@ class CopyTest(unittest.TestCase):
 
         def batch_at(server, offset):
             with RawConnection(server.bootstrap) as connection:  # Fetch
-                response = connection.call(1, 4, struct.pack('>iiiibi', -1, 0, 0, 1, 0, 1) + name + struct.pack('>iiqi', 1, 0, offset, 1))
-            return bytearray(response[response.index(values[offset]) - 69:])
+                response = connection.call(
+                    1,
+                    4,
+                    struct.pack('>iiiibi', -1, 0, 0, 1, 0, 1) + name + struct.pack('>iiqi', 1, 0, offset, 1),
+                )
+            return bytearray(response[response.index(values[offset]) - 69 :])
 
         for value in values[:2]:
             self.write(self.source, topic, [value])
         killed = self.start_copy(topic, '--throttle', '0.1KB/s', '--follow')
         self.await_records(topic, 1)
-        checkpoints = lambda: [record for record in self.contents(self.target, '__riparium_copy') if record[1] == b'delayed-0']
+        checkpoints = lambda: [
+            record for record in self.contents(self.target, '__riparium_copy') if record[1] == b'delayed-0'
+        ]
         until(lambda: struct.pack('>qq', 2, 2) in checkpoints()[-1][2], 'the second batch is announced')
         killed.kill()
         delayed = batch_at(self.source, 1)
-        delayed[:8], delayed[43:57] = bytes(8), batch_at(self.target, 0)[43:53] + struct.pack('>i', 1)  # The copy's producer and sequence.
+        delayed[:8], delayed[43:57] = (
+            bytes(8),
+            batch_at(self.target, 0)[43:53] + struct.pack('>i', 1),
+        )  # The copy's producer and sequence.
         delayed[17:21] = struct.pack('>I', calc_crc32c(bytes(delayed[21:])))
         with RawConnection(self.source.bootstrap) as connection:  # DeleteRecords
             connection.call(21, 0, struct.pack('>i', 1) + name + struct.pack('>iiqi', 1, 0, 2, 30_000))
@@ -363,7 +491,14 @@ class CopyTest(unittest.TestCase):
         copy = self.start_copy(topic, '--follow')
         until(lambda: checkpoints() != before, 'the next copy has resumed')
         with RawConnection(self.target.bootstrap) as connection:  # Produce
-            connection.call(0, 3, struct.pack('>hhii', -1, -1, 30_000, 1) + name + struct.pack('>iii', 1, 0, len(delayed)) + delayed)
+            connection.call(
+                0,
+                3,
+                struct.pack('>hhii', -1, -1, 30_000, 1)
+                + name
+                + struct.pack('>iii', 1, 0, len(delayed))
+                + delayed,
+            )
         self.write(self.source, topic, values[2:])
         self.await_records(topic, 3)
         self.assertTrue([record[2] for record in self.contents(self.target, topic)] == values)
@@ -382,7 +517,10 @@ class CopyTest(unittest.TestCase):
         commit(self.source.bootstrap, 'keyless', 'keyless', {0: 2})
 
         summary = self.copy('keyless', '--groups')
-        self.assertEqual([(topic['records'], topic['skipped'], topic['verification']) for topic in summary['topics']], [(2, 2, 'matches')])
+        self.assertEqual(
+            [(topic['records'], topic['skipped'], topic['verification']) for topic in summary['topics']],
+            [(2, 2, 'matches')],
+        )
         self.assertIn('offset 1 of keyless-0 is left out, because it has no key', str(summary['warnings']))
         self.assertEqual([record[1] for record in self.contents(self.target, 'keyless')], [b'a', b'b'])
         self.assertEqual(committed(self.target.bootstrap, 'keyless', 'keyless', 1), {0: 1})
@@ -392,15 +530,28 @@ class CopyTest(unittest.TestCase):
     def test_a_masked_copy_fails_closed_and_resumes_only_with_the_same_masks(self):
         ctl_output(self.folders[0], 'topic', 'create', 'people:1')
         person = b'{"email": "ann@shop.vn", "n": 1}'
-        self.write(self.source, 'people', [person, b'mail ann@shop.vn', None], {'compression.type': 'zstd'}, key='ann@shop.vn',
-                   headers={'Email': 'ann@shop.vn'})
+        self.write(
+            self.source,
+            'people',
+            [person, b'mail ann@shop.vn', None],
+            {'compression.type': 'zstd'},
+            key='ann@shop.vn',
+            headers={'Email': 'ann@shop.vn'},
+        )
 
         masks = ['--mask', 'email', '--mask', '@key']
-        self.assertIn("the mask 'emial'", self.copy('people', '--mask', 'emial', '--mask', '@key', code=1)['error'])
+        self.assertIn(
+            "the mask 'emial'", self.copy('people', '--mask', 'emial', '--mask', '@key', code=1)['error']
+        )
         self.assertNotIn('people', ctl_output(self.folders[1], 'topic', 'list', '--names'))
 
-        self.assertEqual([(topic['records'], topic['skipped'], topic['verification']) for topic in self.copy('people', *masks)['topics']],
-                         [(2, 1, 'matches')])
+        self.assertEqual(
+            [
+                (topic['records'], topic['skipped'], topic['verification'])
+                for topic in self.copy('people', *masks)['topics']
+            ],
+            [(2, 1, 'matches')],
+        )
 
         self.write(self.source, 'people', [person], key='ann@shop.vn', headers={'Email': 'ann@shop.vn'})
         for others in ([], masks[:2], [*masks, '--mask', 'n']):
@@ -412,19 +563,33 @@ class CopyTest(unittest.TestCase):
         copied = [record[1:4] for record in self.contents(self.target, 'people')]
         key = copied[0][0]
         self.assertRegex(key, rb'^[0-9a-f]{32}@example.com$')
-        self.assertEqual(copied, [(key, value and value.replace(b'ann@shop.vn', key), [('Email', key)]) for value in (person, None, person)])
+        self.assertEqual(
+            copied,
+            [
+                (key, value and value.replace(b'ann@shop.vn', key), [('Email', key)])
+                for value in (person, None, person)
+            ],
+        )
 
     def test_a_record_that_repeats_a_masked_value_is_left_out_but_keep_replaces_both(self):
-        values = [b'{"email": "ann@shop.vn", "n": 1, "link": "/u?to=ann%40shop.vn"}', b'{"email": "ann@shop.vn", "n": 2}']
+        values = [
+            b'{"email": "ann@shop.vn", "n": 1, "link": "/u?to=ann%40shop.vn"}',
+            b'{"email": "ann@shop.vn", "n": 2}',
+        ]
         for topic in 'repeated', 'minimal':
             ctl_output(self.folders[0], 'topic', 'create', topic + ':1')
             self.write(self.source, topic, values)
 
         warnings = ' '.join(self.copy('repeated', '--mask', 'email')['warnings'])
-        self.assertIn("offset 0 of repeated-0 is left out, because its field 'link' repeats the masked field 'email'", warnings)
+        self.assertIn(
+            "offset 0 of repeated-0 is left out, because its field 'link' repeats the masked field 'email'",
+            warnings,
+        )
         self.assertIn("the kept field 'm'", self.copy('minimal', '--keep', 'm', code=1)['error'])
         self.copy('minimal', '--keep', 'n')
-        self.assertIn('other kept fields', self.copy('minimal', '--keep', 'n', '--keep', 'link', code=1)['error'])
+        self.assertIn(
+            'other kept fields', self.copy('minimal', '--keep', 'n', '--keep', 'link', code=1)['error']
+        )
 
         for topic, numbers in ('repeated', [2]), ('minimal', [1, 2]):
             copied = [record[2] for record in self.contents(self.target, topic)]
@@ -435,11 +600,15 @@ class CopyTest(unittest.TestCase):
         topic = clients.create_topic(self.source, 'bounced', cleanup_policy='compact')
         bounced = b'{"email": "ann@shop.vn", "why": "ann@shop.vn bounced"}'
         self.write(self.source, topic, [bounced], key='1')
-        self.assertRegex(self.copy(topic, '--mask', 'email', code=1)['error'], "Every record would be left out.*'why'")
+        self.assertRegex(
+            self.copy(topic, '--mask', 'email', code=1)['error'], "Every record would be left out.*'why'"
+        )
         self.assertNotIn(topic, ctl_output(self.folders[1], 'topic', 'list', '--names'))
 
         self.write(self.source, topic, [b'{"email": "ann@shop.vn"}', bounced], key='1')
-        self.assertIn('an older value of that key is now current', str(self.copy(topic, '--mask', 'email')['warnings']))
+        self.assertIn(
+            'an older value of that key is now current', str(self.copy(topic, '--mask', 'email')['warnings'])
+        )
         self.assertEqual(self.copy(topic, '--mask', 'email')['records'], 0)
 
     def test_a_clone_shows_retries_and_is_removed_after_an_interrupt(self):
@@ -461,7 +630,11 @@ class CopyTest(unittest.TestCase):
         self.assertEqual((clone.wait(), os.listdir(folder)), (1, []))
 
     def test_an_integer_key_that_looks_like_text_needs_its_type(self):
-        for topic, numbers in (('printable', [0x41424344]), ('numbered', [7, 0x41424344]), ('typed', [7, 0x41424344])):
+        for topic, numbers in (
+            ('printable', [0x41424344]),
+            ('numbered', [7, 0x41424344]),
+            ('typed', [7, 0x41424344]),
+        ):
             ctl_output(self.folders[0], 'topic', 'create', topic + ':1')
             for number in numbers:
                 self.write(self.source, topic, [b'{}'], key=struct.pack('>i', number))
@@ -475,15 +648,39 @@ class CopyTest(unittest.TestCase):
         folder = self.enterContext(Folder())
         schema, clone = os.path.join(folder, 'user.avsc'), os.path.join(folder, 'clone.yaml')
         with open(schema, 'w') as file:
-            json.dump({'type': 'record', 'name': 'User', 'fields': [{'name': name, 'type': 'string'} for name in ('name', 'city')]}, file)
+            json.dump(
+                {
+                    'type': 'record',
+                    'name': 'User',
+                    'fields': [{'name': name, 'type': 'string'} for name in ('name', 'city')],
+                },
+                file,
+            )
 
         with Server('--preset', 'single', '--schema-registry', '--data-dir', f'{folder}/source') as source:
-            for line in ('topic create users:1', f'schema register users-value {schema}', 'produce users --value-subject users-value'):
+            for line in (
+                'topic create users:1',
+                f'schema register users-value {schema}',
+                'produce users --value-subject users-value',
+            ):
                 run_cli(*line.split(), '-d', source.ready['data_dir'], stdin='{"name": "Ann", "city": "Hue"}')
-            run_cli('cluster', 'clone', '--from', source.ready['data_dir'], clone, '--records', 10, '--mask', 'name')
+            run_cli(
+                'cluster',
+                'clone',
+                '--from',
+                source.ready['data_dir'],
+                clone,
+                '--records',
+                10,
+                '--mask',
+                'name',
+            )
 
         with Server(clone) as cloned:
-            self.assertRegex(run_cli('consume', 'users', '-d', cloned.ready['data_dir']).stdout, r'^{"name":"[0-9a-f]{32}","city":"Hue"}$')
+            self.assertRegex(
+                run_cli('consume', 'users', '-d', cloned.ready['data_dir']).stdout,
+                r'^{"name":"[0-9a-f]{32}","city":"Hue"}$',
+            )
 
     def test_the_checkpoint_topic_cannot_make_the_copy_alter_other_configs(self):
         topic = clients.create_topic(self.source, 'injected', retention_ms=-1)
@@ -494,8 +691,22 @@ class CopyTest(unittest.TestCase):
 
     def test_acls_of_the_copied_topics_are_copied(self):
         topic = clients.create_topic(self.source, 'guarded')
-        for principal, operation, name in ('ANONYMOUS', 'all', topic), ('writer', 'write', topic), ('other', 'write', 'elsewhere'):
-            ctl_output(self.folders[0], 'acl', 'allow', '--principal', principal, '--operation', operation, '--topic', name)
+        for principal, operation, name in (
+            ('ANONYMOUS', 'all', topic),
+            ('writer', 'write', topic),
+            ('other', 'write', 'elsewhere'),
+        ):
+            ctl_output(
+                self.folders[0],
+                'acl',
+                'allow',
+                '--principal',
+                principal,
+                '--operation',
+                operation,
+                '--topic',
+                name,
+            )
         self.assertEqual(self.copy(topic, '--acls')['acls'], 2)
         listed = ctl_output(self.folders[1], 'acl', 'list')
         self.assertEqual(('User:writer' in listed, 'User:other' in listed), (True, False))
@@ -507,15 +718,34 @@ class CopyTest(unittest.TestCase):
             ctl_output(self.folders[0], 'acl', 'allow', *acl)
             self.addCleanup(ctl_output, self.folders[0], 'acl', 'delete', '--yes', *acl)
         before = ctl_output(self.folders[1], 'acl', 'list', '-o', 'json')
-        self.assertRegex(' '.join(sorted(self.copy(topic, '--acls')['warnings'])), "prefixed ACLs on topic 'narrow-'.*wildcard ACLs on topic")
-        added = [acl for acl in json.loads(ctl_output(self.folders[1], 'acl', 'list', '-o', 'json')) if acl not in json.loads(before)]
-        self.assertEqual([(topic in acl.values(), 'literal' in acl.values()) for acl in added], [(True, True)] * 2, added)
+        self.assertRegex(
+            ' '.join(sorted(self.copy(topic, '--acls')['warnings'])),
+            "prefixed ACLs on topic 'narrow-'.*wildcard ACLs on topic",
+        )
+        added = [
+            acl
+            for acl in json.loads(ctl_output(self.folders[1], 'acl', 'list', '-o', 'json'))
+            if acl not in json.loads(before)
+        ]
+        self.assertEqual(
+            [(topic in acl.values(), 'literal' in acl.values()) for acl in added], [(True, True)] * 2, added
+        )
 
     def test_topics_that_acls_hide_from_the_copy_are_reported(self):
         for name in 'team-open', 'team-secret':
             clients.create_topic(self.source, name)
         self.assertEqual(self.copy('team-o.*')['warnings'], [])
-        ctl_output(self.folders[0], 'acl', 'allow', '--principal', 'owner', '--operation', 'all', '--topic', 'team-secret')
+        ctl_output(
+            self.folders[0],
+            'acl',
+            'allow',
+            '--principal',
+            'owner',
+            '--operation',
+            'all',
+            '--topic',
+            'team-secret',
+        )
         self.assertIn('may not describe topic team-secret', ' '.join(self.copy('team-.*')['warnings']))
         self.assertIn('may not describe topic team-secret', self.copy('team-secret', code=1)['error'])
         self.assertEqual(self.copy('team-o.*')['warnings'], [])

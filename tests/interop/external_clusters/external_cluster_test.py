@@ -1,4 +1,5 @@
 """Runs `ripariumctl` against Apache Kafka, using only its bootstrap address."""
+
 import json
 import subprocess
 import types
@@ -14,7 +15,11 @@ class ExternalCluster(ClientCommands, GroupTasks, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         # Retention must not run: some records of these tests have old timestamps.
-        host, port = cls.enterClassContext(apache_kafka.broker({'group.initial.rebalance.delay.ms': 0, 'log.initial.task.delay.ms': 3_600_000}))
+        host, port = cls.enterClassContext(
+            apache_kafka.broker(
+                {'group.initial.rebalance.delay.ms': 0, 'log.initial.task.delay.ms': 3_600_000}
+            )
+        )
         cls.server = types.SimpleNamespace(bootstrap=f'{host}:{port}')
         cls.selection = ('-b', cls.server.bootstrap)
 
@@ -39,13 +44,26 @@ class ExternalCluster(ClientCommands, GroupTasks, unittest.TestCase):
     def test_a_kip_848_group_is_described_and_reset(self):
         self.create_filled_topic('stream')
 
-        consumer = apache_kafka.start('org.apache.kafka.tools.consumer.ConsoleConsumer', '--bootstrap-server', self.server.bootstrap, '--topic',
-                                      'stream', '--group', 'newer', '--from-beginning', '--command-property', 'group.protocol=consumer',
-                                      stdout=subprocess.PIPE)
+        consumer = apache_kafka.start(
+            'org.apache.kafka.tools.consumer.ConsoleConsumer',
+            '--bootstrap-server',
+            self.server.bootstrap,
+            '--topic',
+            'stream',
+            '--group',
+            'newer',
+            '--from-beginning',
+            '--command-property',
+            'group.protocol=consumer',
+            stdout=subprocess.PIPE,
+        )
         self.addCleanup(consumer.kill)
         self.assertEqual([consumer.stdout.readline() for _ in range(10)], [b'x\n'] * 10)
         group = json.loads(self.ctl('group', 'describe', 'newer', '-o', 'json'))[0]
-        self.assertEqual([(item['topic'], item['member']) for item in group['partitions']], [('stream', group['members'][0]['id'])])
+        self.assertEqual(
+            [(item['topic'], item['member']) for item in group['partitions']],
+            [('stream', group['members'][0]['id'])],
+        )
         self.assertIn('consumer', self.ctl('group', 'list'))
 
         consumer.terminate()

@@ -1,7 +1,9 @@
-"""Runs every command against Apache Kafka as a principal that may only read one topic. Each works, or says at once what is not permitted.
+"""Runs every command against Apache Kafka as a principal that may only read one topic. Each works, or says at
+once what is not permitted.
 
 The window's pages show the rows of `status`, and send the same session commands.
 """
+
 import os
 import pathlib
 import re
@@ -13,12 +15,18 @@ from harness.server import Folder, Server, run_cli
 from harness.waiting import until
 
 HOST = '127.201.0.1'
-SETTINGS = {'listeners': f'PLAINTEXT://{HOST}:9092,CONTROLLER://{HOST}:9093,SASL_PLAINTEXT://{HOST}:9096',
-            'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT',
-            'sasl.enabled.mechanisms': 'PLAIN', 'super.users': 'User:ANONYMOUS', 'log.cleaner.dedupe.buffer.size': 4 << 20,
-            'listener.name.sasl_plaintext.plain.sasl.jaas.config':
-                'org.apache.kafka.common.security.plain.PlainLoginModule required user_reader="secret";',
-            'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer'}
+SETTINGS = {
+    'listeners': f'PLAINTEXT://{HOST}:9092,CONTROLLER://{HOST}:9093,SASL_PLAINTEXT://{HOST}:9096',
+    'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,'
+    'SASL_PLAINTEXT:SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'super.users': 'User:ANONYMOUS',
+    'log.cleaner.dedupe.buffer.size': 4 << 20,
+    'listener.name.sasl_plaintext.plain.sasl.jaas.config': (
+        'org.apache.kafka.common.security.plain.PlainLoginModule required user_reader="secret";'
+    ),
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+}
 # A request that Kafka never answers times out after 30 s.
 MAX_SECONDS = 20
 
@@ -27,7 +35,11 @@ def needs(permission):
     return 1, f'needs the permission {permission}'
 
 
-NO_REGISTRY, NO_CONNECT, NO_SQL = (1, 'no running schema registry'), (1, 'no Kafka Connect workers'), (1, 'no SQL server')
+NO_REGISTRY, NO_CONNECT, NO_SQL = (
+    (1, 'no running schema registry'),
+    (1, 'no Kafka Connect workers'),
+    (1, 'no SQL server'),
+)
 # Maps a command line to its exit code, and to a pattern in its output.
 EXPECTED = {
     'status': (0, r'(?s)unknown.*1 topic.*Cannot read log sizes: .*Describe on the cluster'),
@@ -41,7 +53,7 @@ EXPECTED = {
     'alarm delete few': (0, 'few'),
     'alarm recommended': (0, 'Restored'),
     'context test reader': (0, 'DescribeConfigs on the topics'),
-    'dump': (0, r"(?s)name: shared.*SCRAM users cannot be read"),
+    'dump': (0, r'(?s)name: shared.*SCRAM users cannot be read'),
     'apply -f topics.yaml': (1, 'configs of topic shared cannot be read.*TOPIC_AUTHORIZATION_FAILED'),
     'cluster compare reader topics.yaml': (1, 'configs of 1 of the topics cannot be read'),
     'cluster clone --from reader clone.yaml --records 5': (0, 'Cloned 1 topic and 1 record'),
@@ -86,22 +98,46 @@ EXPECTED = {
     'acl allow --principal bob --operation read --topic shared': needs('Alter on the cluster'),
     'acl list': needs('Describe on the cluster'),
     'acl delete --principal reader': needs('Describe on the cluster'),
-    'acl test --principal reader --operation read --topic shared': needs('Describe and DescribeConfigs on the cluster'),
-    'user list': needs('Describe on the cluster'),  # Kafka 4.3 does not answer a denied request for all users.
+    'acl test --principal reader --operation read --topic shared': needs(
+        'Describe and DescribeConfigs on the cluster'
+    ),
+    'user list': needs(
+        'Describe on the cluster'
+    ),  # Kafka 4.3 does not answer a denied request for all users.
     'user create carol': needs('Describe on the cluster'),
     'user password bob': needs('Describe on the cluster'),
     'user delete bob': needs('Alter on the cluster'),
     'topic elect-leaders': needs('Alter on the cluster'),
     'reassign shared 0 1': needs('Alter on the cluster'),
     **{f'reassign {verb}': (1, 'Describe') for verb in ('list', 'cancel')},
-    **{f'reassign {verb}': (1, '(?i)no (failed or incomplete )?plan') for verb in ('pause', 'resume', 'revert', 'dismiss')},
+    **{
+        f'reassign {verb}': (1, '(?i)no (failed or incomplete )?plan')
+        for verb in ('pause', 'resume', 'revert', 'dismiss')
+    },
     'reassign plan --balance': (0, 'Cannot read log sizes: .*Describe on the cluster'),
     'cluster what-if --broker 1': (0, 'goes offline: 1 partition'),
     'reassign execute -': (1, 'JSON'),
-    **{f'schema {line}': NO_REGISTRY for line in ('list', 'describe s', 'register s s.avsc', 'delete s', 'config')},
+    **{
+        f'schema {line}': NO_REGISTRY
+        for line in ('list', 'describe s', 'register s s.avsc', 'delete s', 'config')
+    },
     'schema check s s.avsc': (2, NO_REGISTRY[1]),
-    **{f'connector {line}': NO_CONNECT for line in ('list', 'classes', 'create c -c connector.class=C', 'update c -c a=b', 'describe c', 'pause c',
-                                                    'stop c', 'resume c', 'restart c', 'offsets c', 'delete c')},
+    **{
+        f'connector {line}': NO_CONNECT
+        for line in (
+            'list',
+            'classes',
+            'create c -c connector.class=C',
+            'update c -c a=b',
+            'describe c',
+            'pause c',
+            'stop c',
+            'resume c',
+            'restart c',
+            'offsets c',
+            'delete c',
+        )
+    },
     **{f'sql {line}': NO_SQL for line in ('-e show', 'diagnose Q', 'infer shared')},
 }
 
@@ -109,31 +145,61 @@ EXPECTED = {
 class ReaderOfOneTopic(unittest.TestCase):
     def test_every_command_that_takes_a_context_is_listed(self):
         commands = re.findall(r'(?m)^  ([a-z-]+(?: [a-z-]+)?)(?=[ |])', run_cli('help', 'all').stdout)
-        external = [command for command in commands if re.search(r'Select .*--context', run_cli(*command.split(), '--help').stdout)]
+        external = [
+            command
+            for command in commands
+            if re.search(r'Select .*--context', run_cli(*command.split(), '--help').stdout)
+        ]
         self.assertIn('user list', external)
-        self.assertEqual([command for command in external if not any(f'{line} '.startswith(f'{command} ') for line in EXPECTED)], [])
+        self.assertEqual(
+            [
+                command
+                for command in external
+                if not any(f'{line} '.startswith(f'{command} ') for line in EXPECTED)
+            ],
+            [],
+        )
 
     def test_every_command_works_or_names_the_missing_permission(self):
         folder = pathlib.Path(self.enterContext(Folder()))
         self.enterContext(apache_kafka.broker(SETTINGS, HOST))
-        local = self.enterContext(Server('--preset', 'single', '--data-dir', folder / 'local')).ready['data_dir']
+        local = self.enterContext(Server('--preset', 'single', '--data-dir', folder / 'local')).ready[
+            'data_dir'
+        ]
 
         run_cli('topic', 'create', 'own', '-d', local)
-        for line in ('topic create shared:1 hidden:1', 'produce shared', 'acl allow --principal reader --operation read --topic shared'):
+        for line in (
+            'topic create shared:1 hidden:1',
+            'produce shared',
+            'acl allow --principal reader --operation read --topic shared',
+        ):
             run_cli(*line.split(), '-b', f'{HOST}:9092', stdin='record\n')
 
-        (folder / 'topics.yaml').write_text('topics: [{name: shared, config: {retention.ms: 1000000}}, {name: new}]')
+        (folder / 'topics.yaml').write_text(
+            'topics: [{name: shared, config: {retention.ms: 1000000}}, {name: new}]'
+        )
         (folder / 's.avsc').write_text('"int"')
-        (folder / 'client.properties').write_text(f'bootstrap.servers={HOST}:9096\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n'
-                                       'sasl.username=reader\nsasl.password=secret\n')
-        run_cli('context', 'create', 'reader', '--command-config', folder / 'client.properties', '--read-write')
-        until(lambda: 'shared' in run_cli('topic', 'list', '--context', 'reader').stdout, 'the ACL is in force')
+        (folder / 'client.properties').write_text(
+            f'bootstrap.servers={HOST}:9096\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n'
+            'sasl.username=reader\nsasl.password=secret\n'
+        )
+        run_cli(
+            'context', 'create', 'reader', '--command-config', folder / 'client.properties', '--read-write'
+        )
+        until(
+            lambda: 'shared' in run_cli('topic', 'list', '--context', 'reader').stdout, 'the ACL is in force'
+        )
 
         for line, (code, pattern) in EXPECTED.items():
             with self.subTest(line):
                 started = time.monotonic()
-                done = run_cli(*(local if word == 'local' else word for word in line.split()), code=code, stdin='text\n', cwd=folder,
-                               env={**os.environ, 'RIPARIUM_CONTEXT': 'reader'})
+                done = run_cli(
+                    *(local if word == 'local' else word for word in line.split()),
+                    code=code,
+                    stdin='text\n',
+                    cwd=folder,
+                    env={**os.environ, 'RIPARIUM_CONTEXT': 'reader'},
+                )
 
                 self.assertLess(time.monotonic() - started, MAX_SECONDS)
                 self.assertRegex(done.stdout + done.stderr, pattern)

@@ -1,4 +1,7 @@
-"""Balances and drains Apache Kafka while a broker dies, and exchanges plan files with kafka-reassign-partitions.sh."""
+"""Balances and drains Apache Kafka while a broker dies, and exchanges plan files with
+kafka-reassign-partitions.sh.
+"""
+
 import collections
 import json
 import unittest
@@ -17,7 +20,9 @@ class PlansOnApacheKafka(plan_case.PlanTest):
     @classmethod
     def setUpClass(cls):
         settings = {'auto.leader.rebalance.enable': 'false', 'min.insync.replicas': 1}
-        cls.kafka = cls.enterClassContext(apache_cluster.ApacheCluster(racks=('a', 'b', 'a', 'b'), network='127.202.7', settings=settings))
+        cls.kafka = cls.enterClassContext(
+            apache_cluster.ApacheCluster(racks=('a', 'b', 'a', 'b'), network='127.202.7', settings=settings)
+        )
         cls.bootstrap = cls.kafka.bootstrap()
         cls.cluster = '-b', cls.bootstrap
 
@@ -25,7 +30,9 @@ class PlansOnApacheKafka(plan_case.PlanTest):
         """The last of `options` takes the file."""
         file = self.kafka.folder / 'tool.json'
         file.write_text(file_text)
-        return apache_kafka.tool(self.bootstrap, 'reassign.ReassignPartitionsCommand', *options.split(), str(file))
+        return apache_kafka.tool(
+            self.bootstrap, 'reassign.ReassignPartitionsCommand', *options.split(), str(file)
+        )
 
     def replica_counts(self, topic):
         return collections.Counter(broker for replicas in self.assignments(topic) for broker in replicas)
@@ -33,7 +40,12 @@ class PlansOnApacheKafka(plan_case.PlanTest):
     def await_targets(self, topic, plan):
         targets = targets_of(plan)
         self.assertTrue(targets)
-        until_equal(lambda: {index: replicas for index, replicas in enumerate(self.assignments(topic)) if index in targets}, targets)
+        until_equal(
+            lambda: {
+                index: replicas for index, replicas in enumerate(self.assignments(topic)) if index in targets
+            },
+            targets,
+        )
 
     def balance_while_a_target_dies(self):
         plan = self.ctl('reassign plan --balance --topic orders -o json').stdout
@@ -81,11 +93,20 @@ class PlansOnApacheKafka(plan_case.PlanTest):
     def test_we_run_the_plan_of_kafkas_tool(self):
         self.create_topic('theirs', [[1, 2]] * 4)
         topics = json.dumps({'version': 1, 'topics': [{'topic': 'theirs'}]})
-        plan = self.kafka_tool('--generate --broker-list 3,4 --topics-to-move-json-file', topics).strip().splitlines()[-1]
+        plan = (
+            self.kafka_tool('--generate --broker-list 3,4 --topics-to-move-json-file', topics)
+            .strip()
+            .splitlines()[-1]
+        )
 
         self.ctl('reassign execute - --yes', stdin=plan)
         self.await_targets('theirs', plan)
-        self.assertEqual(self.kafka_tool('--verify --preserve-throttles --reassignment-json-file', plan).count('is completed'), 4)
+        self.assertEqual(
+            self.kafka_tool('--verify --preserve-throttles --reassignment-json-file', plan).count(
+                'is completed'
+            ),
+            4,
+        )
 
 
 if __name__ == '__main__':

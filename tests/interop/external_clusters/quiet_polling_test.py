@@ -1,4 +1,5 @@
 """A session that reads a quiet cluster only in sweeps still notices traffic and outages (decision 0163)."""
+
 import pathlib
 import re
 import subprocess
@@ -19,11 +20,16 @@ class QuietCluster(ctl_case.ContextTest):
 
         output = pathlib.Path(self.enterContext(Folder()), 'metrics')
         command = [CTL, 'metrics', 'SumOffsetLag', 'InactiveBrokerCount', '--follow', '--context', 'far']
-        follower = self.enterContext(subprocess.Popen(command, stdout=self.enterContext(output.open('w')), preexec_fn=die_with_parent))
+        follower = self.enterContext(
+            subprocess.Popen(command, stdout=self.enterContext(output.open('w')), preexec_fn=die_with_parent)
+        )
         self.addCleanup(follower.kill)
 
         def await_value(metric, value):
-            until(lambda: re.search(rf'(?m){metric} .* {value}\b', output.read_text()), lambda: output.read_text()[-500:])
+            until(
+                lambda: re.search(rf'(?m){metric} .* {value}\b', output.read_text()),
+                lambda: output.read_text()[-500:],
+            )
 
         def is_quiet():
             proxy.sizes.clear()

@@ -1,4 +1,5 @@
 """The number of requests of a command does not grow with the number of topics and groups."""
+
 import collections
 import json
 import os
@@ -23,19 +24,34 @@ class LargeCluster(ctl_case.CtlTest):
         cls.topics, cls.groups = large_cluster.populate(server.bootstrap, COUNT, COUNT, replicas=cls.replicas)
 
         cls.proxy = cls.enterClassContext(large_cluster.CountingProxy())
-        run_cli('context', 'create', 'far', '-b', server.bootstrap, '--socks-proxy', cls.proxy.address, '--read-write')
+        run_cli(
+            'context',
+            'create',
+            'far',
+            '-b',
+            server.bootstrap,
+            '--socks-proxy',
+            cls.proxy.address,
+            '--read-write',
+        )
 
     def counted(self, line, *arguments, code=0):
         self.proxy.requests.clear()
         done = self.ctl(line, *arguments, code=code)
-        self.assertLess(len(self.proxy.requests), MAX_REQUESTS, f'{line}: {collections.Counter(self.proxy.requests)} by API key')
+        self.assertLess(
+            len(self.proxy.requests),
+            MAX_REQUESTS,
+            f'{line}: {collections.Counter(self.proxy.requests)} by API key',
+        )
         return done
 
     def remote(self, line, *arguments, code=0):
         return self.counted(f'{line} --context far', *arguments, code=code)
 
     def lags(self, line='group list', *arguments):
-        return {row['group']: row['lag'] for row in json.loads(self.remote(f'{line} -o json', *arguments).stdout)}
+        return {
+            row['group']: row['lag'] for row in json.loads(self.remote(f'{line} -o json', *arguments).stdout)
+        }
 
 
 class Healthy(LargeCluster):
@@ -60,7 +76,9 @@ class Healthy(LargeCluster):
     def test_topics_and_acls_are_created_and_deleted(self):
         names = [f'new-{name}' for name in self.topics]
         self.assertEqual(self.remote('topic create -r 1', *names).stderr.count('Created topic'), COUNT)
-        self.assertEqual(self.remote('topic delete --yes missing', *names, code=1).stderr.count('Deleted topic'), COUNT)
+        self.assertEqual(
+            self.remote('topic delete --yes missing', *names, code=1).stderr.count('Deleted topic'), COUNT
+        )
 
         self.remote('acl allow --principal bob --operation read', *(f'--topic={name}' for name in names))
         self.remote('acl delete --principal bob --yes')
@@ -69,12 +87,19 @@ class Healthy(LargeCluster):
         describe_configs, incremental_alter_configs = 32, 44
         path = os.path.join(temporary_state_dir(), 'drain.json')
         with open(path, 'w') as file:
-            file.write(self.ctl('reassign plan --context far --drain 1 -o json', *(f'--topic={name}' for name in self.topics)).stdout)
+            file.write(
+                self.ctl(
+                    'reassign plan --context far --drain 1 -o json',
+                    *(f'--topic={name}' for name in self.topics),
+                ).stdout
+            )
 
         self.proxy.requests.clear()
         self.assertIn('Completed', self.ctl('reassign execute --context far --yes', path).stderr)
         requests = collections.Counter(self.proxy.requests)
-        self.assertLess(max(requests[describe_configs], requests[incremental_alter_configs]), COUNT / 3, requests)
+        self.assertLess(
+            max(requests[describe_configs], requests[incremental_alter_configs]), COUNT / 3, requests
+        )
 
     def test_the_source_of_a_copy_is_read(self):
         target = self.enterContext(Folder())
@@ -93,11 +118,16 @@ class WithADeadBroker(LargeCluster):
         until(lambda: '1 offline' in self.ctl('topic list --context far').stdout, 'the broker is fenced')
 
         self.assertEqual(self.remote('topic list').stdout.count('1 under-replicated  '), COUNT)
-        until(lambda: self.ctl('group list --context far', code=None).stdout.count('group-') == COUNT, 'the groups have moved')
+        until(
+            lambda: self.ctl('group list --context far', code=None).stdout.count('group-') == COUNT,
+            'the groups have moved',
+        )
         self.assertEqual(self.lags(), {**dict.fromkeys(self.groups, 1), 'partial': None})
 
         hanging = self.remote('transaction find-hanging', code=1)
-        self.assertRegex(hanging.stderr, r'1 partition could not be checked: solo-\d \(LEADER_NOT_AVAILABLE\)')
+        self.assertRegex(
+            hanging.stderr, r'1 partition could not be checked: solo-\d \(LEADER_NOT_AVAILABLE\)'
+        )
         self.assertNotIn('There are no hanging', hanging.stdout)
 
         deleted = self.remote('group delete --yes missing', *self.groups, code=1)

@@ -1,4 +1,5 @@
 """An external cluster has other operators, topics that ACLs hide, and more than one way to reach it."""
+
 import os
 import unittest
 
@@ -36,7 +37,9 @@ class SharedCluster(plan_case.PlanTest):
         self.ctl(f'config set cluster {RATE}=9000 leader.replication.throttled.rate=9000')
         self.start_plan('50MB/s')
         self.assertEqual((self.rate(4), self.plan()['actual_throttle']), (9000, 9000))
-        self.assertIn('is reassigning orders-0', self.on_other_machine('reassign orders 1 4,2,3', code=1).stderr)
+        self.assertIn(
+            'is reassigning orders-0', self.on_other_machine('reassign orders 1 4,2,3', code=1).stderr
+        )
 
         self.ctl(f'config unset broker 4 {RATE}')
         self.ctl(f'config set broker 3 {RATE}=12345')
@@ -53,7 +56,10 @@ class SharedCluster(plan_case.PlanTest):
         process.wait()
         self.on_other_machine('reassign cancel orders 0')
 
-        until(lambda: 'has left a replication throttle' in self.on_other_machine('reassign list').stdout, 'the throttle is shown')
+        until(
+            lambda: 'has left a replication throttle' in self.on_other_machine('reassign list').stdout,
+            'the throttle is shown',
+        )
         self.on_other_machine('reassign cancel')
         self.await_no_throttle('orders', range(1, 5))
 
@@ -65,7 +71,9 @@ class SharedCluster(plan_case.PlanTest):
         until_equal(lambda: sorted(self.partitions('orders')[0]['isr']), [2, 3])
 
         self.assertIn('A cancellation would stop writes', self.ctl('status').stdout)
-        self.assertRegex(self.ctl('reassign cancel --all', code=1).stderr, 'orders-0 .*min.insync.replicas.*broker 1')
+        self.assertRegex(
+            self.ctl('reassign cancel --all', code=1).stderr, 'orders-0 .*min.insync.replicas.*broker 1'
+        )
         self.assertIn(3, self.assignments('orders')[0])
 
     def test_a_partial_view_is_neither_healthy_nor_drained(self):
@@ -81,7 +89,10 @@ class SharedCluster(plan_case.PlanTest):
         self.assertIn('ACLs hide', self.ctl('reassign plan --replication-factor 4', code=1).stderr)
 
         plan = self.ctl('reassign plan --drain 1 -o json').stdout
-        self.assertRegex(self.ctl('reassign execute - --yes', stdin=plan, code=1).stderr, 'is incomplete, with 2 of 2 .*Broker 1 keeps 2 replicas')
+        self.assertRegex(
+            self.ctl('reassign execute - --yes', stdin=plan, code=1).stderr,
+            'is incomplete, with 2 of 2 .*Broker 1 keeps 2 replicas',
+        )
         self.assertIn('ACLs hide', self.ctl('reassign plan --drain 1', code=1).stderr)
 
     def test_a_cordon_is_respected_by_both_kinds_of_session(self):
@@ -98,17 +109,32 @@ class SharedCluster(plan_case.PlanTest):
         run_cli('context', 'create', 'prod', '-b', first, '--schema-registry-url', 'http://127.0.0.1:1')
         run_cli('context', 'create', 'other', '-b', second, '--read-write')
         self.addCleanup(run_cli, 'context', 'delete', 'prod', 'other')
-        self.assertIn('read-only context prod', run_cli('topic', 'create', 'new', '-b', second, code=1).stderr)  # It has never connected.
+        self.assertIn(
+            'read-only context prod', run_cli('topic', 'create', 'new', '-b', second, code=1).stderr
+        )  # It has never connected.
         self.assertNotIn('Warning', run_cli('context', 'set', 'prod', '--production').stderr)
 
         def assert_refused(line, message):
             for variable in {'KAFKA_BOOTSTRAP_SERVERS': second}, {'RIPARIUM_CONTEXT': 'other'}:
-                self.assertIn(message, run_cli(*line.split(), stdin='record', env={**os.environ, **variable}, code=1).stderr)
+                self.assertIn(
+                    message,
+                    run_cli(*line.split(), stdin='record', env={**os.environ, **variable}, code=1).stderr,
+                )
 
-        for line in 'topic create new', 'produce orders', 'consume orders -g billing', 'workload run orders --duration 1s':
+        for line in (
+            'topic create new',
+            'produce orders',
+            'consume orders -g billing',
+            'workload run orders --duration 1s',
+        ):
             assert_refused(line, 'read-only context prod')
 
-        self.assertIn('context prod', run_cli('schema', 'delete', 's', '--yes', '--schema-registry-url', 'http://127.0.0.1:1/', code=1).stderr)
+        self.assertIn(
+            'context prod',
+            run_cli(
+                'schema', 'delete', 's', '--yes', '--schema-registry-url', 'http://127.0.0.1:1/', code=1
+            ).stderr,
+        )
 
         run_cli('context', 'set', 'prod', '--read-write')
         assert_refused('topic delete orders', 'production context prod')

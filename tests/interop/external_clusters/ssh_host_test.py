@@ -1,4 +1,5 @@
 """Reaches brokers in another network namespace through Debian's sshd. The only way in is a ProxyCommand."""
+
 import os
 import pathlib
 import re
@@ -21,23 +22,46 @@ class SshHost(unittest.TestCase):
     def setUp(self):
         self.folder = folder = pathlib.Path(self.enterContext(Folder()))
         self.server = Server('--preset', 'ha', '--data-dir', folder / 'cluster')
-        self.server.arguments[:0] = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'private']
+        self.server.arguments[:0] = [
+            'unshare',
+            '--net',
+            'sh',
+            '-c',
+            'ip link set lo up && exec "$@"',
+            'private',
+        ]
         self.enterContext(self.server)
 
         for key in 'host', 'user':
             subprocess.run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', folder / key], check=True)
         os.makedirs('/run/sshd', exist_ok=True)
-        (folder / 'sshd_config').write_text(f'HostKey {folder}/host\nAuthorizedKeysFile {folder}/user.pub\nStrictModes no\nUsePAM yes\n')
+        (folder / 'sshd_config').write_text(
+            f'HostKey {folder}/host\nAuthorizedKeysFile {folder}/user.pub\nStrictModes no\nUsePAM yes\n'
+        )
         (folder / 'known_hosts').write_text('bastion ' + (folder / 'host.pub').read_text())
-        (folder / 'config').write_text(f'IdentityFile {folder}/user\nUserKnownHostsFile {folder}/known_hosts\nStrictHostKeyChecking no\n'
-                                       f'ProxyCommand nsenter --net --target {self.server.pid} /usr/sbin/sshd -i -f {folder}/sshd_config\n')
+        (folder / 'config').write_text(
+            f'IdentityFile {folder}/user\nUserKnownHostsFile {folder}/known_hosts\nStrictHostKeyChecking no\n'
+            f'ProxyCommand nsenter --net --target {self.server.pid} /usr/sbin/sshd -i -f '
+            f'{folder}/sshd_config\n'
+        )
 
         # ssh finds ~/.ssh through the password database, so only an option gives it another configuration.
-        (folder / 'ssh').write_text(f'#!/bin/sh\necho $$ > {folder}/pid\nexec /usr/bin/ssh -F {folder}/config "$@"\n')
+        (folder / 'ssh').write_text(
+            f'#!/bin/sh\necho $$ > {folder}/pid\nexec /usr/bin/ssh -F {folder}/config "$@"\n'
+        )
         (folder / 'ssh').chmod(0o755)
         self.enterContext(mock.patch.dict(os.environ, PATH=f'{folder}:{os.environ["PATH"]}'))
 
-        run_cli('context', 'create', 'private', '-b', self.server.bootstrap, '--ssh-host', 'root@bastion:22', '--read-write')
+        run_cli(
+            'context',
+            'create',
+            'private',
+            '-b',
+            self.server.bootstrap,
+            '--ssh-host',
+            'root@bastion:22',
+            '--read-write',
+        )
         self.addCleanup(run_cli, 'context', 'delete', 'private')
 
     def ctl(self, line, **options):
@@ -57,7 +81,9 @@ class SshHost(unittest.TestCase):
 
     def socks_greeting(self, port, user):
         script = f'exec 3<>/dev/tcp/127.0.0.1/{port}; printf "\\5\\1\\0" >&3; head -c 2 <&3'
-        return subprocess.run(['bash', '-c', script], user=user, cwd='/', capture_output=True, timeout=60, check=False).stdout
+        return subprocess.run(
+            ['bash', '-c', script], user=user, cwd='/', capture_output=True, timeout=60, check=False
+        ).stdout
 
     def test_the_tunnel_is_private_reconnects_and_ends_with_its_process(self):
         run_cli('topic', 'list', '-b', self.server.bootstrap, code=1)
@@ -68,7 +94,9 @@ class SshHost(unittest.TestCase):
 
         command = [CTL, 'consume', 'orders', '--follow', '--from-beginning', '--context', 'private']
         printed = self.folder / 'records'
-        consumer = self.enterContext(subprocess.Popen(command, stdout=self.enterContext(printed.open('w')), preexec_fn=die_with_parent))
+        consumer = self.enterContext(
+            subprocess.Popen(command, stdout=self.enterContext(printed.open('w')), preexec_fn=die_with_parent)
+        )
         self.addCleanup(consumer.kill)
         until_equal(printed.read_text, 'before\n')
 
@@ -76,8 +104,21 @@ class SshHost(unittest.TestCase):
         self.assertEqual((self.socks_greeting(port, 0), self.socks_greeting(port, NOBODY)), (b'\5\0', b''))
 
         os.kill(self.ssh_pid(), signal.SIGKILL)
-        subprocess.run(['nsenter', '--net', '--target', str(self.server.pid), CTL, 'produce', 'orders', '-b', self.server.bootstrap],
-                       input=b'after', check=True)
+        subprocess.run(
+            [
+                'nsenter',
+                '--net',
+                '--target',
+                str(self.server.pid),
+                CTL,
+                'produce',
+                'orders',
+                '-b',
+                self.server.bootstrap,
+            ],
+            input=b'after',
+            check=True,
+        )
         until_equal(printed.read_text, 'before\nafter\n')
 
         consumer.kill()

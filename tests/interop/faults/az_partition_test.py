@@ -1,7 +1,9 @@
-"""Tests what clients see when an AZ is cut off: timeouts, as in a real network partition, and never a protocol error.
+"""Tests what clients see when an AZ is cut off: timeouts, as in a real network partition, and never a
+protocol error.
 
 Existing connections resume when the AZ is healed.
 """
+
 import socket
 import subprocess
 import threading
@@ -13,7 +15,12 @@ from harness.server import Folder, Server
 
 def kcat(address, *more):
     """Requests metadata from one broker with kcat and returns (exit code, output)."""
-    done = subprocess.run(['kcat', '-b', '%s:%d' % address, '-L', '-m', '5', *more], capture_output=True, timeout=60, check=False)
+    done = subprocess.run(
+        ['kcat', '-b', '%s:%d' % address, '-L', '-m', '5', *more],
+        capture_output=True,
+        timeout=60,
+        check=False,
+    )
     return done.returncode, (done.stdout + done.stderr).decode()
 
 

@@ -1,4 +1,7 @@
-"""Real CPU load, a long suspension and a large cluster. The printed figures are those of decisions 0049 and 0050."""
+"""Real CPU load, a long suspension and a large cluster. The printed figures are those of decisions 0049 and
+0050.
+"""
+
 import contextlib
 import json
 import os
@@ -20,8 +23,10 @@ REQUEST_TIMED_OUT = 7
 @contextlib.contextmanager
 def busy_loops():
     """Runs ten busy loops per core."""
-    loops = [subprocess.Popen(['sh', '-c', 'while :; do :; done'], preexec_fn=die_with_parent)
-             for _ in range(10 * len(os.sched_getaffinity(0)))]
+    loops = [
+        subprocess.Popen(['sh', '-c', 'while :; do :; done'], preexec_fn=die_with_parent)
+        for _ in range(10 * len(os.sched_getaffinity(0)))
+    ]
     try:
         yield
     finally:
@@ -42,14 +47,20 @@ class BusyMachine(unittest.TestCase):
         with busy_loops():
             runs = [(seconds_to_start(), seconds_to_start(*TLS)) for _ in range(5)]
         plaintext, tls = map(statistics.median, zip(*runs))
-        print(f'start beside busy loops: plaintext {plaintext:.2f} s, TLS {tls:.2f} s, ratio {tls / plaintext:.1f}', flush=True)
+        print(
+            f'start beside busy loops: plaintext {plaintext:.2f} s, TLS {tls:.2f} s, ratio '
+            f'{tls / plaintext:.1f}',
+            flush=True,
+        )
 
     def test_busy_loops_and_a_long_suspension_disrupt_nothing(self):
         with cluster(*TLS) as (server, folder):
             before = disruptions(folder)
             with busy_loops():
                 for number in range(20):
-                    self.assertEqual(ctl(folder, 'topic', 'create', f'topic-{number}', '--partitions', '30')[0], 0)
+                    self.assertEqual(
+                        ctl(folder, 'topic', 'create', f'topic-{number}', '--partitions', '30')[0], 0
+                    )
                 print(ctl(folder, 'status')[1], flush=True)
             suspend(server, 30)
             self.assertEqual(ctl(folder, 'topic', 'create', 'last')[0], 0)
@@ -58,7 +69,10 @@ class BusyMachine(unittest.TestCase):
     def test_thirty_brokers_create_ten_thousand_partitions_without_an_election_and_idle_cheaply(self):
         with Folder() as folder:
             document, data = pathlib.Path(folder, 'large.riparium'), f'{folder}/data'
-            azs = [{'name': name, 'brokers': [{'id': node, 'storage_gib': 10} for node in range(first, 31, 3)]} for first, name in enumerate('abc', 1)]
+            azs = [
+                {'name': name, 'brokers': [{'id': node, 'storage_gib': 10} for node in range(first, 31, 3)]}
+                for first, name in enumerate('abc', 1)
+            ]
             document.write_text(json.dumps({'version': 1, 'name': 'large', 'azs': azs}))
 
             with Server(str(document), '--data-dir', data) as server:
@@ -78,10 +92,17 @@ class BusyMachine(unittest.TestCase):
 
     def test_a_forwarded_request_times_out_with_an_error_code_when_no_controller_returns(self):
         with cluster() as (server, folder), RawConnection(server.bootstrap) as connection:
-            for node in '101', '102', '103':  # A survivor could lead for a moment, and refuse the request from its own state.
+            for node in (
+                '101',
+                '102',
+                '103',
+            ):  # A survivor could lead for a moment, and refuse the request from its own state.
                 self.assertEqual(ctl(folder, 'fault', 'controller', 'kill', node)[0], 0)
             connection.socket.settimeout(120)
-            self.assertEqual(connection.response_fields('DeleteTopics', 3, 'error_code', topic_names=['a', 'b']), [REQUEST_TIMED_OUT] * 2)
+            self.assertEqual(
+                connection.response_fields('DeleteTopics', 3, 'error_code', topic_names=['a', 'b']),
+                [REQUEST_TIMED_OUT] * 2,
+            )
             self.assertTrue(connection.responds())
 
 

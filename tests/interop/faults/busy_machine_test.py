@@ -1,4 +1,7 @@
-"""A cluster whose process is stopped or starved stays stable, and admin requests survive a controller change."""
+"""A cluster whose process is stopped or starved stays stable,
+and admin requests survive a controller change.
+"""
+
 import concurrent.futures
 import unittest
 
@@ -15,7 +18,16 @@ TOPIC_ALREADY_EXISTS = 36
 
 def create_topic(connection, name):
     """Returns the error code."""
-    return connection.response_fields('CreateTopics', 4, 'error_code', name=name, num_partitions=3, replication_factor=3, assignments=[], configs=[])[0]
+    return connection.response_fields(
+        'CreateTopics',
+        4,
+        'error_code',
+        name=name,
+        num_partitions=3,
+        replication_factor=3,
+        assignments=[],
+        configs=[],
+    )[0]
 
 
 class BusyMachine(unittest.TestCase):
@@ -42,13 +54,23 @@ class BusyMachine(unittest.TestCase):
 
     def test_a_forwarded_request_is_retried_at_the_next_controller_which_fences_no_broker(self):
         for fault in 'freeze', 'kill':
-            with self.subTest(fault=fault), cluster() as (server, folder), RawConnection(server.bootstrap) as connection:
-                self.assertEqual(ctl(folder, 'fault', 'controller', fault, str(active_controller(folder)))[0], 0)
+            with (
+                self.subTest(fault=fault),
+                cluster() as (server, folder),
+                RawConnection(server.bootstrap) as connection,
+            ):
+                self.assertEqual(
+                    ctl(folder, 'fault', 'controller', fault, str(active_controller(folder)))[0], 0
+                )
                 self.assertEqual(create_topic(connection, 'orders'), 0)
                 self.assertNotIn('fenced', [event.get('state') for event in disruptions(folder)])
 
     def test_a_forwarded_request_is_answered_when_its_controller_resigns_before_the_commit(self):
-        with cluster() as (server, folder), RawConnection(server.bootstrap) as connection, concurrent.futures.ThreadPoolExecutor() as pool:
+        with (
+            cluster() as (server, folder),
+            RawConnection(server.bootstrap) as connection,
+            concurrent.futures.ThreadPoolExecutor() as pool,
+        ):
             followers = [str(node) for node in (101, 102, 103) if node != active_controller(folder)]
             for node in followers:
                 self.assertEqual(ctl(folder, 'fault', 'controller', 'freeze', node)[0], 0)
@@ -58,8 +80,8 @@ class BusyMachine(unittest.TestCase):
 
             for node in followers:
                 self.assertEqual(ctl(folder, 'fault', 'controller', 'thaw', node)[0], 0)
-            # As on Kafka, the retry may find that the first attempt was committed after all. The request is not resent to a
-            # controller that is still active when the broker reconnects.
+            # As on Kafka, the retry may find that the first attempt was committed after all. The request is
+            # not resent to a controller that is still active when the broker reconnects.
             self.assertIn(response.result(), (0, TOPIC_ALREADY_EXISTS, REQUEST_TIMED_OUT))
 
     def test_an_unfinished_rolling_restart_is_shown_and_access_counts_as_open_until_it_ends(self):
@@ -74,7 +96,10 @@ class BusyMachine(unittest.TestCase):
             until(lambda: status(folder)['brokers_online'] == 2, 'broker 3 is fenced')
 
             roll = pool.submit(ctl, folder, *deny)
-            until(lambda: 'waiting until the cluster is healthy' in ctl(folder, 'status')[1], 'the restart waits')
+            until(
+                lambda: 'waiting until the cluster is healthy' in ctl(folder, 'status')[1],
+                'the restart waits',
+            )
 
             self.assertEqual(ctl(folder, 'cluster', 'maintenance', 'stop')[0], 0)
             self.assertNotEqual(roll.result()[0], 0)
@@ -102,7 +127,9 @@ class AwsOperations(unittest.TestCase):
         self.assertEqual(ctl(folder, 'fault', 'controller', 'kill', follower)[0], 0)
 
         self.kafka.reboot_broker(ClusterArn=arn, BrokerIds=['1'])
-        self.account.create('other', Provisioned=aws.provisioned())  # This gives the gateway time to reconcile.
+        self.account.create(
+            'other', Provisioned=aws.provisioned()
+        )  # This gives the gateway time to reconcile.
         self.assertEqual(self.account.info(arn)['State'], 'REBOOTING_BROKER')
         self.assertEqual(status(folder)['brokers'][0]['state_since_ms'], online_since)
 

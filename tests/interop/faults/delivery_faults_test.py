@@ -1,4 +1,5 @@
 """Dropped responses, login rules, bad records, `topic clean` and the load generators' commands."""
+
 import json
 import socket
 import struct
@@ -14,9 +15,21 @@ from harness.waiting import until, until_equal
 class DeliveryFaults(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        server.serve(cls, '--preset', 'ha', '--listeners', 'plaintext,sasl_plaintext', '--config', 'sasl.enabled.mechanisms=PLAIN',
-                     '--config', 'connections.max.reauth.ms=60000', '--config', 'log.cleaner.backoff.ms=3600000',
-                     '--config', 'log.retention.check.interval.ms=3600000')
+        server.serve(
+            cls,
+            '--preset',
+            'ha',
+            '--listeners',
+            'plaintext,sasl_plaintext',
+            '--config',
+            'sasl.enabled.mechanisms=PLAIN',
+            '--config',
+            'connections.max.reauth.ms=60000',
+            '--config',
+            'log.cleaner.backoff.ms=3600000',
+            '--config',
+            'log.retention.check.interval.ms=3600000',
+        )
 
     def ctl(self, line, code=0):
         return server.ripariumctl(*line.split(), '-d', self.data_dir, code=code)
@@ -31,7 +44,9 @@ class DeliveryFaults(unittest.TestCase):
         return self.query('fault rule list')[-1]['triggered']
 
     def producer(self, settings=()):
-        return confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'log_level': 0, **dict(settings)})
+        return confluent_kafka.Producer(
+            {'bootstrap.servers': self.server.bootstrap, 'log_level': 0, **dict(settings)}
+        )
 
     def write(self, topic, *values, producer=None, **fields):
         producer, errors = self.producer() if producer is None else producer, []
@@ -41,8 +56,17 @@ class DeliveryFaults(unittest.TestCase):
         self.assertEqual(errors, [None] * len(values))
 
     def read(self, topic, partition=0):
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': 'unused', 'log_level': 0, 'fetch.wait.max.ms': 10,
-                                             'enable.partition.eof': True, 'enable.auto.commit': False, 'isolation.level': 'read_uncommitted'})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'group.id': 'unused',
+                'log_level': 0,
+                'fetch.wait.max.ms': 10,
+                'enable.partition.eof': True,
+                'enable.auto.commit': False,
+                'isolation.level': 'read_uncommitted',
+            }
+        )
         consumer.assign([confluent_kafka.TopicPartition(topic, partition, confluent_kafka.OFFSET_BEGINNING)])
         while not (message := consumer.poll(60)).error():
             yield message
@@ -66,17 +90,24 @@ class DeliveryFaults(unittest.TestCase):
             self.assertEqual(self.triggered(), 1)
             self.assertEqual(self.values(topic), [b'first'] + [b'second'] * copies)
 
-        self.add_rule('--api Fetch --topic plain --drop-response --nth 2')  # The second fetch waits in the broker.
+        self.add_rule(
+            '--api Fetch --topic plain --drop-response --nth 2'
+        )  # The second fetch waits in the broker.
         self.assertEqual((len(self.values('plain')), self.triggered()), (3, 1))
 
-        self.assertIn('only one of', self.ctl('fault rule create --api Produce --drop-response --close', code=2))
+        self.assertIn(
+            'only one of', self.ctl('fault rule create --api Produce --drop-response --close', code=2)
+        )
 
     def test_a_handshake_rule_delays_logins_and_reauthentications(self):
         token = b'\0alice\0' + self.ctl('user create alice').strip().encode()
         self.add_rule('--api SaslHandshake --delay 100ms')
 
         address = self.server.ready['listeners']['sasl_plaintext'].split(',')[0].rsplit(':', 1)
-        with socket.create_connection(tuple(address), 60) as connection, connection.makefile('rb') as responses:
+        with (
+            socket.create_connection(tuple(address), 60) as connection,
+            connection.makefile('rb') as responses,
+        ):
             for count in (1, 2):
                 start = time.monotonic()
                 for api, body in ((17, b'\0\5PLAIN'), (36, struct.pack('>i', len(token)) + token)):
@@ -89,7 +120,9 @@ class DeliveryFaults(unittest.TestCase):
     def test_bad_records_follow_the_newest_committed_record(self):
         self.ctl('topic create bad:4 -c cleanup.policy=compact')
         self.assertIn('no committed record', self.ctl('fault bad-record duplicate bad', code=1))
-        self.assertEqual(self.query('fault bad-record corrupt bad -p 2'), {'topic': 'bad', 'partition': 2, 'offset': 0})
+        self.assertEqual(
+            self.query('fault bad-record corrupt bad -p 2'), {'topic': 'bad', 'partition': 2, 'offset': 0}
+        )
         self.ctl('fault bad-record unknown-schema bad -p 0')
 
         producer = self.producer({'transactional.id': 'bad'})
@@ -101,8 +134,14 @@ class DeliveryFaults(unittest.TestCase):
 
         for kind in ('duplicate', 'corrupt', 'unknown-schema'):
             self.ctl(f'fault bad-record {kind} bad')
-        self.assertEqual([(each.key(), each.value(), each.headers()) for each in self.read('bad', 1)][2:],
-                         [(b'k', b'good', [('h', b'1')]), (b'k', b'\xff' * 3, None), (b'k', b'\0\x7f\xff\xff\xff\0\0', None)])
+        self.assertEqual(
+            [(each.key(), each.value(), each.headers()) for each in self.read('bad', 1)][2:],
+            [
+                (b'k', b'good', [('h', b'1')]),
+                (b'k', b'\xff' * 3, None),
+                (b'k', b'\0\x7f\xff\xff\xff\0\0', None),
+            ],
+        )
 
         self.assertIn('absent', self.ctl('fault bad-record corrupt absent', code=1))
         self.ctl('fault bad-record corrupt bad -p 4', code=1)
@@ -112,7 +151,10 @@ class DeliveryFaults(unittest.TestCase):
             self.ctl(f'topic create {topic}:1:3 -c cleanup.policy=compact -c delete.retention.ms={retention}')
             self.write(topic, b'x' * 5000, b'y', None)
             self.assertEqual(self.clean(topic), (0, 2))
-            sizes = [sum(log.stat().st_size for log in folder.glob('*.log')) for folder in segments.partition_folders(self.data_dir, topic)]
+            sizes = [
+                sum(log.stat().st_size for log in folder.glob('*.log'))
+                for folder in segments.partition_folders(self.data_dir, topic)
+            ]
             self.assertEqual([size < 1000 for size in sizes], [True] * 3)
             self.assertEqual(self.clean(topic), (0, 1 - len(left)))
             self.assertEqual(self.values(topic), left)
@@ -148,7 +190,10 @@ class DeliveryFaults(unittest.TestCase):
         with server.Server('--preset', 'ha') as cluster:
             cluster.ctl('topic', 'create', 'busy:3', '-c', 'cleanup.policy=compact')
             cluster.ctl('workload', 'produce', 'busy', '--rate', 5000, '--keys', 10)
-            until(lambda: json.loads(cluster.ctl('topic', 'clean', '-o', 'json'))[0]['compacted_records'], 'a compaction')
+            until(
+                lambda: json.loads(cluster.ctl('topic', 'clean', '-o', 'json'))[0]['compacted_records'],
+                'a compaction',
+            )
 
             cluster.ctl('topic', 'create', 'single:3:1')
             cluster.ctl('fault', 'broker', 'freeze', 2)
@@ -163,16 +208,36 @@ class DeliveryFaults(unittest.TestCase):
             return next(each for each in self.query('workload list') if each['name'] == name)
 
         self.ctl('topic create load:4')
-        self.ctl('workload produce load --name shop --acks 1 --size 64 --keys 3 --rate 50 --timeout 30s -z lz4')
+        self.ctl(
+            'workload produce load --name shop --acks 1 --size 64 --keys 3 --rate 50 --timeout 30s -z lz4'
+        )
         self.ctl('workload consume load --count 2 --group billing')
 
-        self.assertEqual(generator('shop')['plan'], {'topic': 'load', 'rate': 50, 'size': 64, 'keys': 3, 'acks': 1, 'compression': 'lz4',
-                                                     'delivery': 'plain', 'timeout_ms': 30000, 'template': '', 'value_subject': ''})
+        self.assertEqual(
+            generator('shop')['plan'],
+            {
+                'topic': 'load',
+                'rate': 50,
+                'size': 64,
+                'keys': 3,
+                'acks': 1,
+                'compression': 'lz4',
+                'delivery': 'plain',
+                'timeout_ms': 30000,
+                'template': '',
+                'value_subject': '',
+            },
+        )
         until(lambda: generator('shop')['acknowledged'], 'an acknowledged record')
         until_equal(lambda: generator('consumer-2')['partitions'], 2)
 
         self.assertIn('Stop it first', self.ctl('workload delete shop', code=1))
-        for action, state in (('pause', 'paused'), ('resume', 'running'), ('kill', 'killed'), ('start', 'running')):
+        for action, state in (
+            ('pause', 'paused'),
+            ('resume', 'running'),
+            ('kill', 'killed'),
+            ('start', 'running'),
+        ):
             self.ctl(f'workload {action} shop')
             until_equal(lambda: generator('shop')['state'], state)
 

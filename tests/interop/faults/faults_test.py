@@ -1,9 +1,10 @@
-"""Runs an idempotent acks=all producer while nodes are killed, frozen, stopped and cut off. No acknowledged record may be lost,
-duplicated or reordered.
+"""Runs an idempotent acks=all producer while nodes are killed, frozen, stopped and cut off. No acknowledged
+record may be lost, duplicated or reordered.
 
-FAULT_ROUNDS sets how often each broker is killed, frozen and cut off. Three times as many random faults are injected.
-FAULT_SEED seeds the random faults. By default, it is random and printed.
+FAULT_ROUNDS sets how often each broker is killed, frozen and cut off. Three times as many random faults are
+injected. FAULT_SEED seeds the random faults. By default, it is random and printed.
 """
+
 import os
 import random
 import unittest
@@ -20,9 +21,11 @@ AZS = {1: 'a', 2: 'b', 3: 'c'}
 
 def broker_faults(broker):
     """Returns (inject command, heal command) for each broker fault."""
-    return [(('fault', 'broker', 'kill', str(broker)), ('fault', 'broker', 'start', str(broker))),
-            (('fault', 'broker', 'freeze', str(broker)), ('fault', 'broker', 'thaw', str(broker))),
-            (('fault', 'az', 'cut', AZS[broker]), ('fault', 'az', 'heal', AZS[broker]))]
+    return [
+        (('fault', 'broker', 'kill', str(broker)), ('fault', 'broker', 'start', str(broker))),
+        (('fault', 'broker', 'freeze', str(broker)), ('fault', 'broker', 'thaw', str(broker))),
+        (('fault', 'az', 'cut', AZS[broker]), ('fault', 'az', 'heal', AZS[broker])),
+    ]
 
 
 def any_fault(rng):
@@ -31,15 +34,25 @@ def any_fault(rng):
     az, other = AZS[node], AZS[node % 3 + 1]
     controller, end = str(100 + node), ('fault', 'link', 'heal')
 
-    return rng.choice(broker_faults(node) + [
-        (('fault', 'broker', 'stop', str(node)), ('fault', 'broker', 'start', str(node))),
-        (('fault', 'controller', 'kill', controller), ('fault', 'controller', 'start', controller)),
-        (('fault', 'controller', 'freeze', controller), ('fault', 'controller', 'thaw', controller)),
-        (('fault', 'power-loss', az), ('fault', 'heal',)),
-        (('fault', 'disk', 'slow', str(node), '--delay', '30ms'), ('fault', 'disk', 'ok', str(node))),
-        (('fault', 'link', 'set', az, other, '--latency', '20ms', '--loss', '5%'), end),
-        (('fault', 'link', 'set', az, other, '--cut'), end),
-        (('fault', 'link', 'set', az, other, '--cut', '--one-way'), end)])
+    return rng.choice(
+        broker_faults(node)
+        + [
+            (('fault', 'broker', 'stop', str(node)), ('fault', 'broker', 'start', str(node))),
+            (('fault', 'controller', 'kill', controller), ('fault', 'controller', 'start', controller)),
+            (('fault', 'controller', 'freeze', controller), ('fault', 'controller', 'thaw', controller)),
+            (
+                ('fault', 'power-loss', az),
+                (
+                    'fault',
+                    'heal',
+                ),
+            ),
+            (('fault', 'disk', 'slow', str(node), '--delay', '30ms'), ('fault', 'disk', 'ok', str(node))),
+            (('fault', 'link', 'set', az, other, '--latency', '20ms', '--loss', '5%'), end),
+            (('fault', 'link', 'set', az, other, '--cut'), end),
+            (('fault', 'link', 'set', az, other, '--cut', '--one-way'), end),
+        ]
+    )
 
 
 class Faults(unittest.TestCase):
@@ -49,8 +62,8 @@ class Faults(unittest.TestCase):
         self.folder = folder.path
 
     def under_load(self, faults):
-        """Injects and heals each fault under load. If its `await_recovery` is set, the load is checked after the cluster is
-        healthy again.
+        """Injects and heals each fault under load. If its `await_recovery` is set, the load is checked after
+        the cluster is healthy again.
         """
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:
             replicas = status(self.folder)['cluster']['default_replication_factor']
@@ -67,7 +80,11 @@ class Faults(unittest.TestCase):
                 for at in faults:
                     begin, end, more, await_recovery = at
                     fault_harness.run_ctl(self, self.folder, *begin)
-                    if '--cut' in begin:  # A leader that is cut off from the controllers and its followers may block the client.
+                    if (
+                        '--cut' in begin
+                        # A leader that is cut off from the controllers and its followers may block the
+                        # client.
+                    ):
                         load.await_more(more, timeout=2)
                     else:
                         self.assertTrue(load.await_more(more), (at, load.failed[:3]))

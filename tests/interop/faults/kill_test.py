@@ -1,7 +1,9 @@
-"""Repeats kill -9 under load. Every acknowledged record must survive in order, and no invalid record may appear.
+"""Repeats kill -9 under load. Every acknowledged record must survive in order, and no invalid record may
+appear.
 
 KILL_CYCLES sets the number of kills with replication factor 3. KILL_SEED seeds their timing and is printed.
 """
+
 import os
 import random
 import threading
@@ -19,17 +21,25 @@ REPLICATED_CYCLES = int(os.environ.get('KILL_CYCLES', '6'))
 
 
 class Load(threading.Thread):
-    """Produces numbered records until the broker exits, and stores the acknowledged ones as {partition: [(offset, value)]}."""
+    """Produces numbered records until the broker exits, and stores the acknowledged ones as {partition:
+    [(offset, value)]}.
+    """
 
     def __init__(self, bootstrap, cycle):
         super().__init__()
         self.cycle, self.enough, self.stopped = cycle, threading.Event(), threading.Event()
         self.acknowledged = {partition: [] for partition in range(PARTITIONS)}
         rng = random.Random(cycle)
-        self.producer = confluent_kafka.Producer({
-            'bootstrap.servers': bootstrap, 'linger.ms': 1, 'message.timeout.ms': 3000, 'log_level': 0,
-            'compression.type': rng.choice(clients.CODECS),
-            **({'enable.idempotence': True} if cycle % 2 else {'acks': rng.choice(['1', 'all'])})})
+        self.producer = confluent_kafka.Producer(
+            {
+                'bootstrap.servers': bootstrap,
+                'linger.ms': 1,
+                'message.timeout.ms': 3000,
+                'log_level': 0,
+                'compression.type': rng.choice(clients.CODECS),
+                **({'enable.idempotence': True} if cycle % 2 else {'acks': rng.choice(['1', 'all'])}),
+            }
+        )
         self.target_count = 500 + rng.randrange(4000)
 
     def delivered(self, error, message):
@@ -79,7 +89,9 @@ class Kill(unittest.TestCase):
 
             for partition, acknowledged in load.acknowledged.items():
                 for offset, value in acknowledged:
-                    self.assertNotIn(offset, kept[partition], f'cycle {cycle}: offset {offset} was given twice')
+                    self.assertNotIn(
+                        offset, kept[partition], f'cycle {cycle}: offset {offset} was given twice'
+                    )
                     kept[partition][offset] = value
 
             running = self.start()
@@ -99,10 +111,14 @@ class Kill(unittest.TestCase):
 
             for offset in range(first, first + count):
                 if offset in values:
-                    self.assertEqual(got[offset - first][1], values[offset], f'cycle {cycle}, {partition}/{offset}')
+                    self.assertEqual(
+                        got[offset - first][1], values[offset], f'cycle {cycle}, {partition}/{offset}'
+                    )
 
     def test_process_kills_with_three_replicas_lose_and_duplicate_nothing(self):
-        """One idempotent acks=all producer runs through every kill. Its records must be stored once and in order."""
+        """One idempotent acks=all producer runs through every kill. Its records must be stored once and in
+        order.
+        """
         seed = int(os.environ.get('KILL_SEED') or random.SystemRandom().randrange(1 << 32))
         print(f'KILL_SEED={seed}', flush=True)
         rng = random.Random(seed)
@@ -122,7 +138,13 @@ class Kill(unittest.TestCase):
                 self.assertEqual(running.bootstrap, addresses)
             self.assertTrue(load.await_more(1000), load.failed[:3])
         except AssertionError:
-            print(fault_harness.diagnostics(self.folder), running.stderr(), 'lost:', load.lost(running), flush=True)
+            print(
+                fault_harness.diagnostics(self.folder),
+                running.stderr(),
+                'lost:',
+                load.lost(running),
+                flush=True,
+            )
             load.producer.purge()
             raise
         finally:
@@ -137,7 +159,7 @@ class Kill(unittest.TestCase):
         clients.create_topic(running, 'torn', 1)
         records = [(b'k%d' % number, b'v' * 50, []) for number in range(1000)]
         for number in range(0, 1000, 10):
-            clients.Kcat.produce(running, 'torn', records[number:number + 10])
+            clients.Kcat.produce(running, 'torn', records[number : number + 10])
 
         running.kill()
 
@@ -160,7 +182,11 @@ class Kill(unittest.TestCase):
                     file.write(bytes([byte[0] ^ 0x40]))
 
             running = self.start()
-            kept = last.base_offset if damage == 'cut' else (whole[-1].last_offset + 1 if damage == 'noise' else None)
+            kept = (
+                last.base_offset
+                if damage == 'cut'
+                else (whole[-1].last_offset + 1 if damage == 'noise' else None)
+            )
             got = clients.Confluent.consume(running, 'torn', 1, offset=0)
             self.assertEqual(got, records[:1])
 
@@ -175,8 +201,9 @@ class Kill(unittest.TestCase):
 
     @staticmethod
     def end_offset(running):
-        consumer = confluent_kafka.Consumer({
-            'bootstrap.servers': running.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False})
+        consumer = confluent_kafka.Consumer(
+            {'bootstrap.servers': running.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False}
+        )
         try:
             return clients.watermarks(consumer, 'torn')[1]
         finally:

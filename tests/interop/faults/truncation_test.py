@@ -1,7 +1,9 @@
-"""No reader skips the records that follow a truncation, and each reports what it can no longer read (decision 0148).
+"""No reader skips the records that follow a truncation, and each reports what it can no longer read (decision
+0148).
 
 After a truncation, more records are produced than were lost. Only the leader epoch then shows the change.
 """
+
 import json
 import pathlib
 import re
@@ -59,7 +61,16 @@ class Readers(TruncationCase):
         self.produce(NEW)
 
         with Server('--preset', 'single') as target:
-            ripariumctl('copy', '--from', self.data_dir, '--to', target.ready['data_dir'], '--topic', 'orders', '--groups')
+            ripariumctl(
+                'copy',
+                '--from',
+                self.data_dir,
+                '--to',
+                target.ready['data_dir'],
+                '--topic',
+                'orders',
+                '--groups',
+            )
             self.assertEqual(target.ctl('consume', 'orders', '--group', 'reader').split(), NEW)
         for group in 'reader', 'moved':
             self.assert_group_reads(group, NEW, 'orders-0 was truncated below offset 3')
@@ -73,7 +84,10 @@ class Readers(TruncationCase):
         self.assert_group_reads('truncated', OLD)
         self.lose_volume()
         self.produce(NEW[:3])
-        self.assertRegex(self.ctl('group', 'describe', 'truncated'), '(?s)lag not known.*truncated below the committed offset')
+        self.assertRegex(
+            self.ctl('group', 'describe', 'truncated'),
+            '(?s)lag not known.*truncated below the committed offset',
+        )
 
         self.assert_group_reads('intact', NEW[:3])
         self.ctl('reassign', 'orders', 0, 3)
@@ -81,7 +95,13 @@ class Readers(TruncationCase):
         for cluster in ('-d', self.data_dir), ('-b', self.server.bootstrap):
             groups = lambda: json.loads(ripariumctl('group', 'list', '-o', 'json', *cluster))
             until_equal(lambda: {it['group']: it['lag'] for it in groups()}, {'intact': 3, 'truncated': None})
-            until(lambda: 'intact' in (page := ripariumctl('metrics', 'top', '--once', *cluster)) and 'truncated' not in page, 'only the known lag is a metric')
+            until(
+                lambda: (
+                    'intact' in (page := ripariumctl('metrics', 'top', '--once', *cluster))
+                    and 'truncated' not in page
+                ),
+                'only the known lag is a metric',
+            )
 
     def test_a_lost_volume_is_reported_after_a_restart(self):
         for with_signal in signal.SIGTERM, signal.SIGKILL:
@@ -89,7 +109,10 @@ class Readers(TruncationCase):
             self.ctl('fault', 'broker', 'lose-volume', 2, '--yes')
             self.server.stop(with_signal)
             self.server.start()
-            until(lambda: '3 records were lost' in run_cli('status', '-d', self.data_dir).stdout, 'the loss is reported')
+            until(
+                lambda: '3 records were lost' in run_cli('status', '-d', self.data_dir).stdout,
+                'the loss is reported',
+            )
 
             self.ctl('cluster', 'dismiss-losses')
             self.produce(OLD)
@@ -97,8 +120,14 @@ class Readers(TruncationCase):
     def test_follow_goes_back_after_a_truncation_but_not_after_a_clean_election(self):
         output, errors = self.folder / 'output', self.folder / 'errors'
         with output.open('w') as stdout, errors.open('w') as stderr:
-            follower = self.enterContext(subprocess.Popen([CTL, 'consume', 'orders', '--follow', '--from-beginning', '-d', self.data_dir],
-                                                          stdout=stdout, stderr=stderr, preexec_fn=die_with_parent))
+            follower = self.enterContext(
+                subprocess.Popen(
+                    [CTL, 'consume', 'orders', '--follow', '--from-beginning', '-d', self.data_dir],
+                    stdout=stdout,
+                    stderr=stderr,
+                    preexec_fn=die_with_parent,
+                )
+            )
         self.addCleanup(follower.kill)
         for broker in '32':
             self.ctl('reassign', 'orders', 0, broker)
@@ -116,7 +145,9 @@ class Pipelines(TruncationCase):
     def setUp(self):
         self.upstream = Upstream()
         self.upstream.buckets['lake'] = {}
-        self.account = self.enterContext(aws.Account(self.enterContext(Folder()), '--upstream', self.upstream.url))
+        self.account = self.enterContext(
+            aws.Account(self.enterContext(Folder()), '--upstream', self.upstream.url)
+        )
         self.arn = self.account.create('shop', Provisioned=aws.provisioned(3, **aws.PLAIN))
         self.data_dir = self.account.data_dir('shop')
         self.create_topic()
@@ -127,7 +158,13 @@ class Pipelines(TruncationCase):
         handler = Handler(lambda event: values.extend(values_of(event)) or (200, ''))
         ripariumctl('aws', 'function', 'create', name, '--url', handler.url, '--account', self.account.folder)
         mapping = self.account.client('lambda').create_event_source_mapping(
-            FunctionName=name, EventSourceArn=self.arn, Topics=['orders'], StartingPosition='LATEST', MaximumBatchingWindowInSeconds=0, **settings)
+            FunctionName=name,
+            EventSourceArn=self.arn,
+            Topics=['orders'],
+            StartingPosition='LATEST',
+            MaximumBatchingWindowInSeconds=0,
+            **settings,
+        )
         return mapping['UUID'], values
 
     def set_enabled(self, uuid, enabled):
@@ -135,14 +172,32 @@ class Pipelines(TruncationCase):
         until_equal(lambda: self.status(uuid)['state'], 'Enabled' if enabled else 'Disabled')
 
     def add_stream(self):
-        ripariumctl('aws', 'firehose', 'create', 'archive', '--cluster', 'shop', '--topic', 'orders', '--bucket', 'lake', '--newline',
-                    '--buffer-interval', '0s', '--from-beginning', '--account', self.account.folder)
+        ripariumctl(
+            'aws',
+            'firehose',
+            'create',
+            'archive',
+            '--cluster',
+            'shop',
+            '--topic',
+            'orders',
+            '--bucket',
+            'lake',
+            '--newline',
+            '--buffer-interval',
+            '0s',
+            '--from-beginning',
+            '--account',
+            self.account.folder,
+        )
 
     def archived(self):
         return b''.join(list(self.upstream.buckets['lake'].values())).decode().split()
 
     def status(self, pipeline):
-        return next(each for each in self.account.call_raw('DescribePipelines')['pipelines'] if each['id'] == pipeline)
+        return next(
+            each for each in self.account.call_raw('DescribePipelines')['pipelines'] if each['id'] == pipeline
+        )
 
     def log(self, pipeline):
         return '\n'.join(line['text'] for line in self.status(pipeline)['log'])
@@ -165,7 +220,10 @@ class Pipelines(TruncationCase):
         for uuid in paused, reset, unstarted:
             self.set_enabled(uuid, True)
 
-        until_equal(lambda: [of_running, of_paused, self.archived(), of_reset, of_unstarted], [OLD + NEW] * 3 + [NEW] * 2)
+        until_equal(
+            lambda: [of_running, of_paused, self.archived(), of_reset, of_unstarted],
+            [OLD + NEW] * 3 + [NEW] * 2,
+        )
         for pipeline in running, paused, reset, unstarted, 'archive':
             self.assertIn('truncated below offset 3', self.log(pipeline))
             self.assertEqual(self.status(pipeline)['failedRecords'], 0)
@@ -173,12 +231,29 @@ class Pipelines(TruncationCase):
     def test_a_replicator_reports_once_what_was_lost_before_it_was_copied(self):
         target = self.account.create('backup', Provisioned=aws.provisioned(**aws.PLAIN))
         iam = self.account.client('iam')
-        iam.create_role(RoleName='copier', AssumeRolePolicyDocument=json.dumps({'Statement': {
-            'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'kafka.amazonaws.com'}}}))
-        allow = lambda actions: iam.put_role_policy(RoleName='copier', PolicyName='own', PolicyDocument=aws.policy(('Allow', actions, '*')))
+        iam.create_role(
+            RoleName='copier',
+            AssumeRolePolicyDocument=json.dumps(
+                {
+                    'Statement': {
+                        'Effect': 'Allow',
+                        'Action': 'sts:AssumeRole',
+                        'Principal': {'Service': 'kafka.amazonaws.com'},
+                    }
+                }
+            ),
+        )
+        allow = lambda actions: iam.put_role_policy(
+            RoleName='copier', PolicyName='own', PolicyDocument=aws.policy(('Allow', actions, '*'))
+        )
         allow('kafka-cluster:*')
-        replicate(self.account, 'copies', self.arn, target, 'copier', TopicNameConfiguration={'Type': 'IDENTICAL'})
-        until(lambda: 'orders' in ripariumctl('topic', 'list', '-d', self.account.data_dir('backup')), 'the topic is copied')
+        replicate(
+            self.account, 'copies', self.arn, target, 'copier', TopicNameConfiguration={'Type': 'IDENTICAL'}
+        )
+        until(
+            lambda: 'orders' in ripariumctl('topic', 'list', '-d', self.account.data_dir('backup')),
+            'the topic is copied',
+        )
         copied = lambda: ripariumctl('consume', 'orders', '-d', self.account.data_dir('backup')).split()
         self.produce(OLD)
         until_equal(copied, OLD)
@@ -190,7 +265,9 @@ class Pipelines(TruncationCase):
         self.produce(NEW)
         allow('kafka-cluster:*')
         until_equal(copied, OLD + NEW)
-        self.assertEqual(re.findall('Offsets (.*) were lost at the source', self.account.stderr()), ['3 to 4 of orders-0'])
+        self.assertEqual(
+            re.findall('Offsets (.*) were lost at the source', self.account.stderr()), ['3 to 4 of orders-0']
+        )
 
     def test_buffered_records_are_delivered_and_losses_are_still_reported_after_a_crash(self):
         del self.upstream.buckets['lake']

@@ -1,4 +1,5 @@
 """An operator's tasks on the groups of a served cluster."""
+
 import unittest
 
 from harness.group_tasks import GroupTasks

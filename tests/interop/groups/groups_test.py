@@ -2,6 +2,7 @@
 
 Every record must be consumed, and a new member must resume from the last commit.
 """
+
 import subprocess
 import unittest
 
@@ -21,16 +22,26 @@ class ConfluentMember(Member):
 
     @staticmethod
     def commit(consumer):
-        """Returns whether the commit succeeded. It is synchronous, because a retried older commit could overwrite a newer one."""
+        """Returns whether the commit succeeded. It is synchronous, because a retried older commit could
+        overwrite a newer one.
+        """
         try:
             return not any(part.error for part in consumer.commit(asynchronous=False))
         except confluent_kafka.KafkaException as refused:
             return refused.args[0].code() == confluent_kafka.KafkaError._NO_OFFSET
 
     def consume(self):
-        consumer = confluent_kafka.Consumer({
-            'bootstrap.servers': self.group.bootstrap, 'group.id': self.group.name, 'auto.offset.reset': 'earliest',
-            'enable.auto.commit': False, 'log_level': 0, **FAST, **self.settings})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.group.bootstrap,
+                'group.id': self.group.name,
+                'auto.offset.reset': 'earliest',
+                'enable.auto.commit': False,
+                'log_level': 0,
+                **FAST,
+                **self.settings,
+            }
+        )
         cooperative = self.settings.get('partition.assignment.strategy') == 'cooperative-sticky'
 
         def assigned(_, parts):
@@ -59,9 +70,15 @@ class KafkaPythonMember(Member):
 
     def consume(self):
         consumer = kafka.KafkaConsumer(
-            bootstrap_servers=self.group.bootstrap, group_id=self.group.name, auto_offset_reset='earliest',
-            enable_auto_commit=True, auto_commit_interval_ms=200, session_timeout_ms=6000, heartbeat_interval_ms=500,
-            **self.settings)
+            bootstrap_servers=self.group.bootstrap,
+            group_id=self.group.name,
+            auto_offset_reset='earliest',
+            enable_auto_commit=True,
+            auto_commit_interval_ms=200,
+            session_timeout_ms=6000,
+            heartbeat_interval_ms=500,
+            **self.settings,
+        )
         consumer.subscribe([self.group.topic])
 
         while not self.leaving.is_set():
@@ -108,8 +125,12 @@ class Groups(unittest.TestCase):
 
     def test_cooperative_members_share_a_topic_and_resume_from_the_last_commit(self):
         group = Group(self, 'cooperative')
-        self.check_rebalance_and_resume(group, lambda member_group: ConfluentMember(
-            member_group, **{'partition.assignment.strategy': 'cooperative-sticky'}))
+        self.check_rebalance_and_resume(
+            group,
+            lambda member_group: ConfluentMember(
+                member_group, **{'partition.assignment.strategy': 'cooperative-sticky'}
+            ),
+        )
 
     def test_a_killed_coordinator_loses_no_commit_and_no_record(self):
         for make in (ConfluentMember, KafkaPythonMember):
@@ -156,8 +177,24 @@ class Groups(unittest.TestCase):
     def test_kcat_reads_as_a_balanced_consumer(self):
         group = Group(self, 'kcat')
         group.produce(10)
-        done = subprocess.run(['kcat', '-b', self.server.bootstrap, '-q', '-X', 'auto.offset.reset=earliest', '-c',
-                               str(PARTITIONS * 10), '-G', group.name, group.topic], capture_output=True, timeout=60, check=True)
+        done = subprocess.run(
+            [
+                'kcat',
+                '-b',
+                self.server.bootstrap,
+                '-q',
+                '-X',
+                'auto.offset.reset=earliest',
+                '-c',
+                str(PARTITIONS * 10),
+                '-G',
+                group.name,
+                group.topic,
+            ],
+            capture_output=True,
+            timeout=60,
+            check=True,
+        )
         self.assertEqual(len(done.stdout.splitlines()), PARTITIONS * 10)
         self.assertEqual(group.committed(), PARTITIONS * 10)
 

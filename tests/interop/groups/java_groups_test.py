@@ -1,8 +1,10 @@
-"""Tests groups with the Java consumer and Kafka's tools: coordinator failover, kafka-consumer-groups and the __consumer_offsets
-format.
+"""Tests groups with the Java consumer and Kafka's tools: coordinator failover, kafka-consumer-groups and the
+__consumer_offsets format.
 
-The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
+The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails
+instead.
 """
+
 import collections
 import json
 import pathlib
@@ -19,11 +21,29 @@ class JavaMember(Member):
     """A member that runs VerifiableConsumer, which prints assignments, records and commits as JSON lines."""
 
     def __init__(self, group, protocol='classic'):
-        settings = ['--session-timeout', '6000'] if protocol == 'classic' else []  # With KIP-848, the broker sets the session timeout.
+        settings = (
+            ['--session-timeout', '6000'] if protocol == 'classic' else []
+        )  # With KIP-848, the broker sets the session timeout.
         self.process = subprocess.Popen(
-            apache_kafka.java('org.apache.kafka.tools.VerifiableConsumer', '--bootstrap-server', group.bootstrap, '--topic', group.topic,
-                              '--group-id', group.name, '--group-protocol', protocol, '--reset-policy', 'earliest', *settings),
-            stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, preexec_fn=die_with_parent)
+            apache_kafka.java(
+                'org.apache.kafka.tools.VerifiableConsumer',
+                '--bootstrap-server',
+                group.bootstrap,
+                '--topic',
+                group.topic,
+                '--group-id',
+                group.name,
+                '--group-protocol',
+                protocol,
+                '--reset-policy',
+                'earliest',
+                *settings,
+            ),
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            text=True,
+            preexec_fn=die_with_parent,
+        )
         super().__init__(group)
 
     def consume(self):
@@ -37,8 +57,12 @@ class JavaMember(Member):
                 self.assigned = self.assigned - parts
             elif event['name'] == 'records_consumed':
                 for part in event['partitions']:
-                    self.seen.update(collections.Counter(
-                        (part['partition'], offset) for offset in range(part['minOffset'], part['maxOffset'] + 1)))
+                    self.seen.update(
+                        collections.Counter(
+                            (part['partition'], offset)
+                            for offset in range(part['minOffset'], part['maxOffset'] + 1)
+                        )
+                    )
 
             self.group.notify()
 
@@ -84,13 +108,16 @@ class JavaGroups(unittest.TestCase):
     def test_the_consumer_groups_tool_lists_resets_and_deletes(self):
         group = Group(self, 'tools')
         group.produce(10)
-        clients.confluent_kafka.Consumer({'bootstrap.servers': group.bootstrap, 'group.id': group.name}).commit(
-            offsets=[clients.confluent_kafka.TopicPartition(group.topic, 0, 7)], asynchronous=False)
+        clients.confluent_kafka.Consumer(
+            {'bootstrap.servers': group.bootstrap, 'group.id': group.name}
+        ).commit(offsets=[clients.confluent_kafka.TopicPartition(group.topic, 0, 7)], asynchronous=False)
 
         self.assertRegex(self.groups('--list', '--state'), rf'{group.name} +Empty')
         self.assertRegex(self.groups('--describe', '--group', group.name), rf'{group.topic} +0 +7 +10 +3 ')
 
-        self.groups('--group', group.name, '--topic', group.topic, '--reset-offsets', '--to-offset', '4', '--execute')
+        self.groups(
+            '--group', group.name, '--topic', group.topic, '--reset-offsets', '--to-offset', '4', '--execute'
+        )
         self.assertEqual(group.committed(), 4 * PARTITIONS)
 
         self.groups('--delete-offsets', '--group', group.name, '--topic', f'{group.topic}:0')
@@ -112,7 +139,9 @@ class JavaGroups(unittest.TestCase):
                 members.pop(0).leave()
                 group.await_balanced(*members)
                 group.produce(5)
-            self.assertRegex(self.groups('--list', '--type', protocol, '--state'), rf'(?i){group.name} +{protocol} ')
+            self.assertRegex(
+                self.groups('--list', '--type', protocol, '--state'), rf'(?i){group.name} +{protocol} '
+            )
 
         for member in members:
             member.leave()
@@ -124,43 +153,91 @@ class JavaGroups(unittest.TestCase):
         member = JavaMember(group, 'consumer')
         group.await_consumed(member)
 
-        self.assertRegex(self.groups('--list', '--type', 'consumer', '--state'), rf'{group.name} +Consumer +Stable')
+        self.assertRegex(
+            self.groups('--list', '--type', 'consumer', '--state'), rf'{group.name} +Consumer +Stable'
+        )
         self.assertRegex(self.groups('--describe', '--group', group.name), rf'{group.topic} +0 +10 +10 +0 ')
         self.assertRegex(self.groups('--describe', '--group', group.name, '--state'), r' uniform +Stable +1')
-        self.assertRegex(self.groups('--describe', '--group', group.name, '--members', '--verbose'), rf'{group.topic}:0,1,2,3,4,5')
+        self.assertRegex(
+            self.groups('--describe', '--group', group.name, '--members', '--verbose'),
+            rf'{group.topic}:0,1,2,3,4,5',
+        )
         self.assertLessEqual({3, 5, 6, 7, 8}, self.dumped_groups())
 
         member.leave()
-        group.until('the last member has left', lambda: 'Empty' in self.groups('--list', '--state', '--type', 'consumer'))
+        group.until(
+            'the last member has left',
+            lambda: 'Empty' in self.groups('--list', '--state', '--type', 'consumer'),
+        )
 
         self.groups('--delete', '--group', group.name)
         self.assertNotIn(group.name, self.groups('--list'))
 
     def dumped_groups(self):
         """The types of records (CoordinatorRecordType) that Kafka's dump tool decodes."""
-        files = [str(path) for path in pathlib.Path(self.data_dir).glob('broker-1/__consumer_offsets-*/*.log')]
-        done = subprocess.run(['java', '-Xmx256m', '-cp', f'{apache_kafka.JARS}/*', 'org.apache.kafka.tools.DumpLogSegments',
-                               '--offsets-decoder', '--files', ','.join(files)], capture_output=True, text=True, timeout=120, check=True)
+        files = [
+            str(path) for path in pathlib.Path(self.data_dir).glob('broker-1/__consumer_offsets-*/*.log')
+        ]
+        done = subprocess.run(
+            [
+                'java',
+                '-Xmx256m',
+                '-cp',
+                f'{apache_kafka.JARS}/*',
+                'org.apache.kafka.tools.DumpLogSegments',
+                '--offsets-decoder',
+                '--files',
+                ','.join(files),
+            ],
+            capture_output=True,
+            text=True,
+            timeout=120,
+            check=True,
+        )
         self.assertNotRegex(done.stdout + done.stderr, r'(?i)exception|could not')
         return set(map(int, re.findall(r'"type":"(\d+)"', done.stdout)))
 
     def test_kafkas_formatter_reads_the_offsets(self):
         group = Group(self, 'formatted')
-        consumer = clients.confluent_kafka.Consumer({'bootstrap.servers': group.bootstrap, 'group.id': group.name})
+        consumer = clients.confluent_kafka.Consumer(
+            {'bootstrap.servers': group.bootstrap, 'group.id': group.name}
+        )
         where = clients.confluent_kafka.TopicPartition(group.topic, 2, 5)
         consumer.commit(offsets=[where], asynchronous=False)
 
-        ends = {partition: consumer.get_watermark_offsets(clients.confluent_kafka.TopicPartition('__consumer_offsets', partition))[1]
-                for partition in consumer.list_topics('__consumer_offsets').topics['__consumer_offsets'].partitions}
+        ends = {
+            partition: consumer.get_watermark_offsets(
+                clients.confluent_kafka.TopicPartition('__consumer_offsets', partition)
+            )[1]
+            for partition in consumer.list_topics('__consumer_offsets')
+            .topics['__consumer_offsets']
+            .partitions
+        }
         # With --partition, the tool joins no group, whose records would count too.
-        text = ''.join(apache_kafka.tool(group.bootstrap, 'consumer.ConsoleConsumer', '--topic', '__consumer_offsets', '--from-beginning',
-                                         '--partition', str(partition), '--max-messages', str(end),
-                                         '--formatter', 'org.apache.kafka.tools.consumer.OffsetsMessageFormatter')
-                       for partition, end in ends.items() if end)
+        text = ''.join(
+            apache_kafka.tool(
+                group.bootstrap,
+                'consumer.ConsoleConsumer',
+                '--topic',
+                '__consumer_offsets',
+                '--from-beginning',
+                '--partition',
+                str(partition),
+                '--max-messages',
+                str(end),
+                '--formatter',
+                'org.apache.kafka.tools.consumer.OffsetsMessageFormatter',
+            )
+            for partition, end in ends.items()
+            if end
+        )
 
         records = [json.loads(line) for line in text.replace('}{"key"', '}\n{"key"').splitlines() if line]
-        found = [record['value']['data']['offset'] for record in records
-                 if record['key']['data'] == {'group': group.name, 'topic': group.topic, 'partition': 2}]
+        found = [
+            record['value']['data']['offset']
+            for record in records
+            if record['key']['data'] == {'group': group.name, 'topic': group.topic, 'partition': 2}
+        ]
         self.assertEqual(found, [5])
 
 

@@ -1,8 +1,10 @@
-"""Tests the Java share consumer's explicit acknowledgements (KIP-932, KIP-1222): accept, release, reject and renew. Also tests
-read_committed share groups.
+"""Tests the Java share consumer's explicit acknowledgements (KIP-932, KIP-1222): accept, release, reject and
+renew. Also tests read_committed share groups.
 
-The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
+The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails
+instead.
 """
+
 import subprocess
 import unittest
 
@@ -18,13 +20,18 @@ class JavaShareAcks(unittest.TestCase):
         serve(cls)
 
     def member(self, group, *settings):
-        peer = Peer(*apache_kafka.java('ShareMember', self.server.bootstrap, group, 'of-' + group, *settings), stderr=subprocess.DEVNULL)
+        peer = Peer(
+            *apache_kafka.java('ShareMember', self.server.bootstrap, group, 'of-' + group, *settings),
+            stderr=subprocess.DEVNULL,
+        )
         self.addCleanup(peer.close)
         return peer
 
     def test_each_acknowledgement_type_takes_effect(self):
         fault_harness.create(self.server, 'of-words', 1, 3)
-        clients.Confluent.produce(self.server, 'of-words', [(None, b'%d' % number, []) for number in range(4)])
+        clients.Confluent.produce(
+            self.server, 'of-words', [(None, b'%d' % number, []) for number in range(4)]
+        )
 
         first = self.member('words')
         self.assertEqual(first.call('take'), ['0:0:1', '0:1:1', '0:2:1', '0:3:1'])

@@ -1,8 +1,10 @@
-"""Tests share groups (KIP-932) with the Java share consumer and Kafka's tools: record sharing, coordinator failover, offset
-administration and the stored state's format.
+"""Tests share groups (KIP-932) with the Java share consumer and Kafka's tools: record sharing, coordinator
+failover, offset administration and the stored state's format.
 
-The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
+The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails
+instead.
 """
+
 import collections
 import json
 import pathlib
@@ -22,17 +24,40 @@ class ShareMember(Member):
     def __init__(self, group):
         self.acknowledged = collections.Counter()
         self.process = subprocess.Popen(
-            apache_kafka.java('org.apache.kafka.tools.VerifiableShareConsumer', '--bootstrap-server', group.bootstrap, '--topic', group.topic,
-                              '--group-id', group.name, '--acknowledgement-mode', 'sync', '--offset-reset-strategy', 'earliest'),
-            stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, preexec_fn=die_with_parent)
+            apache_kafka.java(
+                'org.apache.kafka.tools.VerifiableShareConsumer',
+                '--bootstrap-server',
+                group.bootstrap,
+                '--topic',
+                group.topic,
+                '--group-id',
+                group.name,
+                '--acknowledgement-mode',
+                'sync',
+                '--offset-reset-strategy',
+                'earliest',
+            ),
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            text=True,
+            preexec_fn=die_with_parent,
+        )
         super().__init__(group)
 
     def consume(self):
         for line in self.process.stdout:
             event = json.loads(line)
-            counter = {'records_consumed': self.seen, 'offsets_acknowledged': self.acknowledged}.get(event['name'])
+            counter = {'records_consumed': self.seen, 'offsets_acknowledged': self.acknowledged}.get(
+                event['name']
+            )
             if counter is not None and event.get('success', True):
-                counter.update(collections.Counter((part['partition'], offset) for part in event['partitions'] for offset in part['offsets']))
+                counter.update(
+                    collections.Counter(
+                        (part['partition'], offset)
+                        for part in event['partitions']
+                        for offset in part['offsets']
+                    )
+                )
             self.group.notify()
 
     def leave(self):
@@ -43,8 +68,10 @@ class ShareMember(Member):
 
 
 def all_acknowledged(group, *members):
-    group.until(f'all {PARTITIONS * group.written} records are acknowledged',
-                lambda: len(set().union(*(member.acknowledged for member in members))) == PARTITIONS * group.written)
+    group.until(
+        f'all {PARTITIONS * group.written} records are acknowledged',
+        lambda: len(set().union(*(member.acknowledged for member in members))) == PARTITIONS * group.written,
+    )
 
 
 class JavaShares(unittest.TestCase):
@@ -96,19 +123,30 @@ class JavaShares(unittest.TestCase):
         all_acknowledged(group, member)
 
         self.assertRegex(self.shares('--list', '--state'), rf'{group.name} +Stable')
-        self.assertRegex(self.shares('--describe', '--group', group.name, '--members'), rf'{group.name} .* {PARTITIONS} +{group.topic}:0,1,2,3,4,5')
+        self.assertRegex(
+            self.shares('--describe', '--group', group.name, '--members'),
+            rf'{group.name} .* {PARTITIONS} +{group.topic}:0,1,2,3,4,5',
+        )
 
         member.leave()
-        group.until('the last member has left', lambda: re.search(rf'{group.name} +Empty', self.shares('--list', '--state')))
+        group.until(
+            'the last member has left',
+            lambda: re.search(rf'{group.name} +Empty', self.shares('--list', '--state')),
+        )
         self.assertRegex(self.shares('--describe', '--group', group.name), rf'{group.topic} +0 +10 +0')
 
-        self.shares('--group', group.name, '--topic', group.topic, '--reset-offsets', '--to-earliest', '--execute')
+        self.shares(
+            '--group', group.name, '--topic', group.topic, '--reset-offsets', '--to-earliest', '--execute'
+        )
         self.assertRegex(self.shares('--describe', '--group', group.name), rf'{group.topic} +0 +0 ')
 
         again = ShareMember(group)
         all_acknowledged(group, again)
         again.leave()
-        group.until('the last member has left', lambda: re.search(rf'{group.name} +Empty', self.shares('--list', '--state')))
+        group.until(
+            'the last member has left',
+            lambda: re.search(rf'{group.name} +Empty', self.shares('--list', '--state')),
+        )
 
         self.shares('--delete-offsets', '--group', group.name, '--topic', group.topic)
         self.assertNotIn(group.topic, self.shares('--describe', '--group', group.name))
@@ -151,8 +189,22 @@ class JavaShares(unittest.TestCase):
     def dumped(self, topic, decoder):
         """The types of records (CoordinatorRecordType) that the tool decodes."""
         files = [str(path) for path in pathlib.Path(self.data_dir).glob(f'broker-*/{topic}-*/*.log')]
-        done = subprocess.run(['java', '-Xmx256m', '-cp', f'{apache_kafka.JARS}/*', 'org.apache.kafka.tools.DumpLogSegments', decoder,
-                               '--files', ','.join(files)], capture_output=True, text=True, timeout=120, check=True)
+        done = subprocess.run(
+            [
+                'java',
+                '-Xmx256m',
+                '-cp',
+                f'{apache_kafka.JARS}/*',
+                'org.apache.kafka.tools.DumpLogSegments',
+                decoder,
+                '--files',
+                ','.join(files),
+            ],
+            capture_output=True,
+            text=True,
+            timeout=120,
+            check=True,
+        )
         self.assertNotRegex(done.stdout + done.stderr, r'(?i)exception|could not')
         return set(map(int, re.findall(r'"type":"(\d+)"', done.stdout)))
 

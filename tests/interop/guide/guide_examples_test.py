@@ -1,7 +1,9 @@
-"""Runs the test fixtures of resources/guide/testing.md, unchanged, with pytest, JUnit, go test and node --test.
+"""Runs the test fixtures of resources/guide/testing.md, unchanged, with pytest, JUnit, go test and node
+--test.
 
 The files for Go and Node.js also have a test that uses the shared cluster of `ripariumctl run -- COMMAND`.
 """
+
 import os
 import pathlib
 import shlex
@@ -16,7 +18,7 @@ from harness.test_libraries import junit_command, pytest_environment
 BLOCKS = guide.blocks_of(guide.FOLDER / 'testing.md')
 EXAMPLES = {block.kind: block.code for block in BLOCKS if block.kind in guide.EXAMPLE_LANGUAGES}
 COMMANDS = {block.argument: block.code for block in BLOCKS if block.kind == 'sh example'}
-JUNIT = '''
+JUNIT = """
 import static org.junit.jupiter.api.Assertions.*;
 import io.riparium.junit.*;
 import org.apache.kafka.clients.producer.*;
@@ -27,8 +29,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class OrdersTest {
 %s
 }
-'''
-GO = '''
+"""
+GO = """
 package orders
 
 import (
@@ -54,8 +56,8 @@ func six(t *testing.T, addresses string) {
 
 func TestWithAClusterOfItsOwn(t *testing.T) { six(t, kafka(t)) }
 func TestWithTheClusterOfAll(t *testing.T) { six(t, os.Getenv("KAFKA_BOOTSTRAP_SERVERS")) }
-'''
-NODE = '''
+"""
+NODE = """
 const { beforeEach, afterEach, test } = require('node:test')
 const assert = require('node:assert')
 const { spawn } = require('node:child_process')
@@ -75,7 +77,7 @@ async function partitions (of) {
 test('with a cluster of its own', async () => assert.equal(await partitions(kafka), 6))
 test('with the cluster of all', async () =>
   assert.equal(await partitions(new Kafka({ brokers: process.env.KAFKA_BOOTSTRAP_SERVERS.split(',') })), 6))
-'''
+"""
 
 TIMEOUT = 280  # go test compiles the client library first.
 
@@ -92,9 +94,20 @@ class Examples(unittest.TestCase):
         return path
 
     def check(self, command, environment, expected, tools=BIN):
-        """Runs the shell command with the folder `tools` on the PATH. It must succeed and print `expected`."""
-        done = subprocess.run(command, shell=True, cwd=self.folder, env={**environment, 'PATH': f'{BIN}:{tools}:{environment["PATH"]}'},
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=TIMEOUT, check=False)
+        """Runs the shell command with the folder `tools` on the PATH.
+        It must succeed and print `expected`.
+        """
+        done = subprocess.run(
+            command,
+            shell=True,
+            cwd=self.folder,
+            env={**environment, 'PATH': f'{BIN}:{tools}:{environment["PATH"]}'},
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=TIMEOUT,
+            check=False,
+        )
         self.assertEqual(done.returncode, 0, done.stdout[-4000:])
         self.assertRegex(done.stdout, expected)
 

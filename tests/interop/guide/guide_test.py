@@ -1,7 +1,9 @@
-"""Runs the commands that README.md and the user guide show, page by page, in an empty folder. guide.py lists the kinds of block.
+"""Runs the commands that README.md and the user guide show, page by page, in an empty folder. guide.py lists
+the kinds of block.
 
 A page that links to the example cluster starts with the commands of that section, as its reader would.
 """
+
 import contextlib
 import functools
 import pathlib
@@ -31,41 +33,75 @@ for each in guide.PAGES:
 
 @functools.cache
 def help_of(*words):
-    done = subprocess.run([CTL, *words, '--help'], capture_output=True, text=True, timeout=TIMEOUT, check=False)
+    done = subprocess.run(
+        [CTL, *words, '--help'], capture_output=True, text=True, timeout=TIMEOUT, check=False
+    )
     return done.stdout if done.returncode == 0 else None
 
 
 class Coverage(unittest.TestCase):
     def test_a_block_that_would_not_run_is_rejected(self):
-        for text in ('```\nls\n```', '```bash\nls\n```', '```text\n$ ls\n```', '```sh not-run\nls\n```', '\n    ls', '~~~sh\nls\n~~~',
-                     '1. Run:\n   ```sh\n   ls\n   ```', '```sh\nls'):
+        for text in (
+            '```\nls\n```',
+            '```bash\nls\n```',
+            '```text\n$ ls\n```',
+            '```sh not-run\nls\n```',
+            '\n    ls',
+            '~~~sh\nls\n~~~',
+            '1. Run:\n   ```sh\n   ls\n   ```',
+            '```sh\nls',
+        ):
             with self.subTest(text), self.assertRaises(ValueError):
                 guide.parse(text)
 
     def test_examples_are_only_where_their_test_finds_them(self):
-        found = [(page.name, block.kind, block.argument) for page in guide.PAGES for block in guide.blocks_of(page)
-                 if block.kind in ('sh example', *guide.EXAMPLE_LANGUAGES)]
-        self.assertCountEqual(found, [*(('testing.md', language, '') for language in guide.EXAMPLE_LANGUAGES),
-                                      *(('testing.md', 'sh example', language) for language in ('python', 'go', 'js'))])
+        found = [
+            (page.name, block.kind, block.argument)
+            for page in guide.PAGES
+            for block in guide.blocks_of(page)
+            if block.kind in ('sh example', *guide.EXAMPLE_LANGUAGES)
+        ]
+        self.assertCountEqual(
+            found,
+            [
+                *(('testing.md', language, '') for language in guide.EXAMPLE_LANGUAGES),
+                *(('testing.md', 'sh example', language) for language in ('python', 'go', 'js')),
+            ],
+        )
 
     def test_commands_in_running_text_and_in_blocks_that_are_not_run_exist(self):
         shared_options = ripariumctl('help', 'options')
         for page in guide.PAGES:
             blocks, prose = guide.parse(page.read_text())
             lines = re.findall(r'`(ripariumctl [^`]+)`', prose)
-            lines += [line for block in blocks if block.kind == 'sh not-run' for line in block.code.splitlines() if line.startswith('ripariumctl')]
+            lines += [
+                line
+                for block in blocks
+                if block.kind == 'sh not-run'
+                for line in block.code.splitlines()
+                if line.startswith('ripariumctl')
+            ]
 
             for line in lines:
                 words = line.split(' -- ')[0].split()[1:]
                 name = [word for word in words[:2] if not word.startswith('-')]
-                if len(name) == 2 < len(words) and f'\n  {" ".join(name)} ' in (help_of(*name) or '') and not words[2].startswith('-'):
+                if (
+                    len(name) == 2 < len(words)
+                    and f'\n  {" ".join(name)} ' in (help_of(*name) or '')
+                    and not words[2].startswith('-')
+                ):
                     name.append(words[2])
 
                 with self.subTest(page=page.name, command=line):
                     text = help_of(*name)
                     self.assertIsNotNone(text)
                     if 'For all options' in text:
-                        text += ripariumctl('man-page').replace('\\-', '-').split(f'.SS {" ".join(name)} ')[1].split('.SS ')[0]
+                        text += (
+                            ripariumctl('man-page')
+                            .replace('\\-', '-')
+                            .split(f'.SS {" ".join(name)} ')[1]
+                            .split('.SS ')[0]
+                        )
                     for word in name + [word for word in words if word.startswith('--')]:
                         self.assertIn(word, text + (shared_options if 'help options' in text else '--help'))
 
@@ -83,7 +119,10 @@ class Coverage(unittest.TestCase):
                 self.assertTrue((ROOT / path).exists())
                 if anchor:
                     headings = re.findall(r'^#+ (.*)', (ROOT / path).read_text(), re.M)
-                    self.assertIn(anchor, [re.sub(r'[^\w -]', '', heading).lower().replace(' ', '-') for heading in headings])
+                    self.assertIn(
+                        anchor,
+                        [re.sub(r'[^\w -]', '', heading).lower().replace(' ', '-') for heading in headings],
+                    )
 
     def test_every_screenshot_is_used(self):
         used = re.findall(r'screenshots/([\w.-]+)\)', ''.join(page.read_text() for page in guide.PAGES))

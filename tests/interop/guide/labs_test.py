@@ -1,4 +1,5 @@
 """Tests the built-in labs, and `ripariumctl lab` as a student uses it."""
+
 import json
 import os
 import pathlib
@@ -13,7 +14,10 @@ import yaml
 from harness.server import CTL, ROOT, Folder, ripariumctl, run_cli
 from harness.waiting import TIMEOUT_SECONDS, until, until_equal
 
-LABS = {lab['name']: lab for lab in (yaml.safe_load(file.read_bytes()) for file in sorted(ROOT.glob('resources/labs/*.yaml')))}
+LABS = {
+    lab['name']: lab
+    for lab in (yaml.safe_load(file.read_bytes()) for file in sorted(ROOT.glob('resources/labs/*.yaml')))
+}
 KEYS_STEPS = LABS['keys']['steps']
 
 
@@ -22,14 +26,25 @@ class Student:
 
     def __init__(self, test, *words):
         self.environment = test.environment
-        self.process = test.enterContext(subprocess.Popen([CTL, 'lab', 'run', *words, '-o', 'json'], env=self.environment, bufsize=0,
-                                                          stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+        self.process = test.enterContext(
+            subprocess.Popen(
+                [CTL, 'lab', 'run', *words, '-o', 'json'],
+                env=self.environment,
+                bufsize=0,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+            )
+        )
         test.addCleanup(self.process.terminate)
         self.lab = self.read('lab')
 
     def read(self, *expected):
-        """Returns the next event, which must be one of `expected`. It skips the responses to a half-done task."""
-        assert select.select([self.process.stdout], [], [], TIMEOUT_SECONDS)[0], f'timed out while waiting for {expected}'
+        """Returns the next event, which must be one of `expected`. It skips the responses to a half-done
+        task.
+        """
+        assert select.select([self.process.stdout], [], [], TIMEOUT_SECONDS)[0], (
+            f'timed out while waiting for {expected}'
+        )
         event = json.loads(self.process.stdout.readline() or '{"event": "end of output"}')
         if event['event'] == 'attempt' and 'attempt' not in expected:
             return self.read(*expected)
@@ -42,8 +57,12 @@ class Student:
 
     def shell(self, command):
         """Runs a command as in the student's second terminal."""
-        return subprocess.check_output(['sh', '-ec', f'. "$0"; {command}', self.lab['script']], env=self.environment, text=True,
-                                       timeout=TIMEOUT_SECONDS)
+        return subprocess.check_output(
+            ['sh', '-ec', f'. "$0"; {command}', self.lab['script']],
+            env=self.environment,
+            text=True,
+            timeout=TIMEOUT_SECONDS,
+        )
 
     def finish_step(self):
         """Returns the step's measurements and its answer, and continues to the next step."""
@@ -77,8 +96,12 @@ class LabTest(unittest.TestCase):
         self.folder = pathlib.Path(folder.path)
         self.temporary = self.folder / 'tmp'
         self.temporary.mkdir()
-        self.environment = {**os.environ, 'LANG': 'C.UTF-8', 'TMPDIR': str(self.temporary),
-                            **{f'XDG_{kind.upper()}_HOME': str(self.folder / kind) for kind in ('state', 'config', 'cache')}}
+        self.environment = {
+            **os.environ,
+            'LANG': 'C.UTF-8',
+            'TMPDIR': str(self.temporary),
+            **{f'XDG_{kind.upper()}_HOME': str(self.folder / kind) for kind in ('state', 'config', 'cache')},
+        }
 
     def ctl(self, *words, **options):
         return ripariumctl(*words, env=self.environment, **options)
@@ -105,8 +128,13 @@ class BuiltIn(LabTest):
                     self.assertNotIn('ripariumctl', step['task'] + step['hint'])
 
     def test_every_page_exists_in_the_window(self):
-        panes = {pane for file in ROOT.glob('ui/**/*.cpp')
-                 for pane in re.findall(r'(?:PaneInfo[^;.]*| add\(\{)\.id = u"([^"]+)"', file.read_text(encoding='utf-8'))}
+        panes = {
+            pane
+            for file in ROOT.glob('ui/**/*.cpp')
+            for pane in re.findall(
+                r'(?:PaneInfo[^;.]*| add\(\{)\.id = u"([^"]+)"', file.read_text(encoding='utf-8')
+            )
+        }
         for name, lab in LABS.items():
             self.assertEqual({step['page'].split('/')[0] for step in lab['steps']} - panes, set(), name)
 
@@ -202,18 +230,38 @@ class OwnFile(LabTest):
         """Writes a lab of one step, whose setup creates self.marker."""
         self.marker = self.folder / 'marker'
         file = self.folder / 'own.yaml'
-        file.write_text(json.dumps({
-            'version': 1, 'name': 'own', 'preset': 'single', 'lab': {'title': 'Own', 'summary': 'A lab', 'minutes': 5, **(lab or {})},
-            **(cluster or {}),
-            'steps': [{'title': 'Topic', 'text': 'Text', 'task': 'Create it', 'hint': 'Hint',
-                       'setup': [{'shell': f'touch {self.marker}'}], 'check': [{'run': 'topic describe own'}],
-                       'solution': [{'run': 'topic create own'}], **step}]}))
+        file.write_text(
+            json.dumps(
+                {
+                    'version': 1,
+                    'name': 'own',
+                    'preset': 'single',
+                    'lab': {'title': 'Own', 'summary': 'A lab', 'minutes': 5, **(lab or {})},
+                    **(cluster or {}),
+                    'steps': [
+                        {
+                            'title': 'Topic',
+                            'text': 'Text',
+                            'task': 'Create it',
+                            'hint': 'Hint',
+                            'setup': [{'shell': f'touch {self.marker}'}],
+                            'check': [{'run': 'topic describe own'}],
+                            'solution': [{'run': 'topic create own'}],
+                            **step,
+                        }
+                    ],
+                }
+            )
+        )
         return file
 
     def leftovers(self):
         """Returns this test's temporary files, address ranges and processes."""
         addresses = self.folder / 'state/riparium/addresses.json'
-        found = [*self.temporary.iterdir(), *(json.loads(addresses.read_text()) if addresses.exists() else [])]
+        found = [
+            *self.temporary.iterdir(),
+            *(json.loads(addresses.read_text()) if addresses.exists() else []),
+        ]
 
         for process in pathlib.Path('/proc').glob('[0-9]*'):
             try:
@@ -225,14 +273,22 @@ class OwnFile(LabTest):
         return found
 
     def test_nothing_is_left_behind_however_a_lab_ends(self):
-        file = self.write_lab(setup=[{'background': 'sleep 300 & wait'}], check=[{'shell': 'sleep 300 & wait'}])
-        endings = {'quit': Student.quit, 'end of input': lambda student: student.process.stdin.close(),
-                   'SIGINT': lambda student: student.process.send_signal(signal.SIGINT), 'kill -9': lambda student: student.process.kill()}
+        file = self.write_lab(
+            setup=[{'background': 'sleep 300 & wait'}], check=[{'shell': 'sleep 300 & wait'}]
+        )
+        endings = {
+            'quit': Student.quit,
+            'end of input': lambda student: student.process.stdin.close(),
+            'SIGINT': lambda student: student.process.send_signal(signal.SIGINT),
+            'kill -9': lambda student: student.process.kill(),
+        }
 
         for name, end in endings.items():
             with self.subTest(name):
                 student = Student(self, file, '--yes')
-                until(lambda: self.leftovers().count('sleep') >= 2, 'the background command and the check run')
+                until(
+                    lambda: self.leftovers().count('sleep') >= 2, 'the background command and the check run'
+                )
                 self.assertIn(pathlib.Path(student.lab['data_dir']), self.leftovers())
 
                 end(student)
@@ -243,32 +299,51 @@ class OwnFile(LabTest):
         def read(topic):
             return f'ripariumctl consume {topic} -b "$KAFKA_BOOTSTRAP_SERVERS"'
 
-        setup = [{'run': 'acl allow --principal User:other --operation read --topic *'},
-                 {'shell': read('probed'), 'fails': 'Not authorized', 'until': 'success'}]
+        setup = [
+            {'run': 'acl allow --principal User:other --operation read --topic *'},
+            {'shell': read('probed'), 'fails': 'Not authorized', 'until': 'success'},
+        ]
         student = Student(self, self.write_lab(setup=setup), '--yes')
         student.read('step')
         student.read('task')
         student.shell(f'RIPARIUM_CLIENT_ID=lab-probe-guess {read("tried")} || true')
 
-        until(lambda: 'tried' in student.shell('ripariumctl cluster events'), "the student's denial is reported")
+        until(
+            lambda: 'tried' in student.shell('ripariumctl cluster events'), "the student's denial is reported"
+        )
         self.assertNotIn('probed', student.shell('ripariumctl cluster events'))
 
     def test_a_failed_login_of_the_lab_is_not_reported(self):
-        settings = 'security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-512\nsasl.username=nobody\nsasl.password=wrong\n'
-        login = '! ripariumctl topic list -b "${KAFKA_BOOTSTRAP_SERVERS%%:*}:9097" --command-config login.properties'
-        file = self.write_lab({'files': {'login.properties': settings}}, {'listeners': {'sasl_plaintext': True}}, setup=[{'shell': login}])
+        settings = (
+            'security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-512\nsasl.username=nobody\n'
+            'sasl.password=wrong\n'
+        )
+        login = (
+            '! ripariumctl topic list -b "${KAFKA_BOOTSTRAP_SERVERS%%:*}:9097" --command-config '
+            'login.properties'
+        )
+        file = self.write_lab(
+            {'files': {'login.properties': settings}},
+            {'listeners': {'sasl_plaintext': True}},
+            setup=[{'shell': login}],
+        )
         student = Student(self, file, '--yes')
         student.read('step')
         student.read('task')
         student.shell(f'sed -i s/nobody/student/ login.properties; {login}')
 
-        until(lambda: 'student' in student.shell('ripariumctl cluster events'), "the student's login is reported")
+        until(
+            lambda: 'student' in student.shell('ripariumctl cluster events'),
+            "the student's login is reported",
+        )
         self.assertNotIn('nobody', student.shell('ripariumctl cluster events'))
 
     def test_a_file_runs_nothing_until_its_present_commands_are_approved(self):
         file = self.write_lab()
         for verb in ('run', 'verify'):
-            self.assertRegex(self.ctl('lab', verb, file, code=1, stdin='y\nshow\n'), '(?s)touch .*not approved')
+            self.assertRegex(
+                self.ctl('lab', verb, file, code=1, stdin='y\nshow\n'), '(?s)touch .*not approved'
+            )
         self.assertEqual(self.listed(file)[0]['title'], 'Own')
         self.assertFalse(self.marker.exists())
 
@@ -289,8 +364,10 @@ class OwnFile(LabTest):
         self.assertEqual((done.stdout, self.marker.exists(), self.leftovers()), ('', False, []))
 
     def test_verify_rejects_a_check_that_always_or_never_passes(self):
-        for check, error in (({'run': 'topic list'}, 'passes before the solution'),
-                             ({'run': 'topic describe other', 'timeout': '3s'}, 'Timed out')):
+        for check, error in (
+            ({'run': 'topic list'}, 'passes before the solution'),
+            ({'run': 'topic describe other', 'timeout': '3s'}, 'Timed out'),
+        ):
             file = self.write_lab(check=[check])
             self.assertIn(error, self.ctl('lab', 'verify', file, '--yes', code=1))
 

@@ -1,4 +1,5 @@
 """Clients that stall or abort their connections to a secured cluster."""
+
 import contextlib
 import resource
 import socket
@@ -8,14 +9,22 @@ import struct
 from harness.framing import frame
 from harness.raw_client import first_address
 
-SERVER_ARGS = ('--preset', 'single', '--listeners', 'plaintext,tls,scram,sasl_plaintext',
-               '--config', 'sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN,OAUTHBEARER')
+SERVER_ARGS = (
+    '--preset',
+    'single',
+    '--listeners',
+    'plaintext,tls,scram,sasl_plaintext',
+    '--config',
+    'sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN,OAUTHBEARER',
+)
 
 
 def client_hello():
     written = ssl.MemoryBIO()
     with contextlib.suppress(ssl.SSLWantReadError):
-        ssl.create_default_context().wrap_bio(ssl.MemoryBIO(), written, server_hostname='localhost').do_handshake()
+        ssl.create_default_context().wrap_bio(
+            ssl.MemoryBIO(), written, server_hostname='localhost'
+        ).do_handshake()
     return written.read()
 
 
@@ -31,7 +40,9 @@ def abort_handshakes(listeners, count):
     """Aborts TLS handshakes, alternately within the ClientHello and after the broker's response."""
     hello = client_hello()
     for number in range(count):
-        with connect_and_send(listeners['tls'], hello if number % 2 else hello[:number % len(hello)]) as connection:
+        with connect_and_send(
+            listeners['tls'], hello if number % 2 else hello[: number % len(hello)]
+        ) as connection:
             if number % 2:
                 assert connection.recv(1)
 
@@ -44,5 +55,9 @@ def stalled_connections(listeners, count):
     with contextlib.ExitStack() as held:
         for listener, bootstrap in listeners.items():
             for _ in range(count // len(listeners)):
-                held.enter_context(connect_and_send(bootstrap, frame(b'\0', 500_000) if 'plaintext' in listener else hello[:40]))
+                held.enter_context(
+                    connect_and_send(
+                        bootstrap, frame(b'\0', 500_000) if 'plaintext' in listener else hello[:40]
+                    )
+                )
         yield

@@ -1,4 +1,7 @@
-"""Downloads Apache Kafka's jars from Maven Central into build/ and runs its tools. As a script, it prints the jar folder."""
+"""Downloads Apache Kafka's jars from Maven Central into build/ and runs its tools. As a script, it prints the
+jar folder.
+"""
+
 import atexit
 import contextlib
 import os
@@ -22,11 +25,15 @@ JARS = FOLDER / VERSION
 JUNIT = 'junit'
 AWS = 'aws'
 ARTIFACTS = {  # Maps a folder to its Maven artifacts. Their dependencies are downloaded too.
-    VERSION: [f'org.apache.kafka:{part}:{VERSION}' for part in ('kafka_2.13', 'kafka-tools', 'kafka-streams', 'connect-runtime', 'connect-file')],
+    VERSION: [
+        f'org.apache.kafka:{part}:{VERSION}'
+        for part in ('kafka_2.13', 'kafka-tools', 'kafka-streams', 'connect-runtime', 'connect-file')
+    ],
     OLDER: [f'org.apache.kafka:kafka-clients:{OLDER}'],
     NEWEST_CLIENT: [f'org.apache.kafka:kafka-clients:{NEWEST_CLIENT}'],
     AWS: ['software.amazon.msk:aws-msk-iam-auth:2.4.0', 'software.amazon.awssdk:kafka:2.50.2'],
-    JUNIT: ['org.junit.platform:junit-platform-console-standalone:1.10.2']}
+    JUNIT: ['org.junit.platform:junit-platform-console-standalone:1.10.2'],
+}
 # Like ARTIFACTS, but downloaded only when a slow test or a benchmark calls missing().
 OPTIONAL_ARTIFACTS = {}
 
@@ -36,18 +43,25 @@ HOSTS = []
 
 def pom(folder):
     def elements(artifact):
-        return ''.join(f'<{tag}>{value}</{tag}>' for tag, value in zip(('groupId', 'artifactId', 'version', 'classifier'), artifact.split(':')))
+        return ''.join(
+            f'<{tag}>{value}</{tag}>'
+            for tag, value in zip(('groupId', 'artifactId', 'version', 'classifier'), artifact.split(':'))
+        )
 
-    parts = ''.join(f'<dependency>{elements(part)}</dependency>\n' for part in {**ARTIFACTS, **OPTIONAL_ARTIFACTS}[folder])
-    return f'''<project xmlns="http://maven.apache.org/POM/4.0.0">
+    parts = ''.join(
+        f'<dependency>{elements(part)}</dependency>\n' for part in {**ARTIFACTS, **OPTIONAL_ARTIFACTS}[folder]
+    )
+    return f"""<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion><groupId>riparium</groupId><artifactId>kafka</artifactId><version>1</version>
   <dependencies>{parts}</dependencies>
 </project>
-'''
+"""
 
 
 def missing(folder=VERSION):
-    """Downloads the jars of an ARTIFACTS folder if needed. Returns the reason why they are unavailable, or None."""
+    """Downloads the jars of an ARTIFACTS folder if needed. Returns the reason why they are unavailable, or
+    None.
+    """
     for program in ('java', 'mvn'):
         if not shutil.which(program):
             return f'{program} is not installed'
@@ -59,8 +73,21 @@ def missing(folder=VERSION):
 
     jars.mkdir(parents=True, exist_ok=True)
     (jars / 'pom.xml').write_text(expected)
-    done = subprocess.run(['mvn', '-q', '-B', '-f', str(jars / 'pom.xml'), 'dependency:copy-dependencies',
-                           f'-DoutputDirectory={jars}'], capture_output=True, text=True, timeout=400, check=False)
+    done = subprocess.run(
+        [
+            'mvn',
+            '-q',
+            '-B',
+            '-f',
+            str(jars / 'pom.xml'),
+            'dependency:copy-dependencies',
+            f'-DoutputDirectory={jars}',
+        ],
+        capture_output=True,
+        text=True,
+        timeout=400,
+        check=False,
+    )
     if done.returncode != 0:
         return 'Maven could not get the jars: ' + done.stdout[-800:]
 
@@ -70,8 +97,22 @@ def missing(folder=VERSION):
 
 def compile_java(classes, sources, jars=()):
     """Compiles with the jdk.compiler module, so that javac need not be installed."""
-    done = subprocess.run(['java', '-XX:TieredStopAtLevel=1', '--module', 'jdk.compiler/com.sun.tools.javac.Main', '-d', classes, '-cp',
-                           ':'.join(map(str, [*JARS.glob('*.jar'), *jars])), *sources], capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        [
+            'java',
+            '-XX:TieredStopAtLevel=1',
+            '--module',
+            'jdk.compiler/com.sun.tools.javac.Main',
+            '-d',
+            classes,
+            '-cp',
+            ':'.join(map(str, [*JARS.glob('*.jar'), *jars])),
+            *sources,
+        ],
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert done.returncode == 0, done.stderr
 
 
@@ -86,12 +127,23 @@ def compiled():
 
 def java(program, *args):
     """Returns the command line for a Kafka main class or for one in peers/java."""
-    return ['java', '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', '-cp', f'{compiled()}:{JARS}/*',
-            program, *args]
+    return [
+        'java',
+        '-Xmx512m',
+        '-XX:+UseSerialGC',
+        '-XX:TieredStopAtLevel=1',
+        '-XX:-UsePerfData',
+        '-cp',
+        f'{compiled()}:{JARS}/*',
+        program,
+        *args,
+    ]
 
 
 def host():
-    """Returns the JVM that this test process shares (peers/java/Host.java), and restarts it if it has exited."""
+    """Returns the JVM that this test process shares (peers/java/Host.java),
+    and restarts it if it has exited.
+    """
     if not HOSTS or HOSTS[-1].process.poll() is not None:
         HOSTS.append(Peer(*java('Host')))
         atexit.register(HOSTS[-1].close)
@@ -115,8 +167,11 @@ def tool(bootstrap, name, *args, stdin=''):
 
 def start(*args, **options):
     """Starts a Kafka main class in a separate JVM, which exits with this process."""
-    return subprocess.Popen(['java', '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{JARS}/*', *args],
-                            preexec_fn=die_with_parent, **options)
+    return subprocess.Popen(
+        ['java', '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{JARS}/*', *args],
+        preexec_fn=die_with_parent,
+        **options,
+    )
 
 
 def is_listening(address):
@@ -129,21 +184,40 @@ def broker(settings, address='127.201.0.1'):
     """Runs a single node of Apache Kafka with these settings, and yields its (host, port) once it listens."""
     internal = ('offsets.topic', 'transaction.state.log', 'share.coordinator.state.topic')
     with Folder() as folder, open(f'{folder}/log', 'wb') as log:
-        settings = {'process.roles': 'broker,controller', 'node.id': 1, 'controller.quorum.voters': f'1@{address}:9093',
-                    'listeners': f'PLAINTEXT://{address}:9092,CONTROLLER://{address}:9093', 'controller.listener.names': 'CONTROLLER',
-                    **{f'{topic}.replication.factor': 1 for topic in internal}, **{f'{topic}.num.partitions': 3 for topic in internal},
-                    **{f'{topic}.min.isr': 1 for topic in internal[1:]}, 'log.dirs': f'{folder}/data', **settings}
+        settings = {
+            'process.roles': 'broker,controller',
+            'node.id': 1,
+            'controller.quorum.voters': f'1@{address}:9093',
+            'listeners': f'PLAINTEXT://{address}:9092,CONTROLLER://{address}:9093',
+            'controller.listener.names': 'CONTROLLER',
+            **{f'{topic}.replication.factor': 1 for topic in internal},
+            **{f'{topic}.num.partitions': 3 for topic in internal},
+            **{f'{topic}.min.isr': 1 for topic in internal[1:]},
+            'log.dirs': f'{folder}/data',
+            **settings,
+        }
 
         file = pathlib.Path(folder, 'server.properties')
         file.write_text(''.join(f'{key}={value}\n' for key, value in settings.items()))
 
-        formatted = start('kafka.tools.StorageTool', 'format', '-t', 'MkU3OEVBNTcwNTJENDM2Qg', '-c', str(file), stdout=log, stderr=log)
+        formatted = start(
+            'kafka.tools.StorageTool',
+            'format',
+            '-t',
+            'MkU3OEVBNTcwNTJENDM2Qg',
+            '-c',
+            str(file),
+            stdout=log,
+            stderr=log,
+        )
         assert formatted.wait(START_SECONDS) == 0, pathlib.Path(log.name).read_text()
 
         kafka = start('kafka.Kafka', str(file), stdout=log, stderr=log)
         try:
+
             def log_end():
                 return pathlib.Path(log.name).read_text()[-3000:]
+
             until(lambda: kafka.poll() is not None or is_listening((address, 9092)), log_end, START_SECONDS)
             assert kafka.poll() is None, log_end()
             yield address, 9092

@@ -1,10 +1,30 @@
 """Generates Avro schemas, and the changes that people make to them. Field names start with an underscore."""
+
 import json
 import random
 
-PRIMITIVES = {'null': None, 'boolean': True, 'int': -7, 'long': 2**40, 'float': 1.5, 'double': 1e7, 'bytes': 'ÿ\0', 'string': 'é\n"'}
-LOGICAL = [('int', 'date'), ('int', 'time-millis'), ('long', 'time-micros'), ('string', 'uuid'), ('string', 'date'),
-           *(('long', f'{local}timestamp-{unit}') for local in ('', 'local-') for unit in ('millis', 'micros', 'nanos'))]
+PRIMITIVES = {
+    'null': None,
+    'boolean': True,
+    'int': -7,
+    'long': 2**40,
+    'float': 1.5,
+    'double': 1e7,
+    'bytes': 'ÿ\0',
+    'string': 'é\n"',
+}
+LOGICAL = [
+    ('int', 'date'),
+    ('int', 'time-millis'),
+    ('long', 'time-micros'),
+    ('string', 'uuid'),
+    ('string', 'date'),
+    *(
+        ('long', f'{local}timestamp-{unit}')
+        for local in ('', 'local-')
+        for unit in ('millis', 'micros', 'nanos')
+    ),
+]
 VALUES = [*PRIMITIVES.values(), [], {}, [1, 2.5e-4], {'b': 1, 'a': 'x'}, 'A', 'NaN']
 
 
@@ -42,12 +62,17 @@ class Generator(random.Random):
         return self.named('record', '', 0) if self.random() < 0.8 else self.type('', 0)
 
     def type(self, space, depth):
-        choice = self.choice(['primitive'] * 4 + ['logical', 'logical', 'decimal', 'enum', 'fixed', 'reference']
-                             + ['record', 'record', 'array', 'map', 'union', 'union', 'union'] * (depth < 3))
+        choice = self.choice(
+            ['primitive'] * 4
+            + ['logical', 'logical', 'decimal', 'enum', 'fixed', 'reference']
+            + ['record', 'record', 'array', 'map', 'union', 'union', 'union'] * (depth < 3)
+        )
         if choice in ('record', 'enum', 'fixed'):
             return self.named(choice, space, depth)
         if choice in ('array', 'map'):
-            return self.annotated({'type': choice, 'items' if choice == 'array' else 'values': self.type(space, depth + 1)})
+            return self.annotated(
+                {'type': choice, 'items' if choice == 'array' else 'values': self.type(space, depth + 1)}
+            )
         if choice == 'union':
             return self.union(space, depth)
         if choice == 'logical':
@@ -77,7 +102,11 @@ class Generator(random.Random):
         return list(branches.values()) or ['null']
 
     def decimal(self):
-        return {'logicalType': 'decimal', 'precision': self.choice([1, 9, 10, 38, 39]), 'scale': self.choice([0, 2, 9])}
+        return {
+            'logicalType': 'decimal',
+            'precision': self.choice([1, 9, 10, 38, 39]),
+            'scale': self.choice([0, 2, 9]),
+        }
 
     def named(self, choice, space, depth):
         schema = {'type': choice, 'name': f'T{len(self.names)}'}
@@ -90,9 +119,11 @@ class Generator(random.Random):
         if choice == 'record':
             schema['fields'] = [self.field(f'_{i}', space, depth) for i in range(self.randint(1, 4))]
         elif choice == 'enum':
-            schema.update(self.choice([{}, {'default': 'A'}]), symbols=list('ABC'[:self.randint(1, 3)]))
+            schema.update(self.choice([{}, {'default': 'A'}]), symbols=list('ABC'[: self.randint(1, 3)]))
         else:
-            schema.update(self.choice([{}, self.decimal(), {'logicalType': 'uuid'}]), size=self.choice([4, 16]))
+            schema.update(
+                self.choice([{}, self.decimal(), {'logicalType': 'uuid'}]), size=self.choice([4, 16])
+            )
         return self.annotated(schema)
 
     def field(self, name, space, depth):
@@ -102,8 +133,12 @@ class Generator(random.Random):
         return self.annotated(field)
 
     def annotated(self, schema):
-        extras = [('doc', 'Tiền\t\x1f'), ('custom', self.choice(VALUES)), ('aliases', ['Z', 'old.Y']),
-                  ('order', self.choice(['ascending', 'IGNORE']))]
+        extras = [
+            ('doc', 'Tiền\t\x1f'),
+            ('custom', self.choice(VALUES)),
+            ('aliases', ['Z', 'old.Y']),
+            ('order', self.choice(['ascending', 'IGNORE'])),
+        ]
         members = [*schema.items(), *(extra for extra in extras if self.random() < 0.1)]
         return dict(self.sample(members, len(members)))
 
@@ -120,21 +155,47 @@ class Generator(random.Random):
         if isinstance(old, list):
             return [old[::-1], old[1:], old + [other], *old[:1]]
         if isinstance(old, str) or 'name' not in old:
-            similar = ['string', 'bytes'] if kind(old) in ('string', 'bytes') else ['int', 'long', 'float', 'double']
+            similar = (
+                ['string', 'bytes']
+                if kind(old) in ('string', 'bytes')
+                else ['int', 'long', 'float', 'double']
+            )
             return [other, [old, 'null'], *self.sample(similar, 2)]
 
-        changes = [{'name': self.choice(['New', 'New', 'Mới', '1st', 'a-b', 'int'])}, {'name': 'New', 'aliases': [old['name']]},
-                   {'namespace': self.choice(['moved', 'moved', 'a-b'])}]
+        changes = [
+            {'name': self.choice(['New', 'New', 'Mới', '1st', 'a-b', 'int'])},
+            {'name': 'New', 'aliases': [old['name']]},
+            {'namespace': self.choice(['moved', 'moved', 'a-b'])},
+        ]
         if kind(old) == 'fixed':
             changes += [{'size': self.choice([4, 5, -1, '4'])}]
         elif kind(old) == 'enum':
-            changes += [{'symbols': old['symbols'] + [self.choice('ADE?')]}, {'symbols': ['A']}, {'default': 'B'}]
+            changes += [
+                {'symbols': old['symbols'] + [self.choice('ADE?')]},
+                {'symbols': ['A']},
+                {'default': 'B'},
+            ]
         elif old['fields']:
             first, *rest = self.sample(old['fields'], len(old['fields']))
-            changes += [{'fields': fields} for fields in (
-                rest, [first, *rest, self.field(self.choice(['_new', '_3']), '', 1)], [{**first, 'name': '_renamed'}, *rest],
-                [{**first, 'name': '_renamed', 'aliases': [first['name']]}, *rest], [{**first, 'aliases': ['_1']}, *rest],
-                [{**first, 'default': self.choice([value for value in VALUES if not isinstance(value, dict)])}, *rest])]
+            changes += [
+                {'fields': fields}
+                for fields in (
+                    rest,
+                    [first, *rest, self.field(self.choice(['_new', '_3']), '', 1)],
+                    [{**first, 'name': '_renamed'}, *rest],
+                    [{**first, 'name': '_renamed', 'aliases': [first['name']]}, *rest],
+                    [{**first, 'aliases': ['_1']}, *rest],
+                    [
+                        {
+                            **first,
+                            'default': self.choice(
+                                [value for value in VALUES if not isinstance(value, dict)]
+                            ),
+                        },
+                        *rest,
+                    ],
+                )
+            ]
 
         variants = [{**old, **change} for change in changes]
         return [*variants, [{**self.choice(variants), 'namespace': 'twin'}, self.choice(variants)]]

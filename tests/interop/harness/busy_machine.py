@@ -1,4 +1,5 @@
 """Helpers for the tests of a cluster on an overloaded machine."""
+
 import contextlib
 import json
 import os
@@ -55,10 +56,15 @@ def disruptions(folder):
     """The elections, fenced brokers and shrunk ISRs that the cluster has reported since it started."""
     code, out, error = ctl(folder, 'cluster', 'events')
     assert code == 0, error
-    return [event for event in map(json.loads, out.splitlines())
-            if event['event'] == 'controller_elected'
-            or event['event'] == 'broker_state_changed' and event['state'] == 'fenced'
-            or event['event'] == 'isr_changed' and len(event['after']) < len(event['before'])]
+    return [
+        event
+        for event in map(json.loads, out.splitlines())
+        if event['event'] == 'controller_elected'
+        or event['event'] == 'broker_state_changed'
+        and event['state'] == 'fenced'
+        or event['event'] == 'isr_changed'
+        and len(event['after']) < len(event['before'])
+    ]
 
 
 def active_controller(folder):

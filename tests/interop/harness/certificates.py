@@ -1,4 +1,5 @@
 """Runs OpenSSL to create and inspect certificates."""
+
 import subprocess
 
 

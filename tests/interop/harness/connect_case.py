@@ -1,4 +1,5 @@
 """A base class for slow tests that share one cluster with a Kafka Connect worker."""
+
 import json
 import pathlib
 import unittest
@@ -16,7 +17,9 @@ class ConnectCase(unittest.TestCase):
     @classmethod
     def serve(cls, *arguments, **options):
         cls.folder = pathlib.Path(cls.enterClassContext(Folder()))
-        cls.server = cls.enterClassContext(ConnectServer('--data-dir', str(cls.folder / 'data'), '--schema-registry', *arguments, **options))
+        cls.server = cls.enterClassContext(
+            ConnectServer('--data-dir', str(cls.folder / 'data'), '--schema-registry', *arguments, **options)
+        )
 
     def create(self, name, config):
         self.server.create(name, config)
@@ -32,11 +35,15 @@ class ConnectCase(unittest.TestCase):
         return [json.loads(line) for line in self.server.ctl('consume', topic).splitlines()]
 
     def eventually(self, probe, expected, may_fail=False):
-        """Polls until `probe` returns `expected`. An exception counts as a wrong result, and a failed task ends the wait."""
+        """Polls until `probe` returns `expected`. An exception counts as a wrong result, and a failed task
+        ends the wait.
+        """
         for _ in attempts(lambda: report, TIMEOUT_SECONDS):
             try:
                 return self.assertEqual(probe(), expected)
             except Exception as error:  # The topic, table or file may not exist yet.
-                statuses = json.dumps(self.server.rest('GET', '/connectors?expand=status')).replace('\\n', '\n')
+                statuses = json.dumps(self.server.rest('GET', '/connectors?expand=status')).replace(
+                    '\\n', '\n'
+                )
                 report = f'{error}\n{statuses}'
                 self.assertTrue(may_fail or '"FAILED"' not in statuses, report)

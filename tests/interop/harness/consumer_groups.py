@@ -1,4 +1,5 @@
 """A consumer group whose members are threads with real clients."""
+
 import collections
 import threading
 
@@ -11,7 +12,9 @@ TIMEOUT = 60
 
 
 class Member(threading.Thread):
-    """A consumer thread that consumes and commits until leave() is called. `error` holds the exception that ended it early."""
+    """A consumer thread that consumes and commits until leave() is called. `error` holds the exception that
+    ended it early.
+    """
 
     def __init__(self, group, **settings):
         super().__init__(daemon=True)
@@ -65,17 +68,21 @@ class Group:
         def all_read():
             seen = set().union(*(member.seen for member in members))
             return len(seen) == PARTITIONS * self.written
+
         self.until(f'all {PARTITIONS * self.written} records are read', all_read)
 
     def await_balanced(self, *members):
         def shared():
             owned = [number for member in members for number in member.assigned]
             return all(member.assigned for member in members) and sorted(owned) == list(range(PARTITIONS))
+
         self.until('every partition has one owner', shared)
 
     def committed(self):
         """Returns the sum of the committed offsets."""
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.bootstrap, 'group.id': self.name, 'log_level': 0})
+        consumer = confluent_kafka.Consumer(
+            {'bootstrap.servers': self.bootstrap, 'group.id': self.name, 'log_level': 0}
+        )
         parts = [confluent_kafka.TopicPartition(self.topic, number) for number in range(PARTITIONS)]
         found = consumer.committed(parts, timeout=TIMEOUT)
         consumer.close()

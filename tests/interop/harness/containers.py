@@ -1,4 +1,7 @@
-"""Runs podman or Docker Engine with a store, a network and process IDs that belong to one test program. It needs root."""
+"""Runs podman or Docker Engine with a store, a network and process IDs that belong to one test program. It
+needs root.
+"""
+
 import contextlib
 import os
 import pathlib
@@ -26,8 +29,12 @@ events_logger = "file"
 
 def run(*command, code=0, **options):
     """Returns standard output. If the command is expected to fail, it returns standard error."""
-    done = subprocess.run(list(map(str, command)), capture_output=True, text=True, timeout=400, check=False, **options)
-    assert code in (None, done.returncode), f'{command}: exit code {done.returncode}: {done.stdout[-2000:]}{done.stderr[-4000:]}'
+    done = subprocess.run(
+        list(map(str, command)), capture_output=True, text=True, timeout=400, check=False, **options
+    )
+    assert code in (None, done.returncode), (
+        f'{command}: exit code {done.returncode}: {done.stdout[-2000:]}{done.stderr[-4000:]}'
+    )
     return (done.stderr if code else done.stdout).strip()
 
 
@@ -45,7 +52,13 @@ def engine_cli():
 
 
 def logs(container):
-    return subprocess.run([engine_cli(), 'logs', container], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
+    return subprocess.run(
+        [engine_cli(), 'logs', container],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        check=False,
+    ).stdout
 
 
 def is_isolated():
@@ -53,12 +66,31 @@ def is_isolated():
 
 
 def rerun_isolated():
-    """Runs this program again in new namespaces, and returns its exit code. Every container ends with them."""
+    """Runs this program again in new namespaces, and returns its exit code.
+    Every container ends with them.
+    """
     # The shell stays as process 1, to reap the monitors that podman detaches.
     setup = 'mount -t tmpfs tmpfs /run && mount -t tmpfs tmpfs /dev/shm && ip link set lo up && "$@"; exit $?'
     with Folder() as store:
-        return subprocess.call(['setpriv', '--pdeathsig=KILL', 'unshare', '--net', '--pid', '--mount-proc', '--kill-child', 'bash', '-c', setup,
-                                'isolate', sys.executable, '-B', *sys.argv], env={**os.environ, 'RIPARIUM_CONTAINER_STORE': store})
+        return subprocess.call(
+            [
+                'setpriv',
+                '--pdeathsig=KILL',
+                'unshare',
+                '--net',
+                '--pid',
+                '--mount-proc',
+                '--kill-child',
+                'bash',
+                '-c',
+                setup,
+                'isolate',
+                sys.executable,
+                '-B',
+                *sys.argv,
+            ],
+            env={**os.environ, 'RIPARIUM_CONTAINER_STORE': store},
+        )
 
 
 def run_health_checks(stop):
@@ -73,10 +105,19 @@ def engine():
     PRIVATE.mkdir()
     (PRIVATE / 'containers.conf').write_text(CONFIG)
     (PRIVATE / 'storage.conf').write_text(
-        f'[storage]\ndriver = "overlay"\nrunroot = "{PRIVATE}/run"\ngraphroot = "{os.environ["RIPARIUM_CONTAINER_STORE"]}"\n')
-    os.environ.update(CONTAINERS_CONF=f'{PRIVATE}/containers.conf', CONTAINERS_STORAGE_CONF=f'{PRIVATE}/storage.conf',
-                      DOCKER_HOST=f'unix://{PRIVATE}/socket', TESTCONTAINERS_RYUK_DISABLED='true', TESTCONTAINERS_CHECKS_DISABLE='true',
-                      TESTCONTAINERS_HOST_OVERRIDE='127.0.0.1', TESTCONTAINERS_CONNECTION_MODE='docker_host', DISABLE_HC_SYSTEMD='true')
+        f'[storage]\ndriver = "overlay"\nrunroot = "{PRIVATE}/run"\ngraphroot = '
+        f'"{os.environ["RIPARIUM_CONTAINER_STORE"]}"\n'
+    )
+    os.environ.update(
+        CONTAINERS_CONF=f'{PRIVATE}/containers.conf',
+        CONTAINERS_STORAGE_CONF=f'{PRIVATE}/storage.conf',
+        DOCKER_HOST=f'unix://{PRIVATE}/socket',
+        TESTCONTAINERS_RYUK_DISABLED='true',
+        TESTCONTAINERS_CHECKS_DISABLE='true',
+        TESTCONTAINERS_HOST_OVERRIDE='127.0.0.1',
+        TESTCONTAINERS_CONNECTION_MODE='docker_host',
+        DISABLE_HC_SYSTEMD='true',
+    )
 
     service = subprocess.Popen(['podman', 'system', 'service', '--time=0', os.environ['DOCKER_HOST']])
     until((PRIVATE / 'socket').exists, "podman's API socket")
@@ -101,9 +142,19 @@ def docker_engine():
 
     log = store / 'dockerd.log'
     with log.open('w') as output:
-        daemon = subprocess.Popen(['dockerd', f'--config-file={PRIVATE}/daemon.json', f'--host={os.environ["DOCKER_HOST"]}',
-                                   f'--data-root={store}/docker', f'--cgroup-parent=/{store.name}', '--default-ulimit=nofile=4096:4096',
-                                   '--exec-opt=native.cgroupdriver=cgroupfs'], stdout=output, stderr=output)
+        daemon = subprocess.Popen(
+            [
+                'dockerd',
+                f'--config-file={PRIVATE}/daemon.json',
+                f'--host={os.environ["DOCKER_HOST"]}',
+                f'--data-root={store}/docker',
+                f'--cgroup-parent=/{store.name}',
+                '--default-ulimit=nofile=4096:4096',
+                '--exec-opt=native.cgroupdriver=cgroupfs',
+            ],
+            stdout=output,
+            stderr=output,
+        )
     try:
         until(lambda: docker('network', 'ls', '--quiet', code=None), log.read_text)
         yield

@@ -1,13 +1,18 @@
 """The contract test that every client library runs. Its results form the client table in engine/FIDELITY.md.
 
-Each client is a program in peers/ that is started with the bootstrap addresses and accepts these commands (see peer.py):
+Each client is a program in peers/ that is started with the bootstrap addresses and accepts these commands
+(see peer.py):
 
-    produce TOPIC FIRST COUNT CODEC plain|idempotent  Produce records from FIRST with acks=all: key k<n>, value <n>, header by=contract.
-    subscribe TOPIC GROUP MEMBERS classic|consumer    Start MEMBERS consumers that read from the earliest offset and commit.
-                                                      A TOPIC that begins with ^ is a regular expression.
+    produce TOPIC FIRST COUNT CODEC plain|idempotent
+                                      Produce records from FIRST with acks=all: key k<n>, value <n>,
+                                      header by=contract.
+    subscribe TOPIC GROUP MEMBERS classic|consumer
+                                      Start MEMBERS consumers that read from the earliest offset and commit.
+                                      A TOPIC that begins with ^ is a regular expression.
     read COUNT                        Wait for COUNT distinct records and return them: k1=1/contract ...
     leave                             Commit and leave the group.
-    transact TOPIC ID ROUNDS          Produce one record per transaction, back to back. Abort every second transaction.
+    transact TOPIC ID ROUNDS          Produce one record per transaction, back to back.
+                                      Abort every second transaction.
     copy SOURCE TARGET GROUP COUNT    Copy the next COUNT records, each in a transaction with its offset.
     create TOPIC                      Create a topic with 2 partitions and retention.ms=1000000.
     alter TOPIC                       Change it to 4 partitions and retention.ms=2000000.
@@ -15,9 +20,10 @@ Each client is a program in peers/ that is started with the bootstrap addresses 
     drop TOPIC                        Delete the topic.
     admin_methods                     List the admin client's public methods, found by reflection.
     admin_steps NAME                  List the methods that the admin steps call, in order.
-    admin_step NAME INDEX             Run one step. Return a pattern without spaces, then the result (or `error:` and
-                                      the error) that must match it.
+    admin_step NAME INDEX             Run one step. Return a pattern without spaces, then the result
+                                      (or `error:` and the error) that must match it.
 """
+
 import itertools
 import json
 import re
@@ -34,13 +40,27 @@ from harness.transactions import read as read_values
 from harness.waiting import retries, until
 
 # Methods of admin clients that send no request of their own.
-LOCAL_METHODS = {'close', 'Close', 'constructor', 'disconnect', 'logger', 'on', 'poll', 'set_sasl_credentials', 'metrics', 'clientInstanceId',
-                 'registerMetricForSubscription', 'unregisterMetricFromSubscription'}
+LOCAL_METHODS = {
+    'close',
+    'Close',
+    'constructor',
+    'disconnect',
+    'logger',
+    'on',
+    'poll',
+    'set_sasl_credentials',
+    'metrics',
+    'clientInstanceId',
+    'registerMetricForSubscription',
+    'unregisterMetricFromSubscription',
+}
 
 
 def records(first, count):
     """Returns numbered records in the format of clients.py."""
-    return [(b'k%d' % number, b'%d' % number, [('by', b'contract')]) for number in range(first, first + count)]
+    return [
+        (b'k%d' % number, b'%d' % number, [('by', b'contract')]) for number in range(first, first + count)
+    ]
 
 
 def printed_records(first, count):
@@ -50,6 +70,7 @@ def printed_records(first, count):
 
 class Contract:
     """A TestCase mixin for one client. A subclass sets `name`, as in clients.tsv, and implements start()."""
+
     name = None
 
     @classmethod
@@ -96,7 +117,11 @@ class Contract:
         self.assertEqual(set(actual) ^ expected, set())
 
     def groups(self, *args):
-        actual = subprocess.run([CTL, 'group', *args, '-o', 'json', '--bootstrap-server', self.server.bootstrap], capture_output=True, check=False)
+        actual = subprocess.run(
+            [CTL, 'group', *args, '-o', 'json', '--bootstrap-server', self.server.bootstrap],
+            capture_output=True,
+            check=False,
+        )
         return json.loads(actual.stdout) if actual.returncode == 0 else []
 
     def partitions(self, group):
@@ -123,11 +148,14 @@ def consumes(case, topic):
 
 def supports_codec(codec):
     """Returns a check that the client produces and consumes with this codec."""
+
     def round_trip(case, topic):
         clients.create_topic(case.server, topic)
         case.peer.call('produce', topic, 0, 50, codec, 'plain')
         # librdkafka and kafka-python send a batch uncompressed if compression would not make it smaller.
-        case.assertEqual({batch.codec for batch in segments.batches(case.data_dir, topic)} - {'none'}, {codec})
+        case.assertEqual(
+            {batch.codec for batch in segments.batches(case.data_dir, topic)} - {'none'}, {codec}
+        )
 
         clients.Confluent.produce(case.server, topic, records(50, 50), codec)
         case.assertEqual(clients.Confluent.consume(case.server, topic, 100), records(0, 100))
@@ -149,12 +177,16 @@ def is_idempotent(case, topic):
 
 def balances_group(protocol):
     """Returns a check that two members share a topic and that a later member resumes from their offsets."""
+
     def in_a_group(case, topic):
         clients.create_topic(case.server, topic, 4)
 
         def more(first):
             for partition in range(4):
-                clients.Confluent.produce(case.server, topic, records(first + 10 * partition, 10), partition=partition)
+                clients.Confluent.produce(
+                    case.server, topic, records(first + 10 * partition, 10), partition=partition
+                )
+
         more(0)
         case.peer.call('subscribe', topic, topic, 2, protocol)
         case.assert_same_records(case.peer.call('read', 40), printed_records(0, 40))
@@ -162,16 +194,22 @@ def balances_group(protocol):
         def shared():
             owners = [part['member'] for part in case.partitions(topic)]
             return len(owners) == 4 and None not in owners and len(set(owners)) == 2
+
         case.until('each member reads some partitions', shared)
-        case.assertEqual([group['type'] for group in case.groups('list') if group['group'] == topic], [protocol])
+        case.assertEqual(
+            [group['type'] for group in case.groups('list') if group['group'] == topic], [protocol]
+        )
         more(40)
         case.assert_same_records(case.peer.call('read', 80), printed_records(0, 80))
         case.peer.call('leave')
-        case.assertEqual(sum(part['committed'] for part in case.partitions(topic)), 80, 'everything is committed')
+        case.assertEqual(
+            sum(part['committed'] for part in case.partitions(topic)), 80, 'everything is committed'
+        )
         more(80)
         case.peer.call('subscribe', topic, topic, 1, protocol)
         case.assert_same_records(case.peer.call('read', 40), printed_records(80, 40))
         case.peer.call('leave')
+
     return in_a_group
 
 
@@ -197,9 +235,13 @@ def administers(case, topic):
     case.peer.call('create', topic)
     case.until('the topic is described', lambda: case.peer.call('describe', topic) == ['2', '1000000'])
     case.peer.call('alter', topic)
-    case.until('the altered topic is described', lambda: case.peer.call('describe', topic) == ['4', '2000000'])
+    case.until(
+        'the altered topic is described', lambda: case.peer.call('describe', topic) == ['4', '2000000']
+    )
     case.peer.call('drop', topic)
-    case.until('the topic is gone', lambda: topic not in clients.admin(case.server).list_topics(timeout=30).topics)
+    case.until(
+        'the topic is gone', lambda: topic not in clients.admin(case.server).list_topics(timeout=30).topics
+    )
 
 
 def subscribes_by_regex(protocol):
@@ -210,15 +252,18 @@ def subscribes_by_regex(protocol):
         case.peer.call('subscribe', f'^{name}-[ab]$', name, 1, protocol)
         case.assert_same_records(case.peer.call('read', 20), printed_records(0, 20))
         case.peer.call('leave')
+
     return to_matching_topics
 
 
 def prepare_admin_steps(server, name):
-    """Creates a topic on brokers 1 to 3, a transactional ID that committed ten records, and a group at offset 5, all called
-    `name`.
+    """Creates a topic on brokers 1 to 3, a transactional ID that committed ten records, and a group at offset
+    5, all called `name`.
     """
     admin = clients.admin(server)
-    admin.create_topics([confluent_kafka.admin.NewTopic(name, 1, replica_assignment=[[1, 2, 3]])])[name].result(TIMEOUT)
+    admin.create_topics([confluent_kafka.admin.NewTopic(name, 1, replica_assignment=[[1, 2, 3]])])[
+        name
+    ].result(TIMEOUT)
 
     settings = {'bootstrap.servers': server.bootstrap, 'log_level': 0}
     producer = confluent_kafka.Producer({**settings, 'transactional.id': name})
@@ -237,7 +282,10 @@ def prepare_admin_steps(server, name):
 def calls_the_whole_admin_api(case, name):
     """Fails if a new client release adds an admin method that has no step."""
     steps = case.peer.call('admin_steps', name)
-    problems = [f'{method} has no step' for method in set(case.peer.call('admin_methods')) - set(steps) - LOCAL_METHODS]
+    problems = [
+        f'{method} has no step'
+        for method in set(case.peer.call('admin_methods')) - set(steps) - LOCAL_METHODS
+    ]
 
     prepare_admin_steps(case.server, name)
     for index, method in enumerate(steps):
@@ -275,7 +323,17 @@ def survives_failover(case, topic):
 
 
 CAPABILITIES = {
-    'produce': produces, 'consume': consumes, **{codec: supports_codec(codec) for codec in clients.CODECS[1:]}, 'idempotence': is_idempotent,
-    'transactions': transacts, 'exactly-once': copies, 'groups': balances_group('classic'), 'new-groups': balances_group('consumer'),
-    'regex': subscribes_by_regex('classic'), 'new-regex': subscribes_by_regex('consumer'), 'admin': administers, 'admin-api': calls_the_whole_admin_api,
-    'failover': survives_failover}
+    'produce': produces,
+    'consume': consumes,
+    **{codec: supports_codec(codec) for codec in clients.CODECS[1:]},
+    'idempotence': is_idempotent,
+    'transactions': transacts,
+    'exactly-once': copies,
+    'groups': balances_group('classic'),
+    'new-groups': balances_group('consumer'),
+    'regex': subscribes_by_regex('classic'),
+    'new-regex': subscribes_by_regex('consumer'),
+    'admin': administers,
+    'admin-api': calls_the_whole_admin_api,
+    'failover': survives_failover,
+}

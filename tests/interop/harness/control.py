@@ -1,4 +1,5 @@
 """Runs ripariumctl against the control socket of a cluster."""
+
 import json
 
 from harness.server import run_cli

@@ -1,4 +1,5 @@
 """Runs `ripariumctl copy`, and reads topics and group offsets with librdkafka to check it independently."""
+
 import contextlib
 import json
 import subprocess
@@ -19,14 +20,20 @@ class Copy:
 
     def __init__(self, source, target, *arguments):
         self.log = tempfile.TemporaryFile()
-        self.process = subprocess.Popen([CTL, 'copy', '--from', source, '--to', target, '-o', 'json', *map(str, arguments)],
-                                        stdout=subprocess.PIPE, stderr=self.log, preexec_fn=die_with_parent)
+        self.process = subprocess.Popen(
+            [CTL, 'copy', '--from', source, '--to', target, '-o', 'json', *map(str, arguments)],
+            stdout=subprocess.PIPE,
+            stderr=self.log,
+            preexec_fn=die_with_parent,
+        )
 
     def finish(self, code=0, timeout=TIMEOUT):
         """Waits for this exit code and returns the summary."""
         output, _ = self.process.communicate(timeout=timeout)
         self.log.seek(0)
-        assert self.process.returncode == code, f'exit {self.process.returncode}: {self.log.read().decode()[-3000:]}'
+        assert self.process.returncode == code, (
+            f'exit {self.process.returncode}: {self.log.read().decode()[-3000:]}'
+        )
         return json.loads(output)
 
     def kill(self):
@@ -59,8 +66,18 @@ class Consumer:
     """A consumer that is closed at the end of a `with` block."""
 
     def __init__(self, bootstrap, group='unused', **config):
-        self.client = confluent_kafka.Consumer({'bootstrap.servers': bootstrap, 'group.id': group, 'enable.auto.commit': False, 'log_level': 0,
-                                                'enable.partition.eof': True, 'fetch.wait.max.ms': 10, 'queued.min.messages': 1_000_000, **config})
+        self.client = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': bootstrap,
+                'group.id': group,
+                'enable.auto.commit': False,
+                'log_level': 0,
+                'enable.partition.eof': True,
+                'fetch.wait.max.ms': 10,
+                'queued.min.messages': 1_000_000,
+                **config,
+            }
+        )
 
     def __enter__(self):
         return self.client
@@ -70,9 +87,16 @@ class Consumer:
 
 
 def records(bootstrap, topic, partitions, isolation='read_uncommitted'):
-    """Yields all messages of the topic. By default, it also shows duplicates that an aborted transaction would hide."""
+    """Yields all messages of the topic. By default, it also shows duplicates that an aborted transaction
+    would hide.
+    """
     with Consumer(bootstrap, **{'isolation.level': isolation}) as consumer:
-        consumer.assign([TopicPartition(topic, partition, confluent_kafka.OFFSET_BEGINNING) for partition in range(partitions)])
+        consumer.assign(
+            [
+                TopicPartition(topic, partition, confluent_kafka.OFFSET_BEGINNING)
+                for partition in range(partitions)
+            ]
+        )
 
         unfinished, deadline = set(range(partitions)), time.monotonic() + TIMEOUT
         while unfinished:
@@ -89,13 +113,21 @@ def records(bootstrap, topic, partitions, isolation='read_uncommitted'):
 
 def commit(bootstrap, group, topic, offsets):
     with Consumer(bootstrap, group) as consumer:
-        retried(lambda: consumer.commit(offsets=[TopicPartition(topic, *item) for item in offsets.items()], asynchronous=False))
+        retried(
+            lambda: consumer.commit(
+                offsets=[TopicPartition(topic, *item) for item in offsets.items()], asynchronous=False
+            )
+        )
 
 
 def committed(bootstrap, group, topic, partitions):
     """Returns the group's offsets by partition."""
     with Consumer(bootstrap, group) as consumer:
-        found = retried(lambda: consumer.committed([TopicPartition(topic, partition) for partition in range(partitions)], 10))
+        found = retried(
+            lambda: consumer.committed(
+                [TopicPartition(topic, partition) for partition in range(partitions)], 10
+            )
+        )
         return {item.partition: item.offset for item in found if item.offset >= 0}
 
 
@@ -105,8 +137,17 @@ def total_end_offset(consumer, topic, partitions):
         known = consumer.list_topics(timeout=5).topics.get(topic)
         if not known or len(known.partitions) < partitions:
             return 0
-        return sum(item.offset for item in consumer.offsets_for_times(
-            [TopicPartition(topic, partition, confluent_kafka.OFFSET_END) for partition in range(partitions)], 5) if item.offset > 0)
+        return sum(
+            item.offset
+            for item in consumer.offsets_for_times(
+                [
+                    TopicPartition(topic, partition, confluent_kafka.OFFSET_END)
+                    for partition in range(partitions)
+                ],
+                5,
+            )
+            if item.offset > 0
+        )
     except KafkaException:
         return 0
 

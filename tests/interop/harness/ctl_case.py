@@ -1,4 +1,5 @@
 """Base classes for tests of ripariumctl and its contexts."""
+
 import json
 import os
 import pty
@@ -25,7 +26,9 @@ class CtlTest(unittest.TestCase):
         self.addCleanup(os.close, ours)
         os.write(ours, reply.encode() + b'\n')
 
-        with subprocess.Popen([CTL, *line.split()], stdin=theirs, stdout=subprocess.DEVNULL, stderr=stderr or theirs) as process:
+        with subprocess.Popen(
+            [CTL, *line.split()], stdin=theirs, stdout=subprocess.DEVNULL, stderr=stderr or theirs
+        ) as process:
             os.close(theirs)
 
             shown = b''

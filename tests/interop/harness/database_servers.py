@@ -1,8 +1,9 @@
 """Runs real database servers from conda-forge for the slow connector tests.
 
-Call `download(MySql, ...)` while the network is available. Then `with MySql() as database:` starts an empty server on a free
-loopback port, and removes it on exit.
+Call `download(MySql, ...)` while the network is available. Then `with MySql() as database:` starts an empty
+server on a free loopback port, and removes it on exit.
 """
+
 import contextlib
 import importlib
 import json
@@ -21,7 +22,8 @@ from harness.waiting import retries
 
 registries.OPTIONAL_WHEELS['database-clients'] = 'PyMySQL==1.1.2 pymongo==4.15.3'
 START_SECONDS = 400
-# PostgreSQL and OpenSearch refuse to run as root. A user namespace changes the user ID and keeps the access to files.
+# PostgreSQL and OpenSearch refuse to run as root. A user namespace changes the user ID and keeps the access
+# to files.
 AS_ORDINARY_USER = ['unshare', '--map-user=1000', '--map-group=1000'] if os.getuid() == 0 else []
 
 
@@ -47,7 +49,9 @@ def free_port():
 
 
 class DatabaseServer:
-    """Subclasses define `packages`, initialize(), command() and probe(), which raises until the server is ready."""
+    """Subclasses define `packages`, initialize(), command() and probe(), which raises until the server is
+    ready.
+    """
 
     host, database = '127.0.0.1', 'shop'
     stop_signal = signal.SIGKILL
@@ -60,16 +64,26 @@ class DatabaseServer:
         self.process = None
 
     def run(self, program, *arguments):
-        done = subprocess.run([*AS_ORDINARY_USER, self.home / 'bin' / program, *arguments], capture_output=True, text=True,
-                              timeout=START_SECONDS, check=False)
+        done = subprocess.run(
+            [*AS_ORDINARY_USER, self.home / 'bin' / program, *arguments],
+            capture_output=True,
+            text=True,
+            timeout=START_SECONDS,
+            check=False,
+        )
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
 
     def start(self):
         """Starts the server. After stop(), it has the same port and data."""
         with open(self.folder / 'log', 'ab') as log:
-            self.process = subprocess.Popen([*AS_ORDINARY_USER, *self.command()], stdout=log, stderr=log, cwd=self.folder,
-                                            preexec_fn=die_with_parent)
+            self.process = subprocess.Popen(
+                [*AS_ORDINARY_USER, *self.command()],
+                stdout=log,
+                stderr=log,
+                cwd=self.folder,
+                preexec_fn=die_with_parent,
+            )
 
         for _ in retries(START_SECONDS):
             with contextlib.suppress(Exception):  # Each client library has its own exceptions.
@@ -108,24 +122,40 @@ class MySql(DatabaseServer):
         return f'jdbc:mysql://{self.host}:{self.port}/{self.database}'
 
     def options(self):
-        return ['--no-defaults', f'--datadir={self.data}', '--innodb-redo-log-capacity=8M', '--innodb-flush-method=nosync']
+        return [
+            '--no-defaults',
+            f'--datadir={self.data}',
+            '--innodb-redo-log-capacity=8M',
+            '--innodb-flush-method=nosync',
+        ]
 
     def initialize(self):
         script = self.folder / 'init.sql'
-        script.write_text(f"CREATE DATABASE {self.database};\nCREATE USER {self.user} IDENTIFIED BY '{self.password}';\n"
-                          f'GRANT ALL ON *.* TO {self.user};\n')
+        script.write_text(
+            f"CREATE DATABASE {self.database};\nCREATE USER {self.user} IDENTIFIED BY '{self.password}';\n"
+            f'GRANT ALL ON *.* TO {self.user};\n'
+        )
         self.run('mysqld', *self.options(), '--initialize-insecure', f'--init-file={script}')
 
     def command(self):
-        return [self.home / 'bin/mysqld', *self.options(), f'--bind-address={self.host}', f'--port={self.port}', '--socket=mysql.sock',
-                '--mysqlx=OFF', '--sync-binlog=0']
+        return [
+            self.home / 'bin/mysqld',
+            *self.options(),
+            f'--bind-address={self.host}',
+            f'--port={self.port}',
+            '--socket=mysql.sock',
+            '--mysqlx=OFF',
+            '--sync-binlog=0',
+        ]
 
     def probe(self):
         self.sql('SELECT 1')
 
     def sql(self, *statements):
         """Commits each statement, and returns the rows of the last one as tuples."""
-        connection = client_module('pymysql').connect(host=self.host, port=self.port, user='root', database=self.database, autocommit=True)
+        connection = client_module('pymysql').connect(
+            host=self.host, port=self.port, user='root', database=self.database, autocommit=True
+        )
         with connection, connection.cursor() as cursor:
             for statement in statements:
                 cursor.execute(statement)
@@ -145,19 +175,47 @@ class PostgreSql(DatabaseServer):
 
     def initialize(self):
         (self.folder / 'password').write_text(self.password)
-        self.run('initdb', '--no-sync', '--no-locale', '--encoding=UTF8', '--auth=scram-sha-256', f'--username={self.user}',
-                 f'--pwfile={self.folder}/password', self.data)
+        self.run(
+            'initdb',
+            '--no-sync',
+            '--no-locale',
+            '--encoding=UTF8',
+            '--auth=scram-sha-256',
+            f'--username={self.user}',
+            f'--pwfile={self.folder}/password',
+            self.data,
+        )
 
     def command(self):
-        return [self.home / 'bin/postgres', '-D', self.data, '-h', self.host, '-p', str(self.port), '-k', '', '-F', '--wal_level=logical']
+        return [
+            self.home / 'bin/postgres',
+            '-D',
+            self.data,
+            '-h',
+            self.host,
+            '-p',
+            str(self.port),
+            '-k',
+            '',
+            '-F',
+            '--wal_level=logical',
+        ]
 
     def probe(self):
         self.sql('SELECT 1')
 
     def sql(self, *statements):
         """Commits each statement, and returns the rows as tuples of strings."""
-        output = self.run('psql', '-XqAt', '-F', '\t', '-v', 'ON_ERROR_STOP=1', *(f'--command={statement}' for statement in statements),
-                          f'postgresql://{self.user}:{self.password}@{self.host}:{self.port}/{self.database}')
+        output = self.run(
+            'psql',
+            '-XqAt',
+            '-F',
+            '\t',
+            '-v',
+            'ON_ERROR_STOP=1',
+            *(f'--command={statement}' for statement in statements),
+            f'postgresql://{self.user}:{self.password}@{self.host}:{self.port}/{self.database}',
+        )
         return [tuple(line.split('\t')) for line in output.splitlines()]
 
 
@@ -174,14 +232,23 @@ class MongoDb(DatabaseServer):
         self.data.mkdir()
 
     def command(self):
-        return [self.home / 'bin/mongod', f'--dbpath={self.data}', f'--bind_ip={self.host}', f'--port={self.port}', '--nounixsocket',
-                '--replSet=test']
+        return [
+            self.home / 'bin/mongod',
+            f'--dbpath={self.data}',
+            f'--bind_ip={self.host}',
+            f'--port={self.port}',
+            '--nounixsocket',
+            '--replSet=test',
+        ]
 
     def probe(self):
         with self.client() as client:
             hello = client.admin.command('hello')
             if 'setName' not in hello:
-                client.admin.command('replSetInitiate', {'_id': 'test', 'members': [{'_id': 0, 'host': f'{self.host}:{self.port}'}]})
+                client.admin.command(
+                    'replSetInitiate',
+                    {'_id': 'test', 'members': [{'_id': 0, 'host': f'{self.host}:{self.port}'}]},
+                )
             assert hello['isWritablePrimary']
 
     def client(self):
@@ -203,21 +270,41 @@ class OpenSearch(DatabaseServer):
         config = shutil.copytree(self.home / 'libexec/opensearch', self.folder / 'opensearch') / 'config'
         options = config / 'jvm.options'
         options.write_text(options.read_text().replace('logs/', f'{self.folder}/'))
-        (config / 'opensearch.yml').write_text(json.dumps({
-            'discovery.type': 'single-node', 'network.host': self.host, 'http.port': self.port, 'transport.port': free_port(),
-            'path.data': str(self.data), 'path.logs': str(self.folder), 'cluster.routing.allocation.disk.threshold_enabled': False}))
+        (config / 'opensearch.yml').write_text(
+            json.dumps(
+                {
+                    'discovery.type': 'single-node',
+                    'network.host': self.host,
+                    'http.port': self.port,
+                    'transport.port': free_port(),
+                    'path.data': str(self.data),
+                    'path.logs': str(self.folder),
+                    'cluster.routing.allocation.disk.threshold_enabled': False,
+                }
+            )
+        )
 
     def command(self):
-        return ['env', f'OPENSEARCH_JAVA_HOME={self.home}/lib/jvm', f'OPENSEARCH_PATH_CONF={self.folder}/opensearch/config',
-                f'OPENSEARCH_TMPDIR={self.folder}', 'OPENSEARCH_JAVA_OPTS=-Xms256m -Xmx256m -XX:TieredStopAtLevel=1',
-                'bash', self.folder / 'opensearch/bin/opensearch']
+        return [
+            'env',
+            f'OPENSEARCH_JAVA_HOME={self.home}/lib/jvm',
+            f'OPENSEARCH_PATH_CONF={self.folder}/opensearch/config',
+            f'OPENSEARCH_TMPDIR={self.folder}',
+            'OPENSEARCH_JAVA_OPTS=-Xms256m -Xmx256m -XX:TieredStopAtLevel=1',
+            'bash',
+            self.folder / 'opensearch/bin/opensearch',
+        ]
 
     def probe(self):
         self.request('GET', '/_cluster/health?wait_for_status=yellow')
 
     def request(self, method, path, body=None):
         """Returns the JSON response. An error status raises urllib.error.HTTPError."""
-        request = urllib.request.Request(self.url + path, None if body is None else json.dumps(body).encode(),
-                                         {'Content-Type': 'application/json'}, method=method)
+        request = urllib.request.Request(
+            self.url + path,
+            None if body is None else json.dumps(body).encode(),
+            {'Content-Type': 'application/json'},
+            method=method,
+        )
         with urllib.request.urlopen(request, timeout=60) as response:
             return json.load(response)

@@ -1,4 +1,5 @@
 """A base class for tests of cluster files."""
+
 import json
 import os
 import pathlib
@@ -19,7 +20,9 @@ class DocumentTest(unittest.TestCase):
         return run_cli(*arguments, code=code, stdin=stdin, cwd=self.folder)
 
     def write(self, name, content):
-        (self.folder / name).write_text(content if isinstance(content, str) else json.dumps(content, indent=1))
+        (self.folder / name).write_text(
+            content if isinstance(content, str) else json.dumps(content, indent=1)
+        )
         return name
 
     def error(self, content, name='bad.yaml'):

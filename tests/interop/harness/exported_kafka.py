@@ -1,4 +1,5 @@
 """Runs Apache Kafka on the folders that `ripariumctl cluster export-kafka` has prepared."""
+
 import pathlib
 import subprocess
 
@@ -19,10 +20,26 @@ class ApacheKafka:
         for file in files:
             name = pathlib.Path(file).stem
             log = open(pathlib.Path(logs, f'{name}.log'), 'wb')
-            self.nodes[name] = (subprocess.Popen(
-                ['java', '-Xms128m', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.JARS}/*',
-                 f'-Dkafka.logs.dir={logs}', 'kafka.Kafka', file],
-                stdout=log, stderr=subprocess.STDOUT, preexec_fn=die_with_parent), log.name)
+            self.nodes[name] = (
+                subprocess.Popen(
+                    [
+                        'java',
+                        '-Xms128m',
+                        '-Xmx256m',
+                        '-XX:+UseSerialGC',
+                        '-XX:TieredStopAtLevel=1',
+                        '-cp',
+                        f'{apache_kafka.JARS}/*',
+                        f'-Dkafka.logs.dir={logs}',
+                        'kafka.Kafka',
+                        file,
+                    ],
+                    stdout=log,
+                    stderr=subprocess.STDOUT,
+                    preexec_fn=die_with_parent,
+                ),
+                log.name,
+            )
             log.close()
 
     def await_ready(self, bootstrap, rows):
@@ -39,7 +56,9 @@ class ApacheKafka:
             except clients.confluent_kafka.KafkaException:
                 continue
 
-            leaders = [partition.leader for topic in seen.topics.values() for partition in topic.partitions.values()]
+            leaders = [
+                partition.leader for topic in seen.topics.values() for partition in topic.partitions.values()
+            ]
             if len(seen.brokers) == len(rows['brokers']) and leaders and min(leaders) >= 0:
                 return seen
 

@@ -1,4 +1,5 @@
 """A fake AWS emulator that receives what Firehose delivers."""
+
 import http.server
 import json
 import threading
@@ -35,7 +36,9 @@ class Upstream(http.server.ThreadingHTTPServer):
             try:
                 self.respond(200, json.dumps(function(event)).encode())
             except ZeroDivisionError:
-                self.respond(200, b'{"errorMessage": "division by zero"}', [('X-Amz-Function-Error', 'Unhandled')])
+                self.respond(
+                    200, b'{"errorMessage": "division by zero"}', [('X-Amz-Function-Error', 'Unhandled')]
+                )
 
         def log_message(self, *_):
             pass

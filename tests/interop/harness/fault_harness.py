@@ -1,8 +1,10 @@
-"""Helpers for fault tests: an idempotent acks=all librdkafka producer that runs through faults, and an audit of its records.
+"""Helpers for fault tests: an idempotent acks=all librdkafka producer that runs through faults, and an audit
+of its records.
 
 The audit checks that every record is stored once, in order, and at the offset in its acknowledgement.
 The exceptions are two defects of librdkafka; see is_sequence_bug() and Load.log().
 """
+
 import functools
 import json
 import threading
@@ -41,8 +43,11 @@ def await_healthy(case, folder):
     for _ in retries(TIMEOUT):
         rows = status(folder)
         counts = rows['partitions']
-        if counts['under_replicated'] == counts['offline'] == 0 and not rows['faults'] \
-                and all(broker['state'] == 'online' for broker in rows['brokers']):
+        if (
+            counts['under_replicated'] == counts['offline'] == 0
+            and not rows['faults']
+            and all(broker['state'] == 'online' for broker in rows['brokers'])
+        ):
             return
     case.fail(json.dumps(rows))
 
@@ -57,12 +62,13 @@ def diagnostics(folder, last=60):
 def is_sequence_bug(error):
     """Returns whether this is the fatal error of https://github.com/confluentinc/librdkafka/issues/4438.
 
-    Before 2.3, librdkafka treats a batch that was in flight on a lost connection as acknowledged. If the batch was not written,
-    the next one is out of sequence and the producer fails.
+    Before 2.3, librdkafka treats a batch that was in flight on a lost connection as acknowledged. If the
+    batch was not written, the next one is out of sequence and the producer fails.
     """
     reported = str(error)
-    return confluent_kafka.libversion()[1] < 0x02030000 and \
-        ('sequence desynchronization' in reported or 'rewound sequence number' in reported)
+    return confluent_kafka.libversion()[1] < 0x02030000 and (
+        'sequence desynchronization' in reported or 'rewound sequence number' in reported
+    )
 
 
 class Load(threading.Thread):
@@ -81,11 +87,24 @@ class Load(threading.Thread):
 
     def begin(self):
         self.producers += 1
-        self.producer = confluent_kafka.Producer({
-            'bootstrap.servers': self.bootstrap, 'enable.idempotence': True, 'acks': 'all', 'linger.ms': 2,
-            'message.timeout.ms': 120000, 'socket.timeout.ms': 5000, 'request.timeout.ms': 5000, 'debug': 'eos', 'logger': self,
-            'queue.buffering.max.messages': 2000, 'metadata.max.age.ms': 1000, 'reconnect.backoff.ms': 20,
-            'reconnect.backoff.max.ms': 500, 'error_cb': self.on_error})
+        self.producer = confluent_kafka.Producer(
+            {
+                'bootstrap.servers': self.bootstrap,
+                'enable.idempotence': True,
+                'acks': 'all',
+                'linger.ms': 2,
+                'message.timeout.ms': 120000,
+                'socket.timeout.ms': 5000,
+                'request.timeout.ms': 5000,
+                'debug': 'eos',
+                'logger': self,
+                'queue.buffering.max.messages': 2000,
+                'metadata.max.age.ms': 1000,
+                'reconnect.backoff.ms': 20,
+                'reconnect.backoff.max.ms': 500,
+                'error_cb': self.on_error,
+            }
+        )
         self.on_delivery = functools.partial(self.delivered, self.producers)
 
     def restart_producer(self):
@@ -101,8 +120,9 @@ class Load(threading.Thread):
     def log(self, _level, text, *arguments):
         """Receives librdkafka's log, and notes the records that it may send again with new sequence numbers.
 
-        If a batch fails while a broker starts and the next one is rejected as out of order, librdkafka bumps its epoch for all
-        partitions. No broker can then recognize the retry of a batch whose response was lost.
+        If a batch fails while a broker starts and the next one is rejected as out of order, librdkafka bumps
+        its epoch for all partitions. No broker can then recognize the retry of a batch whose response was
+        lost.
         """
         line = text % arguments
         if 'epoch bump' in line and 'skipped sequence numbers' in line:
@@ -126,8 +146,12 @@ class Load(threading.Thread):
 
     def send(self):
         try:
-            self.producer.produce(self.topic, b'%d:' % self.sent + b'.' * 100, partition=self.sent % self.partitions,
-                                  on_delivery=self.on_delivery)
+            self.producer.produce(
+                self.topic,
+                b'%d:' % self.sent + b'.' * 100,
+                partition=self.sent % self.partitions,
+                on_delivery=self.on_delivery,
+            )
             self.sent += 1
         except BufferError:
             self.producer.poll(0.05)
@@ -151,15 +175,23 @@ class Load(threading.Thread):
         """Waits until `count` more records are acknowledged. Returns False on a timeout or failure."""
         with self.progress:
             target = self.count + count
-            return self.progress.wait_for(lambda: self.count >= target or self.failed, timeout) and not self.failed
+            return (
+                self.progress.wait_for(lambda: self.count >= target or self.failed, timeout)
+                and not self.failed
+            )
 
     def await_each(self, timeout=TIMEOUT):
-        """Waits until every partition acknowledges a newly sent record. Returns the seconds that this took, or None."""
+        """Waits until every partition acknowledges a newly sent record. Returns the seconds that this took,
+        or None.
+        """
         begin, first = time.monotonic(), self.sent
         with self.progress:
             for offsets in self.acknowledged.values():
                 left = begin + timeout - time.monotonic()
-                if not self.progress.wait_for(lambda: self.failed or max(offsets, default=0) >= first, left) or self.failed:
+                if (
+                    not self.progress.wait_for(lambda: self.failed or max(offsets, default=0) >= first, left)
+                    or self.failed
+                ):
                     return None
         return time.monotonic() - begin
 
@@ -172,20 +204,31 @@ class Load(threading.Thread):
         lost = {}
         for partition, offsets in self.acknowledged.items():
             try:
-                read = {number: offset for offset, number in enumerate(numbers(server, self.topic, partition))}
-                lost[partition] = [number for number, offset in offsets.items()
-                                   if number not in read or offset not in (None, read[number])][:5]
+                read = {
+                    number: offset for offset, number in enumerate(numbers(server, self.topic, partition))
+                }
+                lost[partition] = [
+                    number
+                    for number, offset in offsets.items()
+                    if number not in read or offset not in (None, read[number])
+                ][:5]
             except confluent_kafka.KafkaException as error:
                 lost[partition] = str(error)
 
         return lost
 
     def audit(self, case, server):
-        """Checks that no send failed and that every record is stored once and in order. Call it after finish()."""
+        """Checks that no send failed and that every record is stored once and in order. Call it after
+        finish().
+        """
         case.assertEqual((self.left, self.failed[:3]), (0, []))
 
         for partition, offsets in self.acknowledged.items():
-            sent = [number for number in range(partition, self.sent, self.partitions) if number not in self.unconfirmed]
+            sent = [
+                number
+                for number in range(partition, self.sent, self.partitions)
+                if number not in self.unconfirmed
+            ]
             case.assertEqual(set(sent), set(offsets), f'{partition}: not acknowledged')
 
             stored = list(enumerate(numbers(server, self.topic, partition)))
@@ -199,7 +242,9 @@ class Load(threading.Thread):
 
             # A record whose response was lost is acknowledged together with the next one, without an offset.
             reported = {number: offset for number, offset in offsets.items() if offset is not None}
-            case.assertEqual({number: read[number] for number in reported}, reported, f'{partition}: elsewhere')
+            case.assertEqual(
+                {number: read[number] for number in reported}, reported, f'{partition}: elsewhere'
+            )
 
 
 def numbers(server, topic, partition):
@@ -207,4 +252,6 @@ def numbers(server, topic, partition):
     consumer = confluent_kafka.Consumer({'bootstrap.servers': server.bootstrap, 'group.id': 'unused'})
     _, end = clients.watermarks(consumer, topic, partition)
     consumer.close()
-    return [int(value.split(b':')[0]) for _, value, _ in clients.Confluent.consume(server, topic, end, partition)]
+    return [
+        int(value.split(b':')[0]) for _, value, _ in clients.Confluent.consume(server, topic, end, partition)
+    ]

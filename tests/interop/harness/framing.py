@@ -1,4 +1,5 @@
 """Builds the frames of Kafka requests."""
+
 import struct
 
 

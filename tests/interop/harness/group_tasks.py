@@ -1,4 +1,5 @@
 """An operator's tasks on consumer groups, which must work alike on Riparium and on Apache Kafka."""
+
 import json
 
 from harness import clients
@@ -20,14 +21,24 @@ class GroupTasks:
         self.task('topic create current:2 retired:2')
         self.task('group reset migrating --topic current --topic retired --to-earliest --yes')
 
-        consumer = clients.confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': 'migrating'})
+        consumer = clients.confluent_kafka.Consumer(
+            {'bootstrap.servers': self.server.bootstrap, 'group.id': 'migrating'}
+        )
         self.addCleanup(consumer.close)
         consumer.subscribe(['current'])
         until(lambda: consumer.poll(0.1) is None and consumer.assignment(), 'the consumer has joined')
 
-        self.assertIn('subscribes to topic current', self.task('group delete-offsets migrating --topic current --yes', code=1))
-        self.assertIn('no committed offsets in topic other', self.task('group delete-offsets migrating --topic other --yes', code=1))
-        self.assertIn('There is no group', self.task('group delete-offsets nobody --topic retired --yes', code=1))
+        self.assertIn(
+            'subscribes to topic current',
+            self.task('group delete-offsets migrating --topic current --yes', code=1),
+        )
+        self.assertIn(
+            'no committed offsets in topic other',
+            self.task('group delete-offsets migrating --topic other --yes', code=1),
+        )
+        self.assertIn(
+            'There is no group', self.task('group delete-offsets nobody --topic retired --yes', code=1)
+        )
         self.assertEqual(self.committed_topics('migrating'), {'current', 'retired'})
 
         self.task('group delete-offsets migrating --topic retired --yes')
@@ -38,12 +49,18 @@ class GroupTasks:
             entries = json.loads(self.task('config describe group tuned -o json'))
             return {entry['name']: entry['value'] for entry in entries if entry['source'] == 'group'}
 
-        wanted = {'consumer.session.timeout.ms': '50000', 'share.auto.offset.reset': 'earliest', 'streams.num.standby.replicas': '1'}
+        wanted = {
+            'consumer.session.timeout.ms': '50000',
+            'share.auto.offset.reset': 'earliest',
+            'streams.num.standby.replicas': '1',
+        }
         self.task('config set group tuned ' + ' '.join(f'{key}={value}' for key, value in wanted.items()))
         until_equal(overrides, wanted)
 
         self.assertIn('no.such', self.task('config set group tuned no.such=1', code=1))
-        self.assertIn('session.timeout.ms', self.task('config set group tuned consumer.session.timeout.ms=1', code=1))
+        self.assertIn(
+            'session.timeout.ms', self.task('config set group tuned consumer.session.timeout.ms=1', code=1)
+        )
 
         self.task('config unset group tuned ' + ' '.join(wanted))
         until_equal(overrides, {})

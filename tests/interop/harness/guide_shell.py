@@ -1,4 +1,5 @@
 """Runs the shell blocks of README.md and the user guide as a reader would."""
+
 import contextlib
 import os
 import re
@@ -24,12 +25,23 @@ class Command:
         self.code = code
         self.log = tempfile.TemporaryFile()
         self.output = b''
-        self.process = subprocess.Popen(['bash', '-eo', 'pipefail', '-c', code], cwd=folder, env=environment, stdin=subprocess.DEVNULL,
-                                        stdout=subprocess.PIPE, stderr=self.log, start_new_session=True, preexec_fn=die_with_parent)
+        self.process = subprocess.Popen(
+            ['bash', '-eo', 'pipefail', '-c', code],
+            cwd=folder,
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=self.log,
+            start_new_session=True,
+            preexec_fn=die_with_parent,
+        )
 
     def report(self):
         self.log.seek(0)
-        return f'\n{self.code}\n{self.output.decode(errors="replace")[-2000:]}\n{self.log.read().decode(errors="replace")[-2000:]}'
+        return (
+            f'\n{self.code}\n{self.output.decode(errors="replace")[-2000:]}\n'
+            f'{self.log.read().decode(errors="replace")[-2000:]}'
+        )
 
     def read_until(self, text):
         deadline = time.monotonic() + TIMEOUT
@@ -68,12 +80,23 @@ class Terminal:
         for folder in self.folder, tools:
             folder.mkdir()
         for name, words in {
-                'aws': ['env', f'PYTHONPATH={registries.toolchain("aws")}', sys.executable, '-m', 'awscli'],
-                'kafka-topics.sh': ['java', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.JARS}/*', 'org.apache.kafka.tools.TopicCommand']}.items():
+            'aws': ['env', f'PYTHONPATH={registries.toolchain("aws")}', sys.executable, '-m', 'awscli'],
+            'kafka-topics.sh': [
+                'java',
+                '-XX:TieredStopAtLevel=1',
+                '-cp',
+                f'{apache_kafka.JARS}/*',
+                'org.apache.kafka.tools.TopicCommand',
+            ],
+        }.items():
             (tools / name).write_text(f'#!/bin/sh\nexec {shlex.join(words)} "$@"\n')
             (tools / name).chmod(0o755)
 
-        self.environment = {'PATH': f'{tools}:{BIN}:{os.environ["PATH"]}', 'HOME': str(root), 'LANG': 'C.UTF-8'}
+        self.environment = {
+            'PATH': f'{tools}:{BIN}:{os.environ["PATH"]}',
+            'HOME': str(root),
+            'LANG': 'C.UTF-8',
+        }
 
     def start(self, code, **variables):
         self.commands.append(Command(code, self.folder, {**self.environment, **variables}))
@@ -98,7 +121,9 @@ class Terminal:
         elif block.kind == 'text output' and self.previous_kind != 'sh not-run':
             for line in block.code.splitlines():
                 pattern = '.*'.join(map(re.escape, line.replace(',...,', ',...').split('...')))
-                assert re.search(pattern, self.commands[-1].output.decode()), f'the output lacks {line}:{self.commands[-1].report()}'
+                assert re.search(pattern, self.commands[-1].output.decode()), (
+                    f'the output lacks {line}:{self.commands[-1].report()}'
+                )
         self.previous_kind = block.kind
 
     def open_window(self, code):
@@ -119,5 +144,9 @@ class Terminal:
 def blocks_to_run(page):
     blocks = guide.blocks_of(page)
     if EXAMPLE_LINK in page.read_text():
-        blocks[:0] = [block for block in guide.blocks_of(guide.FOLDER / 'getting-started.md') if block.heading == 'Start the example cluster']
+        blocks[:0] = [
+            block
+            for block in guide.blocks_of(guide.FOLDER / 'getting-started.md')
+            if block.heading == 'Start the example cluster'
+        ]
     return blocks

@@ -1,4 +1,5 @@
 """What the tests of the container images share, under podman and under Docker Engine."""
+
 import os
 import pathlib
 import subprocess
@@ -30,7 +31,9 @@ def wait_until_healthy(container):
 
 
 def ctl_in(container, *words, **options):
-    return run(engine_cli(), 'exec', '--interactive', container, 'ripariumctl', *words, **{'input': '', **options})
+    return run(
+        engine_cli(), 'exec', '--interactive', container, 'ripariumctl', *words, **{'input': '', **options}
+    )
 
 
 def read(servers, topic='orders', *options):
@@ -44,15 +47,31 @@ class Case(unittest.TestCase):
             run(engine_cli(), 'rm', '--force', '--volumes', *leftovers)
 
     def round_trip(self, servers, *options):
-        run('kcat', '-b', servers, '-P', '-t', 'orders', '-X', 'message.timeout.ms=30000', *options, input='hello\n')
+        run(
+            'kcat',
+            '-b',
+            servers,
+            '-P',
+            '-t',
+            'orders',
+            '-X',
+            'message.timeout.ms=30000',
+            *options,
+            input='hello\n',
+        )
         self.assertEqual(read(servers, 'orders', *options), ['hello'])
 
 
 def main(download, *build_options):
-    """Calls `download`, builds the images unless RIPARIUM_IMAGES names their folder, and runs the tests in new namespaces."""
+    """Calls `download`, builds the images unless RIPARIUM_IMAGES names their folder, and runs the tests in
+    new namespaces.
+    """
     if containers.is_isolated():
         unittest.main()
-    if os.getuid() != 0 or subprocess.call(['unshare', '--net', '--pid', '--fork', '--mount-proc', 'true']) != 0:
+    if (
+        os.getuid() != 0
+        or subprocess.call(['unshare', '--net', '--pid', '--fork', '--mount-proc', 'true']) != 0
+    ):
         registries.skip_or_fail('a container engine needs root, and the permission to create namespaces')
 
     try:

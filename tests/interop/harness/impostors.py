@@ -1,4 +1,5 @@
 """Clients and servers that must not be trusted: those of another user, and an unrelated cluster."""
+
 import os
 import subprocess
 import sys
@@ -35,8 +36,11 @@ WRONG_CLUSTER = 'INCONSISTENT_CLUSTER_ID'
 
 
 def run_python(code, *arguments, prefix=()):
-    return subprocess.check_output([*prefix, sys.executable, '-B', '-c', code, *map(str, arguments)],
-                                   cwd=ROOT / 'tests/interop', timeout=120)
+    return subprocess.check_output(
+        [*prefix, sys.executable, '-B', '-c', code, *map(str, arguments)],
+        cwd=ROOT / 'tests/interop',
+        timeout=120,
+    )
 
 
 def unrelated_server():

@@ -1,4 +1,5 @@
 """Installs the component `connect` and its plugins into a cache under build/, which all tests share."""
+
 import json
 import os
 import subprocess
@@ -12,13 +13,21 @@ CACHE_HOME = registries.COMPONENT_CACHE_HOME
 
 
 def install(*names):
-    """Installs the worker and these plugins of the catalogue if needed, and returns the value for XDG_CACHE_HOME.
+    """Installs the worker and these plugins of the catalogue if needed, and returns the value for
+    XDG_CACHE_HOME.
 
-    Only the first call for a name needs Maven Central. After a change of the Java sources, it compiles them again.
+    Only the first call for a name needs Maven Central. After a change of the Java sources, it compiles them
+    again.
     """
     for name in 'connect', *names:
-        result = subprocess.run([CTL, 'connect', 'plugin', 'install', name], env={**os.environ, 'XDG_CACHE_HOME': str(CACHE_HOME)},
-                                capture_output=True, text=True, timeout=1500, check=False)
+        result = subprocess.run(
+            [CTL, 'connect', 'plugin', 'install', name],
+            env={**os.environ, 'XDG_CACHE_HOME': str(CACHE_HOME)},
+            capture_output=True,
+            text=True,
+            timeout=1500,
+            check=False,
+        )
         if 'Cannot download' in result.stderr or 'or later is needed' in result.stderr:
             registries.skip_or_fail(result.stderr)
         assert result.returncode == 0, result.stderr
@@ -31,13 +40,23 @@ class ConnectServer(Server):
     ready_seconds = 400
 
     def __init__(self, *arguments, plugins=(), variables=None):
-        super().__init__('--connect', *arguments, environment={**os.environ, 'XDG_CACHE_HOME': install(*plugins), **(variables or {})})
+        super().__init__(
+            '--connect',
+            *arguments,
+            environment={**os.environ, 'XDG_CACHE_HOME': install(*plugins), **(variables or {})},
+        )
 
     def rest(self, method, path, body=None):
-        """Returns the JSON response of Connect's REST API. An error has the members error_code and message."""
+        """Returns the JSON response of Connect's REST API.
+        An error has the members error_code and message.
+        """
         assert 'connect' in self.ready, self.ready
-        request = urllib.request.Request(self.ready['connect'] + path, None if body is None else json.dumps(body).encode(),
-                                         {'Content-Type': 'application/json'}, method=method)
+        request = urllib.request.Request(
+            self.ready['connect'] + path,
+            None if body is None else json.dumps(body).encode(),
+            {'Content-Type': 'application/json'},
+            method=method,
+        )
 
         try:
             response = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=120)
@@ -51,5 +70,11 @@ class ConnectServer(Server):
         assert 'error_code' not in response, response
 
     def workers(self):
-        """Returns the workers of all groups, with id, url, az, state, pid, restarts, memory_bytes and problem."""
-        return [worker for group in json.loads(self.ctl('connect', 'workers', '-o', 'json')) for worker in group['workers']]
+        """Returns the workers of all groups, with id, url, az, state, pid, restarts, memory_bytes and
+        problem.
+        """
+        return [
+            worker
+            for group in json.loads(self.ctl('connect', 'workers', '-o', 'json'))
+            for worker in group['workers']
+        ]

@@ -1,4 +1,5 @@
 """A base class, and functions behind a URL, for tests of Lambda event source mappings."""
+
 import base64
 import http.server
 import json
@@ -14,7 +15,15 @@ from harness.server import ripariumctl
 from harness.waiting import until
 
 PROVISIONED = {'ProvisionedPollerConfig': {'MinimumPollers': 1}}
-TRUST = json.dumps({'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'lambda.amazonaws.com'}}})
+TRUST = json.dumps(
+    {
+        'Statement': {
+            'Effect': 'Allow',
+            'Action': 'sts:AssumeRole',
+            'Principal': {'Service': 'lambda.amazonaws.com'},
+        }
+    }
+)
 
 
 class Handler(http.server.ThreadingHTTPServer):
@@ -56,8 +65,12 @@ def values_of(event):
 
 def create_cluster(account, name, **more):
     """Creates a cluster whose consumer groups start without a delay."""
-    configuration = account.kafka.create_configuration(Name=name, ServerProperties=b'group.initial.rebalance.delay.ms=0')['Arn']
-    return account.create(name, Provisioned=aws.provisioned(ConfigurationInfo={'Arn': configuration, 'Revision': 1}, **more))
+    configuration = account.kafka.create_configuration(
+        Name=name, ServerProperties=b'group.initial.rebalance.delay.ms=0'
+    )['Arn']
+    return account.create(
+        name, Provisioned=aws.provisioned(ConfigurationInfo={'Arn': configuration, 'Revision': 1}, **more)
+    )
 
 
 class MappingTest(unittest.TestCase):
@@ -69,7 +82,9 @@ class MappingTest(unittest.TestCase):
         self.create_topic(self.name)
 
     def create_topic(self, name, partitions=1):
-        self.kafka.create_topic(ClusterArn=self.arn, TopicName=name, PartitionCount=partitions, ReplicationFactor=2)
+        self.kafka.create_topic(
+            ClusterArn=self.arn, TopicName=name, PartitionCount=partitions, ReplicationFactor=2
+        )
 
     def ctl(self, *words, code=0):
         return ripariumctl(*words, '--account', self.account.folder, code=code)
@@ -82,15 +97,28 @@ class MappingTest(unittest.TestCase):
         return handler
 
     def create(self, **more):
-        request = {'EventSourceArn': self.arn, 'FunctionName': self.name, 'Topics': [self.name], 'StartingPosition': 'TRIM_HORIZON',
-                   'MaximumBatchingWindowInSeconds': 0, 'AmazonManagedKafkaEventSourceConfig': {'ConsumerGroupId': self.name}, **more}
-        self.uuid = self.client.create_event_source_mapping(**{key: value for key, value in request.items() if value is not None})['UUID']
+        request = {
+            'EventSourceArn': self.arn,
+            'FunctionName': self.name,
+            'Topics': [self.name],
+            'StartingPosition': 'TRIM_HORIZON',
+            'MaximumBatchingWindowInSeconds': 0,
+            'AmazonManagedKafkaEventSourceConfig': {'ConsumerGroupId': self.name},
+            **more,
+        }
+        self.uuid = self.client.create_event_source_mapping(
+            **{key: value for key, value in request.items() if value is not None}
+        )['UUID']
 
     def get(self):
         return self.client.get_event_source_mapping(UUID=self.uuid)
 
     def status(self):
-        return next(item for item in self.account.call_raw('DescribePipelines')['pipelines'] if item['id'] == self.uuid)
+        return next(
+            item
+            for item in self.account.call_raw('DescribePipelines')['pipelines']
+            if item['id'] == self.uuid
+        )
 
     def await_problem(self, text):
         status = until(lambda: text in (found := self.status())['problem'] and found, f'the problem {text}')
@@ -98,7 +126,9 @@ class MappingTest(unittest.TestCase):
         return status
 
     def produce(self, *values, **more):
-        producer = confluent_kafka.Producer({'bootstrap.servers': self.brokers, 'message.max.bytes': 8 << 20, 'log_level': 0})
+        producer = confluent_kafka.Producer(
+            {'bootstrap.servers': self.brokers, 'message.max.bytes': 8 << 20, 'log_level': 0}
+        )
         results = []
         for value in values:
             producer.produce(self.name, value, on_delivery=lambda error, _: results.append(error), **more)
@@ -106,12 +136,24 @@ class MappingTest(unittest.TestCase):
         self.assertEqual(results, [None] * len(values))
 
     def consumer(self):
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.brokers, 'group.id': self.name, 'enable.auto.commit': False, 'log_level': 0})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.brokers,
+                'group.id': self.name,
+                'enable.auto.commit': False,
+                'log_level': 0,
+            }
+        )
         self.addCleanup(consumer.close)
         return consumer
 
     def committed(self, consumer=None):
-        return max(0, (consumer or self.consumer()).committed([confluent_kafka.TopicPartition(self.name, 0)], TIMEOUT)[0].offset)
+        return max(
+            0,
+            (consumer or self.consumer())
+            .committed([confluent_kafka.TopicPartition(self.name, 0)], TIMEOUT)[0]
+            .offset,
+        )
 
     def await_commit(self, offset):
         consumer = self.consumer()

@@ -1,4 +1,5 @@
 """Fills a cluster with idle topics and groups, and counts what a client sends to it."""
+
 import contextlib
 import socket
 import socketserver
@@ -19,7 +20,10 @@ def commit_start(brokers, group, topic):
     """Commits offset 0 with leader epoch 0 in partition 0, at whichever broker coordinates the group."""
     member = encode_string(group.encode()) + struct.pack('>ih', -1, 0)
     offsets = struct.pack('>i', 1) + encode_string(topic.encode()) + struct.pack('>iiqih', 1, 0, 0, 0, 0)
-    until(lambda: any(broker.call(OFFSET_COMMIT, 6, member + offsets).endswith(bytes(2)) for broker in brokers), f'{group} has committed')
+    until(
+        lambda: any(broker.call(OFFSET_COMMIT, 6, member + offsets).endswith(bytes(2)) for broker in brokers),
+        f'{group} has committed',
+    )
 
 
 def populate(bootstrap, topics, groups, partitions=1, replicas=1):
@@ -29,7 +33,9 @@ def populate(bootstrap, topics, groups, partitions=1, replicas=1):
     group_names = [f'group-{number:04}' for number in range(groups)]
 
     admin = AdminClient(settings)
-    for future in admin.create_topics([NewTopic(name, partitions, replicas) for name in topic_names]).values():
+    for future in admin.create_topics(
+        [NewTopic(name, partitions, replicas) for name in topic_names]
+    ).values():
         future.result()
 
     producer = Producer({**settings, 'enable.idempotence': True})
@@ -46,7 +52,9 @@ def populate(bootstrap, topics, groups, partitions=1, replicas=1):
 
 
 class CountingProxy(socketserver.ThreadingTCPServer):
-    """A SOCKS5 proxy for plaintext Kafka connections. `requests` has the API key of each request. `sizes` covers both directions."""
+    """A SOCKS5 proxy for plaintext Kafka connections. `requests` has the API key of each request. `sizes`
+    covers both directions.
+    """
 
     daemon_threads = True
 
@@ -68,7 +76,10 @@ class Relay(socketserver.StreamRequestHandler):
     disable_nagle_algorithm = True
 
     def handle(self):
-        with contextlib.suppress(OSError, IndexError), socket.create_connection(self.read_destination()) as broker:
+        with (
+            contextlib.suppress(OSError, IndexError),
+            socket.create_connection(self.read_destination()) as broker,
+        ):
             broker.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             self.wfile.write(b'\5\0\0\1' + bytes(6))
             threading.Thread(target=self.relay_responses, args=[broker], daemon=True).start()

@@ -1,4 +1,7 @@
-"""Some test files run twice: briefly as a default test, and in full as the slow test NAME_long, which sets LONG_RUN."""
+"""Some test files run twice: briefly as a default test, and in full as the slow test NAME_long, which sets
+LONG_RUN.
+"""
+
 import os
 
 IS_LONG_RUN = bool(os.environ.get('LONG_RUN'))

@@ -1,4 +1,5 @@
 """A cluster with an IAM listener, for tests of signers and policies."""
+
 import os
 import subprocess
 from unittest import mock
@@ -17,9 +18,17 @@ class WithIam:
     @classmethod
     def setUpClass(cls):
         aws.serve(cls, '--enforce-iam')
-        cls.arn = cls.account.create('guarded', Provisioned={**cls.provisioned, 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})
+        cls.arn = cls.account.create(
+            'guarded',
+            Provisioned={**cls.provisioned, 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}},
+        )
         cls.brokers, cls.data_dir = cls.account.brokers(cls.arn, 'SaslIam'), cls.account.data_dir('guarded')
-        cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='seen', PartitionCount=1, ReplicationFactor=cls.provisioned['NumberOfBrokerNodes'])
+        cls.kafka.create_topic(
+            ClusterArn=cls.arn,
+            TopicName='seen',
+            PartitionCount=1,
+            ReplicationFactor=cls.provisioned['NumberOfBrokerNodes'],
+        )
         cls.iam = cls.account.client('iam')
         cls.iam.create_user(UserName='alice')
         cls.alice = aws.keys_of(cls.iam.create_access_key(UserName='alice')['AccessKey'])
@@ -33,12 +42,19 @@ class WithIam:
             token = MSKAuthTokenProvider.generate_auth_token(region)[0]
         connection = RawConnection(broker or self.brokers, self.account.ca_file)
         self.addCleanup(connection.__exit__)
-        return connection if connection.log_in(b'OAUTHBEARER', f'n,,\1auth=Bearer {token}\1\1'.encode()) else None
+        return (
+            connection
+            if connection.log_in(b'OAUTHBEARER', f'n,,\1auth=Bearer {token}\1\1'.encode())
+            else None
+        )
 
     def command_runner(self, *command, **more):
         def attempt(environment):
-            done = subprocess.run(command, env={**environment, **more}, capture_output=True, text=True, timeout=90, check=False)
+            done = subprocess.run(
+                command, env={**environment, **more}, capture_output=True, text=True, timeout=90, check=False
+            )
             return done.stdout + done.stderr
+
         return attempt
 
     def check_signer(self, attempt, refused='Access denied'):
@@ -47,4 +63,6 @@ class WithIam:
         session = aws.keys_of(self.account.client('sts', self.alice).get_session_token()['Credentials'])
         for keys in self.alice, session:
             self.assertIn('seen', attempt(self.account.environment_of(keys)))
-        self.assertIn(refused, attempt(self.account.environment_of({**self.alice, 'AWS_SECRET_ACCESS_KEY': 'a guess'})))
+        self.assertIn(
+            refused, attempt(self.account.environment_of({**self.alice, 'AWS_SECRET_ACCESS_KEY': 'a guess'}))
+        )

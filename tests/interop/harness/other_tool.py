@@ -1,4 +1,5 @@
 """Starts a reassignment as another tool would, without the checks and the journal of a plan."""
+
 import socket
 import struct
 

@@ -1,4 +1,7 @@
-"""A base class for slow tests of the plugin riparium-connectors, with one worker and Riparium's AWS endpoint."""
+"""A base class for slow tests of the plugin riparium-connectors,
+with one worker and Riparium's AWS endpoint.
+"""
+
 import importlib
 import json
 import os
@@ -18,19 +21,45 @@ TIMEOUT = 300
 PARTITIONER = 'io.confluent.connect.storage.partitioner.'
 STRINGS = 'org.apache.kafka.connect.storage.StringConverter'
 BYTES = {'value.converter': 'org.apache.kafka.connect.converters.ByteArrayConverter'}
-DEFAULTS = {'key.converter': STRINGS, 'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}
-S3_SINK, S3_SOURCE = 'io.confluent.connect.s3.S3SinkConnector', 'io.confluent.connect.s3.source.S3SourceConnector'
+DEFAULTS = {
+    'key.converter': STRINGS,
+    'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
+    'value.converter.schemas.enable': 'false',
+}
+S3_SINK, S3_SOURCE = (
+    'io.confluent.connect.s3.S3SinkConnector',
+    'io.confluent.connect.s3.source.S3SourceConnector',
+)
 JDBC = 'io.confluent.connect.jdbc.JdbcSourceConnector'
-ROW = {'type': 'struct', 'name': 'shop.orders.Value', 'optional': True, 'fields': [
-    {'field': 'id', 'type': 'int32'}, {'field': 'tags', 'type': 'array', 'items': {'type': 'string', 'optional': True}},
-    {'field': 'price', 'type': 'bytes', 'name': 'org.apache.kafka.connect.data.Decimal', 'parameters': {'scale': '2'}},
-    {'field': 'at', 'type': 'int64', 'name': 'org.apache.kafka.connect.data.Timestamp'}]}
-ENVELOPE = {'type': 'struct', 'name': 'shop.orders.Envelope', 'fields': [{**ROW, 'field': 'before'}, {**ROW, 'field': 'after'}]}
+ROW = {
+    'type': 'struct',
+    'name': 'shop.orders.Value',
+    'optional': True,
+    'fields': [
+        {'field': 'id', 'type': 'int32'},
+        {'field': 'tags', 'type': 'array', 'items': {'type': 'string', 'optional': True}},
+        {
+            'field': 'price',
+            'type': 'bytes',
+            'name': 'org.apache.kafka.connect.data.Decimal',
+            'parameters': {'scale': '2'},
+        },
+        {'field': 'at', 'type': 'int64', 'name': 'org.apache.kafka.connect.data.Timestamp'},
+    ],
+}
+ENVELOPE = {
+    'type': 'struct',
+    'name': 'shop.orders.Envelope',
+    'fields': [{**ROW, 'field': 'before'}, {**ROW, 'field': 'after'}],
+}
 
 
 def change(number):
     """Returns a value for ENVELOPE, with the price 12.34 and a time on the first or second day of 1970."""
-    return {'before': None, 'after': {'id': number, 'tags': ['a', None], 'price': 'BNI=', 'at': number % 2 * 86_400_000}}
+    return {
+        'before': None,
+        'after': {'id': number, 'tags': ['a', None], 'price': 'BNI=', 'at': number % 2 * 86_400_000},
+    }
 
 
 def format_class(name):
@@ -38,7 +67,11 @@ def format_class(name):
 
 
 def dead_letters(topic):
-    return {'errors.tolerance': 'all', 'errors.deadletterqueue.topic.name': topic, 'errors.deadletterqueue.topic.replication.factor': '1'}
+    return {
+        'errors.tolerance': 'all',
+        'errors.deadletterqueue.topic.name': topic,
+        'errors.deadletterqueue.topic.replication.factor': '1',
+    }
 
 
 def pyarrow(module=''):
@@ -54,11 +87,23 @@ class OwnConnectorsCase(unittest.TestCase):
     def setUpClass(cls):
         os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
         aws.serve(cls)
-        cls.account.session.events.unregister('after-call', aws.check_response)  # The emulator's responses are not exact.
+        cls.account.session.events.unregister(
+            'after-call', aws.check_response
+        )  # The emulator's responses are not exact.
 
-        cls.server = cls.enterClassContext(ConnectServer(
-            '--preset', 'single', '--data-dir', cls.enterClassContext(Folder()), '--config', 'num.partitions=1', *cls.arguments,
-            plugins=cls.plugins, variables={**cls.account.root, 'AWS_ENDPOINT_URL': cls.account.endpoint}))
+        cls.server = cls.enterClassContext(
+            ConnectServer(
+                '--preset',
+                'single',
+                '--data-dir',
+                cls.enterClassContext(Folder()),
+                '--config',
+                'num.partitions=1',
+                *cls.arguments,
+                plugins=cls.plugins,
+                variables={**cls.account.root, 'AWS_ENDPOINT_URL': cls.account.endpoint},
+            )
+        )
         cls.settings = {'bootstrap.servers': cls.server.bootstrap, 'log_level': 0}
         cls.admin = confluent_kafka.admin.AdminClient(cls.settings)
 
@@ -76,7 +121,12 @@ class OwnConnectorsCase(unittest.TestCase):
         self.create_topic(topic)
         producer = confluent_kafka.Producer({**self.settings, 'enable.idempotence': True})
         for index, value in enumerate(values):
-            producer.produce(topic, value if value is None or isinstance(value, bytes) else json.dumps(value), keys and keys[index], **options)
+            producer.produce(
+                topic,
+                value if value is None or isinstance(value, bytes) else json.dumps(value),
+                keys and keys[index],
+                **options,
+            )
         self.assertEqual(producer.flush(TIMEOUT), 0)
 
     def consume(self, topic, count):
@@ -85,10 +135,18 @@ class OwnConnectorsCase(unittest.TestCase):
 
     def records(self, topic, count):
         self.create_topic(topic)
-        consumer, records = confluent_kafka.Consumer({**self.settings, 'group.id': 'none', 'enable.auto.commit': False}), []
+        consumer, records = (
+            confluent_kafka.Consumer({**self.settings, 'group.id': 'none', 'enable.auto.commit': False}),
+            [],
+        )
         self.addCleanup(consumer.close)
         consumer.assign([confluent_kafka.TopicPartition(topic, 0, 0)])
-        self.eventually(lambda: records.extend(each for each in consumer.consume(count, 0.2) if not each.error()) or len(records) >= count)
+        self.eventually(
+            lambda: (
+                records.extend(each for each in consumer.consume(count, 0.2) if not each.error())
+                or len(records) >= count
+            )
+        )
         return records[:count]
 
     def create(self, name, connector_class, config):
@@ -106,10 +164,14 @@ class OwnConnectorsCase(unittest.TestCase):
         self.server.rest('PUT', f'/connectors/{name}/stop')
         self.eventually(lambda: not self.tasks(name))
         if reset:
-            self.eventually(lambda: 'error_code' not in self.server.rest('DELETE', f'/connectors/{name}/offsets'))
+            self.eventually(
+                lambda: 'error_code' not in self.server.rest('DELETE', f'/connectors/{name}/offsets')
+            )
         self.server.rest('PUT', f'/connectors/{name}/resume')
         self.eventually(lambda: self.tasks(name))
 
     def objects(self, prefix):
-        return {item['Key']: self.s3.get_object(Bucket='lake', Key=item['Key'])['Body'].read()
-                for item in self.s3.list_objects_v2(Bucket='lake', Prefix=prefix).get('Contents', [])}
+        return {
+            item['Key']: self.s3.get_object(Bucket='lake', Key=item['Key'])['Body'].read()
+            for item in self.s3.list_objects_v2(Bucket='lake', Prefix=prefix).get('Contents', [])
+        }

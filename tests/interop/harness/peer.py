@@ -1,4 +1,7 @@
-"""Drives a child process that reads one command per line and responds with `ok WORD...`, `missing` or `failed REASON`."""
+"""Drives a child process that reads one command per line and responds with `ok WORD...`, `missing` or `failed
+REASON`.
+"""
+
 import subprocess
 import threading
 
@@ -13,8 +16,14 @@ class Unsupported(Exception):
 
 class Peer:
     def __init__(self, *command, **options):
-        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, preexec_fn=die_with_parent,
-                                        **options)
+        self.process = subprocess.Popen(
+            command,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+            preexec_fn=die_with_parent,
+            **options,
+        )
 
     def call(self, *args):
         """Sends a command and returns the words after `ok`."""

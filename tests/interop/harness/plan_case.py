@@ -1,4 +1,5 @@
 """The base class for tests that run reassignment plans."""
+
 import contextlib
 import json
 import subprocess
@@ -15,7 +16,10 @@ from harness.waiting import until
 
 def plan_file(topic, assignments):
     """The format of kafka-reassign-partitions.sh, with one list of replicas for each partition from 0 on."""
-    partitions = [{'topic': topic, 'partition': index, 'replicas': replicas} for index, replicas in enumerate(assignments)]
+    partitions = [
+        {'topic': topic, 'partition': index, 'replicas': replicas}
+        for index, replicas in enumerate(assignments)
+    ]
     return json.dumps({'version': 1, 'partitions': partitions})
 
 
@@ -37,7 +41,9 @@ class PlanTest(unittest.TestCase):
     def create_topic(self, topic, assignments, megabytes=0):
         """Writes `megabytes` to each partition."""
         admin = AdminClient(self.client_config())
-        admin.create_topics([NewTopic(topic, len(assignments), replica_assignment=assignments)])[topic].result()
+        admin.create_topics([NewTopic(topic, len(assignments), replica_assignment=assignments)])[
+            topic
+        ].result()
 
         producer = confluent_kafka.Producer({**self.client_config(), 'batch.size': 100_000})
         for number in range(20 * megabytes * len(assignments)):
@@ -45,8 +51,15 @@ class PlanTest(unittest.TestCase):
         self.assertEqual(producer.flush(120), 0)
 
         def has_sizes():
-            sizes = [row['size'] for row in self.json('status --partitions')['partition_details'] if row['topic'] == topic]
-            return len(sizes) == len(assignments) and all(size is not None and size >= megabytes * 1e6 for size in sizes)
+            sizes = [
+                row['size']
+                for row in self.json('status --partitions')['partition_details']
+                if row['topic'] == topic
+            ]
+            return len(sizes) == len(assignments) and all(
+                size is not None and size >= megabytes * 1e6 for size in sizes
+            )
+
         until(has_sizes, 'the sizes are known')
 
     def partitions(self, topic):
@@ -68,7 +81,11 @@ class PlanTest(unittest.TestCase):
         """Returns the process once a move is in progress. Its `log` is a file with its standard error."""
         log = self.enterContext(tempfile.TemporaryFile('a+'))
         command = [CTL, 'reassign', 'execute', '-', '--yes', *options.split(), *self.cluster]
-        process = self.enterContext(subprocess.Popen(command, stdin=subprocess.PIPE, stderr=log, text=True, preexec_fn=die_with_parent))
+        process = self.enterContext(
+            subprocess.Popen(
+                command, stdin=subprocess.PIPE, stderr=log, text=True, preexec_fn=die_with_parent
+            )
+        )
         self.addCleanup(process.kill)
 
         process.log = log
@@ -89,14 +106,28 @@ class PlanTest(unittest.TestCase):
         admin = AdminClient(self.client_config())
 
         def overrides(kind, name):
-            [described] = admin.describe_configs([confluent_kafka.admin.ConfigResource(kind, str(name))]).values()
-            return [key for key, entry in described.result().items() if 'throttled' in key and entry.source in (1, 2)]
-        until(lambda: not overrides('topic', topic) and not any(overrides('broker', broker) for broker in brokers), 'the throttle is gone')
+            [described] = admin.describe_configs(
+                [confluent_kafka.admin.ConfigResource(kind, str(name))]
+            ).values()
+            return [
+                key
+                for key, entry in described.result().items()
+                if 'throttled' in key and entry.source in (1, 2)
+            ]
+
+        until(
+            lambda: (
+                not overrides('topic', topic) and not any(overrides('broker', broker) for broker in brokers)
+            ),
+            'the throttle is gone',
+        )
 
     @contextlib.contextmanager
     def losing_no_record(self, topic):
         """Produces with acks=all meanwhile, and then checks that the topic has every record exactly once."""
-        producer = confluent_kafka.Producer({**self.client_config(), 'enable.idempotence': True, 'message.timeout.ms': 0})
+        producer = confluent_kafka.Producer(
+            {**self.client_config(), 'enable.idempotence': True, 'message.timeout.ms': 0}
+        )
         sent, done = [], threading.Event()
 
         def produce():

@@ -1,4 +1,7 @@
-"""A raw socket client for requests that no library would send, and helpers for ripariumctl, polling and the audit log."""
+"""A raw socket client for requests that no library would send, and helpers for ripariumctl, polling and the
+audit log.
+"""
+
 import contextlib
 import json
 import pathlib
@@ -26,10 +29,14 @@ def first_address(bootstrap):
 
 def await_audit_entry(folder, **expected):
     """Waits for an audit log entry with these fields and returns the first one."""
+
     def probe():
         log = pathlib.Path(folder, 'audit.jsonl')
         lines = map(json.loads, log.read_text().split('\n')[:-1] if log.exists() else [])
-        return next((line for line in lines if all(line.get(key) == value for key, value in expected.items())), None)
+        return next(
+            (line for line in lines if all(line.get(key) == value for key, value in expected.items())), None
+        )
+
     return until(probe, expected)
 
 
@@ -45,7 +52,9 @@ def first_connection(bootstrap, ca_file=None):
 
 
 class RawConnection:
-    """A connection to the first bootstrap broker. With `ca_file` it uses TLS, and `name` overrides the expected host name."""
+    """A connection to the first bootstrap broker. With `ca_file` it uses TLS, and `name` overrides the
+    expected host name.
+    """
 
     def __init__(self, bootstrap, ca_file=None, name=None, source=None):
         address = first_address(bootstrap)
@@ -62,7 +71,9 @@ class RawConnection:
             raise
 
         if ca_file:
-            self.socket = ssl.create_default_context(cafile=ca_file).wrap_socket(self.socket, server_hostname=name or address[0])
+            self.socket = ssl.create_default_context(cafile=ca_file).wrap_socket(
+                self.socket, server_hostname=name or address[0]
+            )
         self.input = self.socket.makefile('rb')
 
     def __enter__(self):
@@ -85,8 +96,12 @@ class RawConnection:
         return self.send(request(key, version, 1, body))
 
     def response_fields(self, api, version, field, **values):
-        """Sends a request built from `values` (see schema.encode) and returns every response value whose name ends with `field`."""
-        response = self.call(schema.MESSAGES[api + 'Request'].key, version, schema.encode(api, version, values))
+        """Sends a request built from `values` (see schema.encode) and returns every response value whose name
+        ends with `field`.
+        """
+        response = self.call(
+            schema.MESSAGES[api + 'Request'].key, version, schema.encode(api, version, values)
+        )
         assert response is not None, f'hung up at {api} {version}'
         return [value for name, value in schema.decode(api, version, response) if name.endswith(field)]
 

@@ -1,4 +1,5 @@
 """A client of the schema registry's REST API."""
+
 import base64
 import http.client
 import json
@@ -10,8 +11,14 @@ class Registry:
 
     def __init__(self, server, tls=None, login=None):
         address = urllib.parse.urlsplit(server.ready['schema_registry']).netloc
-        self.connection = http.client.HTTPSConnection(address, timeout=60, context=tls) if tls else http.client.HTTPConnection(address, timeout=60)
-        self.headers = {'Authorization': 'Basic ' + base64.b64encode(login.encode()).decode()} if login else {}
+        self.connection = (
+            http.client.HTTPSConnection(address, timeout=60, context=tls)
+            if tls
+            else http.client.HTTPConnection(address, timeout=60)
+        )
+        self.headers = (
+            {'Authorization': 'Basic ' + base64.b64encode(login.encode()).decode()} if login else {}
+        )
 
     def __del__(self):
         self.connection.close()

@@ -1,4 +1,5 @@
 """Base classes for the tests of `ripariumctl scenario run`."""
+
 import json
 import os
 import pathlib
@@ -28,7 +29,19 @@ class ScenarioCase(unittest.TestCase):
     def run_scenario(self, name, *words, code):
         """Returns the failed checks by name, and keeps the last event of each kind."""
         timings = [] if '--data-dir' in words else ['--timings', self.timings]
-        done = run_cli('scenario', 'run', name, '--yes', '-o', 'json', *timings, *words, code=code, timeout=1500, **self.where)
+        done = run_cli(
+            'scenario',
+            'run',
+            name,
+            '--yes',
+            '-o',
+            'json',
+            *timings,
+            *words,
+            code=code,
+            timeout=1500,
+            **self.where,
+        )
         self.events = [json.loads(line) for line in done.stdout.splitlines()]
         self.last = {event['event']: event for event in self.events}
         self.checks = {event['name']: event for event in self.events if event['event'] == 'check'}
@@ -40,7 +53,9 @@ class ScenarioCase(unittest.TestCase):
 
     def misbehave(self, mode, *options, code=1, steps=MISBEHAVE, **checks):
         (self.folder / 'misbehave').unlink(missing_ok=True)
-        return self.run_scenario(self.file(steps, checks=checks), *TOPICS, *options, '--', *APP, mode, code=code)
+        return self.run_scenario(
+            self.file(steps, checks=checks), *TOPICS, *options, '--', *APP, mode, code=code
+        )
 
     def expect_reason(self, text):
         self.assertIn(text, self.last['verdict']['reason'])

@@ -1,4 +1,7 @@
-"""Encodes any Kafka request and decodes its response from data/wire_schema.txt, for tests that cover every API and version."""
+"""Encodes any Kafka request and decodes its response from data/wire_schema.txt, for tests that cover every
+API and version.
+"""
+
 import collections
 import io
 import pathlib
@@ -7,20 +10,40 @@ import struct
 
 Message = collections.namedtuple('Message', 'name key flexible fields')
 Field = collections.namedtuple('Field', 'name type versions tagged nullable_since default fields')
-NUMBERS = {'bool': '>?', 'int8': '>b', 'int16': '>h', 'uint16': '>H', 'int32': '>i', 'int64': '>q', 'float64': '>d', 'uuid': '16s'}
+NUMBERS = {
+    'bool': '>?',
+    'int8': '>b',
+    'int16': '>h',
+    'uint16': '>H',
+    'int32': '>i',
+    'int64': '>q',
+    'float64': '>d',
+    'uuid': '16s',
+}
 MAX_VERSION = 100
 
 
 def read_schema():
     messages, parents = {}, []
-    for line in (pathlib.Path(__file__).resolve().parents[2] / 'data/wire_schema.txt').read_text().splitlines():
+    for line in (
+        (pathlib.Path(__file__).resolve().parents[2] / 'data/wire_schema.txt').read_text().splitlines()
+    ):
         if head := re.match(r'(\w+)(?: key (\d+))? versions \S+(?: flexible (\d+))?', line):
             messages[head[1]] = Message(head[1], int(head[2] or -1), int(head[3] or MAX_VERSION), [])
             parents = [messages[head[1]].fields]
-        elif match := re.match(r'( +)(\w+): (\S+)(?: (\d+)(?:\+|-(\d+)))?( tag \d+)?( null(?: (\d+)\+)?)?[^=]*(?:= (.*))?', line):
-            field = Field(match[2], match[3], range(int(match[4] or 0), int(match[5] or MAX_VERSION) + 1), bool(match[6]),
-                          int(match[8] or 0) if match[7] else MAX_VERSION, match[9], [])
-            del parents[len(match[1]) // 2:]
+        elif match := re.match(
+            r'( +)(\w+): (\S+)(?: (\d+)(?:\+|-(\d+)))?( tag \d+)?( null(?: (\d+)\+)?)?[^=]*(?:= (.*))?', line
+        ):
+            field = Field(
+                match[2],
+                match[3],
+                range(int(match[4] or 0), int(match[5] or MAX_VERSION) + 1),
+                bool(match[6]),
+                int(match[8] or 0) if match[7] else MAX_VERSION,
+                match[9],
+                [],
+            )
+            del parents[len(match[1]) // 2 :]
             parents[-1].append(field)
             parents.append(field.fields)
 
@@ -37,7 +60,8 @@ def members(fields, version):
 def encode(api, version, values):
     """Encodes the part of a request that follows the client ID.
 
-    `values` maps field names, at any depth, to values. By default, an array has one element and a nullable field is null.
+    `values` maps field names, at any depth, to values. By default, an array has one element and a nullable
+    field is null.
     """
     message = MESSAGES[api + 'Request']
     flexible = version >= message.flexible
@@ -51,9 +75,14 @@ def encode(api, version, values):
             items = value if isinstance(value, list) else [value]
             return length(len(items), '>i') + b''.join(field_value(field, kind[2:], item) for item in items)
         if kind == 'struct':
-            return b'\1' * (field.type == kind and version >= field.nullable_since) + struct_value(field.fields)
+            return b'\1' * (field.type == kind and version >= field.nullable_since) + struct_value(
+                field.fields
+            )
         if kind in NUMBERS:
-            return struct.pack(NUMBERS[kind], value or b'' if kind == 'uuid' else int(field.default or 0) if value is None else value)
+            return struct.pack(
+                NUMBERS[kind],
+                value or b'' if kind == 'uuid' else int(field.default or 0) if value is None else value,
+            )
         text = (value or '').encode()
         return length(len(text), '>h' if kind == 'string' else '>i') + text
 
@@ -69,7 +98,9 @@ def encode(api, version, values):
 
 
 def decode(api, version, response):
-    """Returns (name, value) for every primitive field, in order. `response` starts after the correlation ID."""
+    """Returns (name, value) for every primitive field, in order.
+    `response` starts after the correlation ID.
+    """
     message, rest = MESSAGES[api + 'Response'], io.BytesIO(response)
     flexible = version >= message.flexible
 
@@ -93,7 +124,12 @@ def decode(api, version, response):
             for _ in range(length('>i')):
                 yield from field_value(field, kind[2:])
         elif kind != 'struct':
-            yield field.name, number(NUMBERS[kind]) if kind in NUMBERS else rest.read(length('>h' if kind == 'string' else '>i'))
+            yield (
+                field.name,
+                number(NUMBERS[kind])
+                if kind in NUMBERS
+                else rest.read(length('>h' if kind == 'string' else '>i')),
+            )
         elif kind != field.type or version < field.nullable_since or number('b') >= 0:
             yield from struct_value(field.fields)
 

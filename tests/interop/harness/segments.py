@@ -1,4 +1,5 @@
 """Reads record batch headers from log segments. It shares no code with the engine."""
+
 import collections
 import contextlib
 import pathlib
@@ -10,13 +11,16 @@ Batch = collections.namedtuple('Batch', 'base_offset last_offset codec attribute
 
 
 def batches_of(path):
-    """Returns the complete batches of a segment. A truncated tail ends the list, and a wrong magic byte raises an error."""
+    """Returns the complete batches of a segment. A truncated tail ends the list, and a wrong magic byte
+    raises an error.
+    """
     data = pathlib.Path(path).read_bytes()
 
     at, found = 0, []
     while at + HEADER.size <= len(data):
-        (base, length, _, magic, _, attributes, last_delta, _, _, producer_id, _, _, count) = \
+        (base, length, _, magic, _, attributes, last_delta, _, _, producer_id, _, _, count) = (
             HEADER.unpack_from(data, at)
+        )
         if length <= 0:
             break
         if magic != 2:
@@ -24,7 +28,9 @@ def batches_of(path):
         if at + 12 + length > len(data):
             break
 
-        found.append(Batch(base, base + last_delta, NAMES[attributes & 7], attributes, producer_id, count, 12 + length))
+        found.append(
+            Batch(base, base + last_delta, NAMES[attributes & 7], attributes, producer_id, count, 12 + length)
+        )
         at += 12 + length
 
     return found

@@ -1,8 +1,9 @@
 """Confluent's serializers behind one interface, with the schemas in tests/data/serializers.
 
-write() registers the order schema of a type with its reference, and returns a framed record. read() decodes one with a new client,
-which has to fetch the schemas from the registry.
+write() registers the order schema of a type with its reference, and returns a framed record. read() decodes
+one with a new client, which has to fetch the schemas from the registry.
 """
+
 import base64
 import json
 import subprocess
@@ -26,17 +27,33 @@ from google.protobuf import descriptor_pb2, descriptor_pool, json_format, messag
 
 DATA = ROOT / 'tests/data/serializers'
 TYPES = ('AVRO', 'JSON', 'PROTOBUF')
-ORDER = {'id': 'đơn-1', 'total': {'currency': 'VND', 'cents': -250}, 'tags': ['a', 'b'], 'counts': {'lamp': 2}, 'state': 'PAID'}
-DESCRIPTORS = subprocess.check_output(['protoc', '--include_imports', '-o/dev/stdout', 'shop/order.proto'], cwd=DATA)
-Order = message_factory.GetMessages(descriptor_pb2.FileDescriptorSet.FromString(DESCRIPTORS).file)['shop.Order']
+ORDER = {
+    'id': 'đơn-1',
+    'total': {'currency': 'VND', 'cents': -250},
+    'tags': ['a', 'b'],
+    'counts': {'lamp': 2},
+    'state': 'PAID',
+}
+DESCRIPTORS = subprocess.check_output(
+    ['protoc', '--include_imports', '-o/dev/stdout', 'shop/order.proto'], cwd=DATA
+)
+Order = message_factory.GetMessages(descriptor_pb2.FileDescriptorSet.FromString(DESCRIPTORS).file)[
+    'shop.Order'
+]
 
 
 def sources(kind):
-    """The schema, and its reference with the name that is also its subject. Protobuf serializers work from descriptors."""
+    """The schema, and its reference with the name that is also its subject. Protobuf serializers work from
+    descriptors.
+    """
     if kind == 'PROTOBUF':
         return {'descriptors': base64.b64encode(DESCRIPTORS).decode()}
     suffix, name = {'AVRO': ('avsc', 'shop.Money'), 'JSON': ('json', 'money.json')}[kind]
-    return {'schema': (DATA / f'order.{suffix}').read_text(), 'reference': (DATA / f'money.{suffix}').read_text(), 'name': name}
+    return {
+        'schema': (DATA / f'order.{suffix}').read_text(),
+        'reference': (DATA / f'money.{suffix}').read_text(),
+        'name': name,
+    }
 
 
 def schema_id(record):
@@ -62,7 +79,9 @@ class Python:
 
     def registered_message(self, registered_id):
         """Returns a class for the first message of a Protobuf schema that has no references."""
-        source = descriptor_pb2.FileDescriptorProto.FromString(base64.b64decode(self.client().get_schema(registered_id, fmt='serialized').schema_str))
+        source = descriptor_pb2.FileDescriptorProto.FromString(
+            base64.b64decode(self.client().get_schema(registered_id, fmt='serialized').schema_str)
+        )
         source.name = f'schema{registered_id}'  # The registry gives all files one name.
         file = descriptor_pool.Default().AddSerializedFile(source.SerializeToString())
         return message_factory.GetMessageClass(next(iter(file.message_types_by_name.values())))
@@ -70,7 +89,9 @@ class Python:
     def read(self, kind, topic, record, headers=None, message=Order):
         client, context = self.client(), SerializationContext(topic, MessageField.VALUE, headers)
         if kind == 'PROTOBUF':
-            return json_format.MessageToDict(ProtobufDeserializer(message, schema_registry_client=client)(record, context))
+            return json_format.MessageToDict(
+                ProtobufDeserializer(message, schema_registry_client=client)(record, context)
+            )
         deserializer = AvroDeserializer if kind == 'AVRO' else JSONDeserializer
         return deserializer(schema_registry_client=client, schema_str=None)(record, context)
 
@@ -99,12 +120,18 @@ class Ripariumctl:
         self.config, self.data_dir = {'bootstrap.servers': server.bootstrap}, data_dir
 
     def run(self, *arguments, text=''):
-        return subprocess.check_output([CTL, *arguments, '--data-dir', self.data_dir], input=text, text=True, timeout=60)
+        return subprocess.check_output(
+            [CTL, *arguments, '--data-dir', self.data_dir], input=text, text=True, timeout=60
+        )
 
     def write(self, kind, topic, value):
         message = ['--value-message', 'shop.Order'] if kind == 'PROTOBUF' else []
-        self.run('produce', topic, '--value-subject', f'{topic}-value', *message, text=json.dumps(value) + '\n')
-        with Consumer({**self.config, 'group.id': topic, 'enable.auto.commit': False, 'fetch.wait.max.ms': 10}) as consumer:
+        self.run(
+            'produce', topic, '--value-subject', f'{topic}-value', *message, text=json.dumps(value) + '\n'
+        )
+        with Consumer(
+            {**self.config, 'group.id': topic, 'enable.auto.commit': False, 'fetch.wait.max.ms': 10}
+        ) as consumer:
             _, end = consumer.get_watermark_offsets(TopicPartition(topic, 0), 30)
             consumer.assign([TopicPartition(topic, 0, end - 1)])
             return consumer.poll(30).value()

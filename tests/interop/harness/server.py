@@ -2,6 +2,7 @@
 
 RIPARIUM_BIN names the folder of the executables. The default is that of the preset `quick`.
 """
+
 import atexit
 import contextlib
 import ctypes
@@ -30,10 +31,21 @@ if os.isatty(0):
 
 
 def run_cli(*words, code=0, stdin='', timeout=400, **options):
-    """Runs ripariumctl, checks its exit code unless `code` is None, and returns the process. If `stdin` is bytes, so is the output."""
-    done = subprocess.run([CTL, *(word if isinstance(word, bytes) else str(word) for word in words)], input=stdin, capture_output=True,
-                          text=not isinstance(stdin, bytes), timeout=timeout, check=False, **options)
-    assert code in (None, done.returncode), f'{words}: exit code {done.returncode}: {done.stdout[-2000:]}{done.stderr}'
+    """Runs ripariumctl, checks its exit code unless `code` is None, and returns the process. If `stdin` is
+    bytes, so is the output.
+    """
+    done = subprocess.run(
+        [CTL, *(word if isinstance(word, bytes) else str(word) for word in words)],
+        input=stdin,
+        capture_output=True,
+        text=not isinstance(stdin, bytes),
+        timeout=timeout,
+        check=False,
+        **options,
+    )
+    assert code in (None, done.returncode), (
+        f'{words}: exit code {done.returncode}: {done.stdout[-2000:]}{done.stderr}'
+    )
     return done
 
 
@@ -76,7 +88,9 @@ def die_with_parent():
 
 
 class ClusterTestResult(unittest.TextTestResult):
-    """Prints the logs of the servers that a failed test used, and heals the shared ones for the tests that follow."""
+    """Prints the logs of the servers that a failed test used, and heals the shared ones for the tests that
+    follow.
+    """
 
     servers = []  # Those that run, or that ran during the current test.
 
@@ -92,12 +106,16 @@ class ClusterTestResult(unittest.TextTestResult):
 
     def addError(self, test, error):
         super().addError(test, error)
-        if not isinstance(test, unittest.TestCase):  # A fixture such as setUpClass(), which stopTest() does not follow.
+        if not isinstance(
+            test, unittest.TestCase
+        ):  # A fixture such as setUpClass(), which stopTest() does not follow.
             self.report_and_heal(test)
 
     def report_and_heal(self, test):
         for each in self.servers:
-            self.stream.writeln(f'\n{test.id()} failed. The log of {each.arguments[1:]} ends with:\n{each.stderr()[-8000:]}')
+            self.stream.writeln(
+                f'\n{test.id()} failed. The log of {each.arguments[1:]} ends with:\n{each.stderr()[-8000:]}'
+            )
             if each.command == 'serve' and each.ready and each.process.poll() is None:
                 with contextlib.suppress(AssertionError, subprocess.TimeoutExpired):
                     each.ctl('fault', 'heal')
@@ -107,7 +125,9 @@ unittest.TextTestRunner.resultclass = ClusterTestResult
 
 
 class Server:
-    """A server process. `with Server('--preset', 'ha') as server:` waits until it is ready and stops it on exit."""
+    """A server process. `with Server('--preset', 'ha') as server:` waits until it is ready and stops it on
+    exit.
+    """
 
     command = 'serve'
     ready_seconds = READY_SECONDS
@@ -122,8 +142,13 @@ class Server:
         self.stdout = b''
 
     def start(self):
-        self.process = subprocess.Popen(self.arguments, stdout=subprocess.PIPE, stderr=self.log, env=self.environment,
-                                        preexec_fn=die_with_parent)
+        self.process = subprocess.Popen(
+            self.arguments,
+            stdout=subprocess.PIPE,
+            stderr=self.log,
+            env=self.environment,
+            preexec_fn=die_with_parent,
+        )
         if self not in ClusterTestResult.servers:
             ClusterTestResult.servers.append(self)
 
@@ -167,7 +192,9 @@ class Server:
 
     def ctl(self, *arguments, stdin=''):
         """Returns the output of a ripariumctl command for this cluster, which must succeed."""
-        return ripariumctl(*arguments, '--data-dir', self.ready['data_dir'], stdin=stdin, env=self.environment)
+        return ripariumctl(
+            *arguments, '--data-dir', self.ready['data_dir'], stdin=stdin, env=self.environment
+        )
 
     def stderr(self):
         if self.log.closed:
@@ -222,11 +249,18 @@ class Folder:
 def serve(test_class, *arguments):
     """Starts one server that all tests of a class share. Call it from setUpClass.
 
-    Automatic leader rebalancing is off, because it could move a leader during a later test and some admin clients do not retry.
+    Automatic leader rebalancing is off, because it could move a leader during a later test and some admin
+    clients do not retry.
     """
     folder = Folder()
     test_class.addClassCleanup(folder.__exit__)
     test_class.data_dir = folder.path
-    test_class.server = Server('--data-dir', folder.path, *(arguments or ('--preset', 'ha')), '--config', 'auto.leader.rebalance.enable=false')
+    test_class.server = Server(
+        '--data-dir',
+        folder.path,
+        *(arguments or ('--preset', 'ha')),
+        '--config',
+        'auto.leader.rebalance.enable=false',
+    )
     test_class.server.__enter__()
     test_class.addClassCleanup(test_class.server.__exit__, None)

@@ -1,7 +1,9 @@
 """SQL servers and a client of their REST API, for tests.
 
-RIPARIUM_SQL_CLASSPATH replaces the installed component for SqlServer, to try classes that were compiled by hand.
+RIPARIUM_SQL_CLASSPATH replaces the installed component for SqlServer, to try classes that were compiled by
+hand.
 """
+
 import contextlib
 import functools
 import http.client
@@ -22,10 +24,18 @@ TIMEOUT_SECONDS = 300
 
 @functools.cache
 def install():
-    """Installs the component `sql` into the cache that all tests share, and returns the value for XDG_CACHE_HOME."""
+    """Installs the component `sql` into the cache that all tests share, and returns the value for
+    XDG_CACHE_HOME.
+    """
     cache = str(registries.COMPONENT_CACHE_HOME)
-    result = subprocess.run([CTL, 'components', 'install', 'sql'], env={**os.environ, 'XDG_CACHE_HOME': cache},
-                            capture_output=True, text=True, timeout=1500, check=False)
+    result = subprocess.run(
+        [CTL, 'components', 'install', 'sql'],
+        env={**os.environ, 'XDG_CACHE_HOME': cache},
+        capture_output=True,
+        text=True,
+        timeout=1500,
+        check=False,
+    )
     if 'Cannot download' in result.stderr or 'or later is needed' in result.stderr:
         registries.skip_or_fail(result.stderr)
     assert result.returncode == 0, result.stderr
@@ -80,9 +90,13 @@ class SqlClient:
 
     def open(self, path, body=None, headers=None):
         """Sends a POST with bytes or JSON, or a GET without a body, and returns the unread response."""
-        connection = http.client.HTTPConnection(urllib.parse.urlsplit(self.url).netloc, timeout=TIMEOUT_SECONDS)
+        connection = http.client.HTTPConnection(
+            urllib.parse.urlsplit(self.url).netloc, timeout=TIMEOUT_SECONDS
+        )
         data = json.dumps(body).encode() if isinstance(body, dict) else body
-        connection.request('GET' if body is None else 'POST', path, data, {'Connection': 'close', **(headers or {})})
+        connection.request(
+            'GET' if body is None else 'POST', path, data, {'Connection': 'close', **(headers or {})}
+        )
         return connection.getresponse()
 
     def rest(self, path, body=None, headers=None):
@@ -116,7 +130,9 @@ class SqlCluster(Server, SqlClient):
     ready_seconds = TIMEOUT_SECONDS
 
     def __init__(self, *arguments, variables=None):
-        super().__init__('--sql', *arguments, environment={**os.environ, 'XDG_CACHE_HOME': install(), **(variables or {})})
+        super().__init__(
+            '--sql', *arguments, environment={**os.environ, 'XDG_CACHE_HOME': install(), **(variables or {})}
+        )
 
     @property
     def url(self):
@@ -141,15 +157,32 @@ class SqlServer(Server, SqlClient):
         super().__init__()
         self.folder = Folder()
         self.state_dir = pathlib.Path(self.folder.path, 'state')
-        settings = {'bootstrap.servers': bootstrap, 'listeners': 'http://127.0.0.1:0', 'ksql.streams.state.dir': self.state_dir,
-                    **(properties or {})}
+        settings = {
+            'bootstrap.servers': bootstrap,
+            'listeners': 'http://127.0.0.1:0',
+            'ksql.streams.state.dir': self.state_dir,
+            **(properties or {}),
+        }
         file = pathlib.Path(self.folder.path, 'sql.properties')
         file.write_text(''.join(f'{name}={value}\n' for name, value in settings.items()))
-        self.arguments = ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xms32m', '-Xmx256m', '-XX:+ExitOnOutOfMemoryError',
-                          f'-Djava.io.tmpdir={self.folder.path}', '-cp', class_path(), 'io.riparium.sql.SqlServer', str(file)]
+        self.arguments = [
+            'java',
+            '-XX:TieredStopAtLevel=1',
+            '-XX:+UseSerialGC',
+            '-Xms32m',
+            '-Xmx256m',
+            '-XX:+ExitOnOutOfMemoryError',
+            f'-Djava.io.tmpdir={self.folder.path}',
+            '-cp',
+            class_path(),
+            'io.riparium.sql.SqlServer',
+            str(file),
+        ]
 
     def start(self):
-        self.process = subprocess.Popen(self.arguments, stdout=subprocess.PIPE, stderr=self.log, preexec_fn=die_with_parent)
+        self.process = subprocess.Popen(
+            self.arguments, stdout=subprocess.PIPE, stderr=self.log, preexec_fn=die_with_parent
+        )
         line = self.read_line()
         assert line and line.startswith(b'SQL server is ready at '), self.stderr()
         self.url = line.split()[-1].decode()
@@ -161,4 +194,6 @@ class SqlServer(Server, SqlClient):
             if kind is not None:
                 print(self.stderr()[-6000:])
             else:
-                assert code in (128 + signal.SIGTERM, -signal.SIGKILL), f'exit {code}: {self.stderr()[-6000:]}'
+                assert code in (128 + signal.SIGTERM, -signal.SIGKILL), (
+                    f'exit {code}: {self.stderr()[-6000:]}'
+                )

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Maintains clients.tsv, which lists the capabilities of each client library. Entries are only ever added.
 
-A test fails if a client loses a listed capability, and reports any new one. As a script, this module writes the table into
-engine/FIDELITY.md.
+A test fails if a client loses a listed capability, and reports any new one. As a script, this module writes
+the table into engine/FIDELITY.md.
 """
+
 import os
 import pathlib
 import re
@@ -13,10 +14,23 @@ LIST = ROOT / 'tests/interop/clients/clients.tsv'
 PAGE = ROOT / 'engine/FIDELITY.md'
 BEGIN, END = '<!-- clients: written by tests/interop/harness/support.py -->\n', '<!-- end of clients -->\n'
 TITLES = {
-    'produce': 'Produce', 'consume': 'Consume', 'gzip': 'gzip', 'snappy': 'snappy', 'lz4': 'LZ4', 'zstd': 'Zstandard',
-    'idempotence': 'Idempotent producer', 'transactions': 'Transactions', 'exactly-once': 'Exactly-once processing', 'groups': 'Consumer groups',
-    'new-groups': 'KIP-848 consumer groups', 'regex': 'Regex subscriptions', 'new-regex': 'Regex subscriptions with KIP-848',
-    'admin': 'Topics and configs', 'admin-api': 'Whole admin API', 'failover': 'Failover after a broker is killed'}
+    'produce': 'Produce',
+    'consume': 'Consume',
+    'gzip': 'gzip',
+    'snappy': 'snappy',
+    'lz4': 'LZ4',
+    'zstd': 'Zstandard',
+    'idempotence': 'Idempotent producer',
+    'transactions': 'Transactions',
+    'exactly-once': 'Exactly-once processing',
+    'groups': 'Consumer groups',
+    'new-groups': 'KIP-848 consumer groups',
+    'regex': 'Regex subscriptions',
+    'new-regex': 'Regex subscriptions with KIP-848',
+    'admin': 'Topics and configs',
+    'admin-api': 'Whole admin API',
+    'failover': 'Failover after a broker is killed',
+}
 
 
 def rows():
@@ -32,11 +46,24 @@ def allowed():
 def add_capability(client, capability):
     """Reports a new capability, or adds it to clients.tsv if RIPARIUM_GROW is set."""
     if not os.environ.get('RIPARIUM_GROW'):
-        print(f'{client} has a capability that clients.tsv does not list: {capability}. Run with RIPARIUM_GROW=1 to add it.')
+        print(
+            f'{client} has a capability that clients.tsv does not list: {capability}. Run with '
+            'RIPARIUM_GROW=1 to add it.'
+        )
         return
     head = [line for line in LIST.read_text().splitlines() if line.startswith('#')]
-    lines = ['\t'.join((name, title, ' '.join(item for item in TITLES if item in capabilities or (name, item) == (client, capability))))
-             for name, title, capabilities in rows()]
+    lines = [
+        '\t'.join(
+            (
+                name,
+                title,
+                ' '.join(
+                    item for item in TITLES if item in capabilities or (name, item) == (client, capability)
+                ),
+            )
+        )
+        for name, title, capabilities in rows()
+    ]
     LIST.write_text('\n'.join(head + lines) + '\n')
 
 
@@ -44,7 +71,10 @@ def table():
     """Returns a Markdown table with one row per capability and one column per client."""
     clients = rows()
     lines = [['', *(title for _, title, _ in clients)], ['---'] + [':-:'] * len(clients)]
-    lines += [[title, *('✓' if item in capabilities else '-' for _, _, capabilities in clients)] for item, title in TITLES.items()]
+    lines += [
+        [title, *('✓' if item in capabilities else '-' for _, _, capabilities in clients)]
+        for item, title in TITLES.items()
+    ]
     return BEGIN + ''.join(f'| {" | ".join(line)} |\n' for line in lines) + END
 
 

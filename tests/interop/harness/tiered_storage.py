@@ -1,11 +1,12 @@
 """Helpers for the tests of tiered storage. A typical test:
 
-    with tiered_server() as server:
-        create_tiered_topic(server, 'orders')
-        records = fill(server, 'orders')
-        await_offloaded(server, 'orders')
-        assert read(server, 'orders', len(records)) == records
+with tiered_server() as server:
+    create_tiered_topic(server, 'orders')
+    records = fill(server, 'orders')
+    await_offloaded(server, 'orders')
+    assert read(server, 'orders', len(records)) == records
 """
+
 import glob
 import pathlib
 import random
@@ -23,14 +24,25 @@ def tiered_server(*arguments, preset='single', environment=None):
 
 
 def create_tiered_topic(server, topic, partitions=1, **config):
-    """Creates a topic whose closed segments leave the brokers once they are copied. Write `_` for `.` in config keys."""
-    config = {'remote_storage_enable': 'true', 'segment_bytes': SEGMENT_BYTES, 'local_retention_bytes': 1, **config}
-    options = [word for key, value in config.items() for word in ('--config', f'{key.replace("_", ".")}={value}')]
+    """Creates a topic whose closed segments leave the brokers once they are copied. Write `_` for `.` in
+    config keys.
+    """
+    config = {
+        'remote_storage_enable': 'true',
+        'segment_bytes': SEGMENT_BYTES,
+        'local_retention_bytes': 1,
+        **config,
+    }
+    options = [
+        word for key, value in config.items() for word in ('--config', f'{key.replace("_", ".")}={value}')
+    ]
     server.ctl('topic', 'create', topic, '--partitions', str(partitions), *options)
 
 
 def fill(server, topic, count=350, first=0, size=10000, partition=0):
-    """Produces and returns records with the keys `first`, `first` + 1 and so on. The default fills three segments."""
+    """Produces and returns records with the keys `first`, `first` + 1 and so on. The default fills three
+    segments.
+    """
     records = [(b'%d' % n, random.Random(n).randbytes(size), []) for n in range(first, first + count)]
     Confluent.produce(server, topic, records, partition=partition, enable_idempotence=True, batch_size=100000)
     return records
@@ -55,9 +67,16 @@ def local_starts(server, topic, partition=0):
 def await_offloaded(server, topic, offset=250, partition=0):
     """Waits until no replica has the records before `offset` on its disk."""
     try:
-        until(lambda: min(local_starts(server, topic, partition), default=0) >= offset, f'{topic} is offloaded up to {offset}')
+        until(
+            lambda: min(local_starts(server, topic, partition), default=0) >= offset,
+            f'{topic} is offloaded up to {offset}',
+        )
     except AssertionError:
-        print(*sorted(files_matching(server, f'broker-*/{topic}-{partition}/*.log')), server.ctl('cluster', 'tiered-storage', 'describe'), sep='\n')
+        print(
+            *sorted(files_matching(server, f'broker-*/{topic}-{partition}/*.log')),
+            server.ctl('cluster', 'tiered-storage', 'describe'),
+            sep='\n',
+        )
         raise
 
 

@@ -2,6 +2,7 @@
 
 The pauses leave the processor to the cluster under test. A test never sleeps for a time that it has guessed.
 """
+
 import time
 
 TIMEOUT_SECONDS = 60
@@ -23,7 +24,8 @@ def retries(seconds=TIMEOUT_SECONDS):
 def attempts(what, seconds=TIMEOUT_SECONDS):
     """Like retries(), but raises AssertionError unless the caller leaves the loop in time.
 
-    `what` describes the condition for that error. It is a text, or a function that is called only after the timeout.
+    `what` describes the condition for that error. It is a text, or a function that is called only after the
+    timeout.
     """
     yield from retries(seconds)
     raise AssertionError(f'timed out after {seconds} s: {what() if callable(what) else what}')

@@ -1,4 +1,7 @@
-"""Tests metrics, alarms, logs, the client list, request capture and fault rules against what real clients measure."""
+"""Tests metrics, alarms, logs, the client list, request capture and fault rules against what real clients
+measure.
+"""
+
 import gzip
 import http.server
 import json
@@ -27,7 +30,9 @@ def json_lines(folder, *args):
 
 
 def total(folder, metric, *args):
-    return sum(point['value'] for point in json_lines(folder, 'metrics', 'history', metric, '--last', '10min', *args))
+    return sum(
+        point['value'] for point in json_lines(folder, 'metrics', 'history', metric, '--last', '10min', *args)
+    )
 
 
 def batch_of(records, size):
@@ -41,14 +46,26 @@ def produce(line, batch, *topics):
     """Sends Produce v3 to partition 0 of each topic and returns the error codes."""
     body = b''.join(encode_string(topic) + struct.pack('>iii', 1, 0, len(batch)) + batch for topic in topics)
     response = line.call(0, 3, struct.pack('>hhii', -1, -1, 30000, len(topics)) + body)
-    return response and [struct.unpack_from('>h', response, response.index(encode_string(topic)) + len(topic) + 10)[0] for topic in topics]
+    return response and [
+        struct.unpack_from('>h', response, response.index(encode_string(topic)) + len(topic) + 10)[0]
+        for topic in topics
+    ]
 
 
 class Monitoring(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        serve(cls, '--preset', 'single', '--listeners', 'plaintext,scram', '--config', 'sasl.enabled.mechanisms=PLAIN',
-              '--config', 'group.initial.rebalance.delay.ms=0')
+        serve(
+            cls,
+            '--preset',
+            'single',
+            '--listeners',
+            'plaintext,scram',
+            '--config',
+            'sasl.enabled.mechanisms=PLAIN',
+            '--config',
+            'group.initial.rebalance.delay.ms=0',
+        )
         cls.bootstrap = cls.server.ready['listeners']['plaintext']
 
     def setUp(self):
@@ -59,8 +76,14 @@ class Monitoring(unittest.TestCase):
         return ctl_output(self.data_dir, *args, **more)
 
     def start_capture(self, *args):
-        process = self.enterContext(subprocess.Popen([CTL, '--data-dir', self.data_dir, 'client', 'capture', '--follow', '-o', 'json', *args],
-                                                     stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+        process = self.enterContext(
+            subprocess.Popen(
+                [CTL, '--data-dir', self.data_dir, 'client', 'capture', '--follow', '-o', 'json', *args],
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                text=True,
+            )
+        )
         self.addCleanup(process.kill)
         self.assertIn('Capture started', process.stderr.readline())
         return lambda: json.loads(process.stdout.readline())
@@ -72,14 +95,40 @@ class Monitoring(unittest.TestCase):
             self.assertEqual(produce(self.connection, batch, b'counted'), [0])
 
         # BytesOutPerSec omits the window's reads, but not those of a client that takes its ID.
-        impostor = ['kcat', '-b', self.bootstrap, '-X', 'client.id=riparium', '-C', '-t', 'counted', '-e', '-f', '.']
+        impostor = [
+            'kcat',
+            '-b',
+            self.bootstrap,
+            '-X',
+            'client.id=riparium',
+            '-C',
+            '-t',
+            'counted',
+            '-e',
+            '-f',
+            '.',
+        ]
         self.assertEqual(len(subprocess.run(impostor, capture_output=True, timeout=60).stdout), 15000)
         self.assertEqual(len(self.ctl('consume', 'counted').splitlines()), 15000)
 
         self.ctl('group', 'reset', 'late', '--topic', 'counted', '--to-offset', 4000)
-        self.assertEqual(until(lambda: [p['value'] for p in json_lines(self.data_dir, 'metrics', 'SumOffsetLag') if p['value'] >= 11000], 'lag'), [11000])
+        self.assertEqual(
+            until(
+                lambda: [
+                    p['value']
+                    for p in json_lines(self.data_dir, 'metrics', 'SumOffsetLag')
+                    if p['value'] >= 11000
+                ],
+                'lag',
+            ),
+            [11000],
+        )
 
-        for metric, expected in ('BytesInPerSec', 300 * len(batch)), ('MessagesInPerSec', 15000), ('BytesOutPerSec', 600 * len(batch)):
+        for metric, expected in (
+            ('BytesInPerSec', 300 * len(batch)),
+            ('MessagesInPerSec', 15000),
+            ('BytesOutPerSec', 600 * len(batch)),
+        ):
             until(lambda: total(self.data_dir, metric, '--topic', 'counted') >= expected, metric)
             self.assertEqual(total(self.data_dir, metric, '--topic', 'counted'), expected)
 
@@ -94,12 +143,28 @@ class Monitoring(unittest.TestCase):
         while time.time() < until_s:  # The group is never more than one batch behind.
             self.assertEqual(produce(self.connection, batch, b'kept'), [0])
             offset += 10
-            self.connection.call(8, 2, encode_string(b'keeps-up') + struct.pack('>i', -1) + encode_string(b'') + struct.pack('>qi', -1, 1)
-                                 + encode_string(b'kept') + struct.pack('>iiq', 1, 0, offset) + encode_string(b''))
+            self.connection.call(
+                8,
+                2,
+                encode_string(b'keeps-up')
+                + struct.pack('>i', -1)
+                + encode_string(b'')
+                + struct.pack('>qi', -1, 1)
+                + encode_string(b'kept')
+                + struct.pack('>iiq', 1, 0, offset)
+                + encode_string(b''),
+            )
             if offset == 10:
-                self.ctl('group', 'reset', 'keeps-up', '--topic', 'kept', '--to-offset', offset)  # This creates the group's coordinator.
+                self.ctl(
+                    'group', 'reset', 'keeps-up', '--topic', 'kept', '--to-offset', offset
+                )  # This creates the group's coordinator.
 
-        lags = [point['value'] for point in json_lines(self.data_dir, 'metrics', 'history', 'SumOffsetLag', '--group', 'keeps-up')]
+        lags = [
+            point['value']
+            for point in json_lines(
+                self.data_dir, 'metrics', 'history', 'SumOffsetLag', '--group', 'keeps-up'
+            )
+        ]
         self.assertGreater(offset, 400)  # Otherwise one second of records would not count as lag either.
         self.assertLessEqual(statistics.median(lags), 10, lags)
 
@@ -110,28 +175,58 @@ class Monitoring(unittest.TestCase):
         produce(self.connection, batch_of(1, 1), b'timed')
         waited = 1000 * (time.monotonic() - started)
         for metric in 'ProduceTotalTimeMsMean', 'ProduceTotalTimeMsP99':
-            result = until(lambda: [p['value'] for p in json_lines(self.data_dir, 'metrics', 'history', metric) if p['value'] > 1900], metric)
+            result = until(
+                lambda: [
+                    p['value']
+                    for p in json_lines(self.data_dir, 'metrics', 'history', metric)
+                    if p['value'] > 1900
+                ],
+                metric,
+            )
             self.assertTrue(0.99 * 2000 <= result[-1] <= 1.01 * waited, (result, waited))
 
     def test_the_removal_of_a_rule_releases_delayed_requests(self):
         self.ctl('topic', 'create', 'held:1')
         self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--delay', '10min')
         responses = queue.Queue()
-        threading.Thread(target=lambda: responses.put(produce(self.connection, batch_of(1, 1), b'held')), daemon=True).start()
+        threading.Thread(
+            target=lambda: responses.put(produce(self.connection, batch_of(1, 1), b'held')), daemon=True
+        ).start()
         until(lambda: json_lines(self.data_dir, 'fault', 'rule', 'list')[0][0]['triggered'], 'it is held')
         self.ctl('fault', 'heal')
         self.assertEqual(responses.get(timeout=TIMEOUT), [0])
 
     def test_a_rule_triggers_on_its_topic_at_the_configured_rate_and_nothing_is_written(self):
         self.ctl('topic', 'create', 'struck:1', 'spared:1')
-        rule = self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--topic', 'struck', '--error', 'NOT_ENOUGH_REPLICAS', '--every', 3)
+        rule = self.ctl(
+            'fault',
+            'rule',
+            'create',
+            '--api',
+            'Produce',
+            '--topic',
+            'struck',
+            '--error',
+            'NOT_ENOUGH_REPLICAS',
+            '--every',
+            3,
+        )
         self.ctl('fault', 'rule', 'create', '--api', 'Produce', '--client-id', 'somebody-else', '--close')
 
         batch = batch_of(1, 1)
         self.assertEqual(produce(self.connection, batch, b'spared'), [0])
-        self.assertEqual([produce(self.connection, batch, b'struck', b'spared') for _ in range(6)], [[0, 0], [0, 0], [19, 0]] * 2)
+        self.assertEqual(
+            [produce(self.connection, batch, b'struck', b'spared') for _ in range(6)],
+            [[0, 0], [0, 0], [19, 0]] * 2,
+        )
         self.assertEqual(len(self.ctl('consume', 'struck').splitlines()), 4)
-        self.assertEqual([(entry['matched'], entry['triggered']) for entry in json_lines(self.data_dir, 'fault', 'rule', 'list')[0]], [(6, 2), (0, 0)])
+        self.assertEqual(
+            [
+                (entry['matched'], entry['triggered'])
+                for entry in json_lines(self.data_dir, 'fault', 'rule', 'list')[0]
+            ],
+            [(6, 2), (0, 0)],
+        )
         self.assertIn('NOT_ENOUGH_REPLICAS, one in 3', self.ctl('status'))
         self.ctl('fault', 'rule', 'delete', rule)
         self.assertEqual([produce(self.connection, batch, b'struck') for _ in range(3)], [[0]] * 3)
@@ -141,21 +236,40 @@ class Monitoring(unittest.TestCase):
     def test_a_real_consumer_handles_every_injected_error(self):
         self.ctl('topic', 'create', 'rough:1')
         produce(self.connection, batch_of(1, 1), b'rough')
-        for api, error in (('FindCoordinator', 'COORDINATOR_NOT_AVAILABLE'), ('OffsetFetch', 'COORDINATOR_LOAD_IN_PROGRESS'),
-                           ('ListOffsets', 'NOT_LEADER_OR_FOLLOWER'), ('Fetch', 'NOT_LEADER_OR_FOLLOWER'), ('OffsetCommit', 'OFFSET_METADATA_TOO_LARGE')):
-            self.ctl('fault', 'rule', 'create', '--api', api, '--error', error, '--once', '--client-id', 'rough')
+        for api, error in (
+            ('FindCoordinator', 'COORDINATOR_NOT_AVAILABLE'),
+            ('OffsetFetch', 'COORDINATOR_LOAD_IN_PROGRESS'),
+            ('ListOffsets', 'NOT_LEADER_OR_FOLLOWER'),
+            ('Fetch', 'NOT_LEADER_OR_FOLLOWER'),
+            ('OffsetCommit', 'OFFSET_METADATA_TOO_LARGE'),
+        ):
+            self.ctl(
+                'fault', 'rule', 'create', '--api', api, '--error', error, '--once', '--client-id', 'rough'
+            )
 
-        consumer = kafka.KafkaConsumer('rough', bootstrap_servers=self.bootstrap, group_id='rough', client_id='rough', auto_offset_reset='earliest',
-                                       enable_auto_commit=False, consumer_timeout_ms=1000 * TIMEOUT)
+        consumer = kafka.KafkaConsumer(
+            'rough',
+            bootstrap_servers=self.bootstrap,
+            group_id='rough',
+            client_id='rough',
+            auto_offset_reset='earliest',
+            enable_auto_commit=False,
+            consumer_timeout_ms=1000 * TIMEOUT,
+        )
         self.addCleanup(consumer.close)
 
         self.assertEqual(next(consumer).value, b'x')
         self.assertRaises(kafka.errors.OffsetMetadataTooLargeError, consumer.commit)
-        self.assertEqual([entry['triggered'] for entry in json_lines(self.data_dir, 'fault', 'rule', 'list')[0]], [1] * 5)
+        self.assertEqual(
+            [entry['triggered'] for entry in json_lines(self.data_dir, 'fault', 'rule', 'list')[0]], [1] * 5
+        )
 
     def test_opening_the_metrics_reports_a_port_in_use(self):
         self.addCleanup(self.ctl, 'metrics', 'close')
-        with socket.create_server((self.bootstrap.split(':')[0], 11001)), self.assertRaisesRegex(AssertionError, '11001'):
+        with (
+            socket.create_server((self.bootstrap.split(':')[0], 11001)),
+            self.assertRaisesRegex(AssertionError, '11001'),
+        ):
             self.ctl('metrics', 'open')
 
     def test_the_capture_shows_a_client_that_uses_an_unsupported_version(self):
@@ -171,9 +285,18 @@ class Monitoring(unittest.TestCase):
         self.ctl('user', 'create', 'anna', '--password-stdin', stdin='very-secret\n')
 
         ready = self.server.ready
-        producer = confluent_kafka.Producer({'bootstrap.servers': ready['listeners']['scram'], 'security.protocol': 'sasl_ssl', 'ssl.ca.location': ready['ca'],
-                                             'sasl.mechanism': 'PLAIN', 'sasl.username': 'anna', 'sasl.password': 'very-secret', 'client.id': 'shop',
-                                             'acks': 1})
+        producer = confluent_kafka.Producer(
+            {
+                'bootstrap.servers': ready['listeners']['scram'],
+                'security.protocol': 'sasl_ssl',
+                'ssl.ca.location': ready['ca'],
+                'sasl.mechanism': 'PLAIN',
+                'sasl.username': 'anna',
+                'sasl.password': 'very-secret',
+                'client.id': 'shop',
+                'acks': 1,
+            }
+        )
         producer.produce('tapped', b'y' * 100_000)
         self.assertEqual(producer.flush(TIMEOUT), 0)
 
@@ -182,9 +305,14 @@ class Monitoring(unittest.TestCase):
             entry = seen()
             by_api[entry['api']] = entry
 
-        self.assertEqual((entry['client_id'], entry['principal'], entry['listener'], entry['topics']), ('shop', 'User:anna', 'SASL_SSL', ['tapped']))
+        self.assertEqual(
+            (entry['client_id'], entry['principal'], entry['listener'], entry['topics']),
+            ('shop', 'User:anna', 'SASL_SSL', ['tapped']),
+        )
         self.assertEqual((entry['request']['body']['acks'], entry['request']['kept']), (1, 'records_cut'))
-        self.assertEqual(entry['request']['body']['topicData'][0]['partitionData'][0]['records']['recordCount'], 1)
+        self.assertEqual(
+            entry['request']['body']['topicData'][0]['partitionData'][0]['records']['recordCount'], 1
+        )
         self.assertGreater(entry['request']['size'], 100_000)
         self.assertEqual(by_api['AlterUserScramCredentials']['request']['body'], {})
 
@@ -193,15 +321,31 @@ class Monitoring(unittest.TestCase):
         self.assertIn(b'yyyy', capture.read_bytes())
         self.assertNotIn(b'very-secret', capture.read_bytes())
 
-        shop = until(lambda: [c for c in json_lines(self.data_dir, 'client', 'list')[0] if c['client_id'] == 'shop' and c['findings']], 'a finding')
-        self.assertEqual([(c['software'], c['principal'], list(c['findings'])) for c in shop], [('confluent-kafka-python', 'User:anna', ['no_acks_all'])])
+        shop = until(
+            lambda: [
+                c
+                for c in json_lines(self.data_dir, 'client', 'list')[0]
+                if c['client_id'] == 'shop' and c['findings']
+            ],
+            'a finding',
+        )
+        self.assertEqual(
+            [(c['software'], c['principal'], list(c['findings'])) for c in shop],
+            [('confluent-kafka-python', 'User:anna', ['no_acks_all'])],
+        )
 
     def test_an_alarm_runs_its_command_and_a_failing_webhook_is_logged_once_and_retried(self):
         calls, statuses = queue.Queue(), [204, 500, 500]
 
         class Hook(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
-                calls.put((self.path, self.headers['Authorization'], json.loads(self.rfile.read(int(self.headers['Content-Length'])))))
+                calls.put(
+                    (
+                        self.path,
+                        self.headers['Authorization'],
+                        json.loads(self.rfile.read(int(self.headers['Content-Length']))),
+                    )
+                )
                 self.send_response(statuses.pop())
                 self.end_headers()
 
@@ -209,8 +353,21 @@ class Monitoring(unittest.TestCase):
         threading.Thread(target=hook.serve_forever, daemon=True).start()
         self.addCleanup(hook.shutdown)
         result = pathlib.Path(self.data_dir, 'notifications')
-        self.ctl('alarm', 'create', 'led', '--metric', 'ActiveControllerCount', '--at-least', 1, '--period', '1s',
-                 '--command', f'echo "$RIPARIUM_ALARM" >> {result}; false', '--webhook', f'http://u:p%77@127.0.0.1:{hook.server_port}/hook?token=t')
+        self.ctl(
+            'alarm',
+            'create',
+            'led',
+            '--metric',
+            'ActiveControllerCount',
+            '--at-least',
+            1,
+            '--period',
+            '1s',
+            '--command',
+            f'echo "$RIPARIUM_ALARM" >> {result}; false',
+            '--webhook',
+            f'http://u:p%77@127.0.0.1:{hook.server_port}/hook?token=t',
+        )
         received = [calls.get(timeout=TIMEOUT) for _ in range(3)]
         self.assertEqual(received, [('/hook?token=t', 'Basic dTpwdw==', json.loads(result.read_text()))] * 3)
         self.assertEqual((received[0][2]['AlarmName'], received[0][2]['NewStateValue']), ('led', 'ALARM'))
@@ -222,7 +379,12 @@ class Monitoring(unittest.TestCase):
         self.ctl('logs', 'level', 'net', 'debug')
         self.assertIsNone(self.connection.call(9999, 0))
         self.assertRegex(self.ctl('logs', '--level', 'info'), r'9999.* not served')
-        entries = until(lambda: json_lines(self.data_dir, 'logs', '--category', 'net', '--broker', 1, '--grep', 'closed:'), 'the line')
+        entries = until(
+            lambda: json_lines(
+                self.data_dir, 'logs', '--category', 'net', '--broker', 1, '--grep', 'closed:'
+            ),
+            'the line',
+        )
         self.ctl('logs', 'level', 'net', 'info')
 
         with Folder() as bucket:
@@ -230,15 +392,25 @@ class Monitoring(unittest.TestCase):
             self.ctl('logs', 'deliver', '--stop')
 
             files = sorted(pathlib.Path(bucket).rglob('*.gz'))
-            self.assertRegex(str(files[0]),
-                             r'/AWSLogs/\d{12}/KafkaBrokerLogs/us-east-1/single-[0-9a-f-]{36}-1/\d{4}(-\d\d){3}/Broker-1_\d\d-\d\d_[0-9a-f]{8}\.log\.gz$')
-            self.assertIn(f"DEBUG {entries[0]['text']}", ''.join(gzip.decompress(file.read_bytes()).decode() for file in files))
+            self.assertRegex(
+                str(files[0]),
+                r'/AWSLogs/\d{12}/KafkaBrokerLogs/us-east-1/single-[0-9a-f-]{36}-1/\d{4}(-\d\d){3}/'
+                r'Broker-1_\d\d-\d\d_[0-9a-f]{8}\.log\.gz$',
+            )
+            self.assertIn(
+                f'DEBUG {entries[0]["text"]}',
+                ''.join(gzip.decompress(file.read_bytes()).decode() for file in files),
+            )
 
     def test_nonsense_arguments_are_rejected_with_a_message(self):
-        for args, message in (('metrics BurstBalance', 'not available locally'), ('fault rule create --api Produce', 'needs an action'),
-                              ('fault rule create --api Heartbeat --topic t --close', 'have no topic'),
-                              ('fault rule create --api Vote --close', 'not one of them'),
-                              ('alarm create a --metric CpuUser --topic t --above 1', 'has no topic dimension'), ('logs level nobody info', 'categories are')):
+        for args, message in (
+            ('metrics BurstBalance', 'not available locally'),
+            ('fault rule create --api Produce', 'needs an action'),
+            ('fault rule create --api Heartbeat --topic t --close', 'have no topic'),
+            ('fault rule create --api Vote --close', 'not one of them'),
+            ('alarm create a --metric CpuUser --topic t --above 1', 'has no topic dimension'),
+            ('logs level nobody info', 'categories are'),
+        ):
             self.assertIn(message, ctl(self.data_dir, *args.split())[2])
 
         with socket.socket(socket.AF_UNIX) as session:
@@ -257,13 +429,31 @@ class Restart(unittest.TestCase):
             result = pathlib.Path(folder, 'notifications')
 
             def received():
-                return sorted((entry['AlarmName'], entry['NewStateValue']) for entry in map(json.loads, result.read_text().splitlines()))
+                return sorted(
+                    (entry['AlarmName'], entry['NewStateValue'])
+                    for entry in map(json.loads, result.read_text().splitlines())
+                )
+
             with Server('--preset', 'single', '--data-dir', folder):
                 result.touch()
                 ctl_output(folder, 'topic', 'create', 'kept')
                 for name, metric in ('ends', 'KafkaDataLogsDiskUsed'), ('lasts', 'GlobalTopicCount'):
-                    ctl_output(folder, 'alarm', 'create', name, '--metric', metric, '--at-least', 1, '--period', '2s', '--statistic', 'Maximum',
-                               '--command', f'echo "$RIPARIUM_ALARM" >> {result}')
+                    ctl_output(
+                        folder,
+                        'alarm',
+                        'create',
+                        name,
+                        '--metric',
+                        metric,
+                        '--at-least',
+                        1,
+                        '--period',
+                        '2s',
+                        '--statistic',
+                        'Maximum',
+                        '--command',
+                        f'echo "$RIPARIUM_ALARM" >> {result}',
+                    )
                 ctl_output(folder, 'fault', 'disk', 'full', 1)
                 until(lambda: len(received()) == 2, 'both')
             with Server('--data-dir', folder):
@@ -282,7 +472,9 @@ class Restart(unittest.TestCase):
                 self.assertEqual(total(folder, 'MessagesInPerSec'), 3)
                 self.assertEqual(len(json_lines(folder, 'alarm', 'list')), 8)
                 self.assertIn('topic=kept', ctl_output(folder, 'logs'))
-            self.assertEqual(total(folder, 'MessagesInPerSec'), 3)  # This also works while the cluster is stopped.
+            self.assertEqual(
+                total(folder, 'MessagesInPerSec'), 3
+            )  # This also works while the cluster is stopped.
 
             settings = pathlib.Path(folder, 'watch.json')
             settings.write_text(broken := settings.read_text().replace('"periods":90', '"periods":"many"'))

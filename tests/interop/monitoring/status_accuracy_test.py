@@ -1,6 +1,7 @@
-"""Checks during each fault that `ripariumctl status` matches what a real client observes: which brokers respond, which brokers
-lead, and which partitions acknowledge a record with acks=all.
+"""Checks during each fault that `ripariumctl status` matches what a real client observes: which brokers
+respond, which brokers lead, and which partitions acknowledge a record with acks=all.
 """
+
 import concurrent.futures
 import json
 import socket
@@ -35,10 +36,22 @@ def responds(address):
 
 def acknowledged(bootstrap):
     """The partitions that acknowledge a record."""
-    producer = confluent_kafka.Producer({
-        'bootstrap.servers': bootstrap, 'acks': 'all', 'message.timeout.ms': 4000, 'request.timeout.ms': 1500,
-        'socket.timeout.ms': 3000, 'socket.connection.setup.timeout.ms': 1000, 'retry.backoff.ms': 100, 'linger.ms': 0,
-        'reconnect.backoff.ms': 20, 'reconnect.backoff.max.ms': 100, 'log_level': 0, 'error_cb': lambda error: None})
+    producer = confluent_kafka.Producer(
+        {
+            'bootstrap.servers': bootstrap,
+            'acks': 'all',
+            'message.timeout.ms': 4000,
+            'request.timeout.ms': 1500,
+            'socket.timeout.ms': 3000,
+            'socket.connection.setup.timeout.ms': 1000,
+            'retry.backoff.ms': 100,
+            'linger.ms': 0,
+            'reconnect.backoff.ms': 20,
+            'reconnect.backoff.max.ms': 100,
+            'log_level': 0,
+            'error_cb': lambda error: None,
+        }
+    )
     observed = set()
 
     def delivered(error, message):
@@ -55,8 +68,13 @@ def acknowledged(bootstrap):
 def leaders(bootstrap):
     """Returns the leaders from a client's Metadata response, or None if no broker responds."""
     try:
-        topics = clients.confluent_kafka.admin.AdminClient(
-            {'bootstrap.servers': bootstrap, 'log_level': 0, 'error_cb': lambda error: None}).list_topics(timeout=3).topics
+        topics = (
+            clients.confluent_kafka.admin.AdminClient(
+                {'bootstrap.servers': bootstrap, 'log_level': 0, 'error_cb': lambda error: None}
+            )
+            .list_topics(timeout=3)
+            .topics
+        )
     except confluent_kafka.KafkaException:
         return None
     return {(name, index): item.leader for name in TOPICS for index, item in topics[name].partitions.items()}
@@ -74,18 +92,32 @@ class StatusAccuracy(unittest.TestCase):
         return json.loads(out)
 
     def compare(self, running):
-        """Returns (what clients observe, what status reports, the full status), sampled as close together as possible."""
+        """Returns (what clients observe, what status reports, the full status), sampled as close together as
+        possible.
+        """
         with concurrent.futures.ThreadPoolExecutor() as pool:
             written = pool.submit(acknowledged, running.bootstrap)
             led = pool.submit(leaders, running.bootstrap)
             rows = self.rows()
             responding = pool.map(responds, [broker['address'] for broker in rows['brokers']])
-            observed = {'answer': [broker['id'] for broker, responded in zip(rows['brokers'], responding) if responded],
-                        'written': sorted(written.result())}
+            observed = {
+                'answer': [
+                    broker['id'] for broker, responded in zip(rows['brokers'], responding) if responded
+                ],
+                'written': sorted(written.result()),
+            }
 
         each = rows['partition_details']
-        reported = {'answer': [broker['id'] for broker in rows['brokers'] if broker.get('condition') not in UNRESPONSIVE_STATES],
-                    'written': sorted((row['topic'], row['partition']) for row in each if row['state'] in WRITABLE_STATES)}
+        reported = {
+            'answer': [
+                broker['id']
+                for broker in rows['brokers']
+                if broker.get('condition') not in UNRESPONSIVE_STATES
+            ],
+            'written': sorted(
+                (row['topic'], row['partition']) for row in each if row['state'] in WRITABLE_STATES
+            ),
+        }
         if led.result() is not None and rows['health'] != 'no_controller':
             observed['leaders'] = led.result()
             reported['leaders'] = {(row['topic'], row['partition']): row['leader'] for row in each}
@@ -99,7 +131,10 @@ class StatusAccuracy(unittest.TestCase):
             if observed == reported and len(observed['written']) == written:
                 break
         else:
-            self.fail(f'{fault}: clients observe {observed}, status reports {reported}, expected {written} writable partitions')
+            self.fail(
+                f'{fault}: clients observe {observed}, status reports {reported}, expected {written} '
+                'writable partitions'
+            )
 
         counts = rows['partitions']
         self.assertEqual(counts['total'], len(TOPICS) * PARTITIONS)
@@ -121,15 +156,25 @@ class StatusAccuracy(unittest.TestCase):
             leads = [row['leader'] for row in self.rows()['partition_details'] if row['topic'] == 'single']
             self.assertEqual(sorted(leads), [1, 2, 3])
 
-            # `pair` has the cluster's default min.insync.replicas=2, so it rejects writes when either replica is down.
+            # `pair` has the cluster's default min.insync.replicas=2, so it rejects writes when either replica
+            # is down.
             for faults, written in (
-                    ((), 9),
-                    ((('fault', 'broker', 'kill', '2'),), 6),
-                    ((('fault', 'broker', 'freeze', '3'),), 6),
-                    ((('fault', 'az', 'cut', 'a'),), 6),
-                    ((('fault', 'disk', 'full', '1'),), 6),
-                    ((('fault', 'az', 'cut', 'a'), ('fault', 'az', 'cut', 'b')), 1),
-                    ((('fault', 'power-loss',),), 0)):
+                ((), 9),
+                ((('fault', 'broker', 'kill', '2'),), 6),
+                ((('fault', 'broker', 'freeze', '3'),), 6),
+                ((('fault', 'az', 'cut', 'a'),), 6),
+                ((('fault', 'disk', 'full', '1'),), 6),
+                ((('fault', 'az', 'cut', 'a'), ('fault', 'az', 'cut', 'b')), 1),
+                (
+                    (
+                        (
+                            'fault',
+                            'power-loss',
+                        ),
+                    ),
+                    0,
+                ),
+            ):
                 with self.subTest(faults=faults):
                     for args in faults:
                         fault_harness.run_ctl(self, self.folder, *args)
@@ -188,10 +233,15 @@ class StatusAccuracy(unittest.TestCase):
             load.finish()
             fault_harness.await_healthy(self, self.folder)
 
-            missing = {partition: len(set(offsets) - set(fault_harness.numbers(running, 'orders', partition)))
-                       for partition, offsets in load.acknowledged.items()}
-            reported = {row['partition']: row.get('lost_records', 0) for row in self.rows()['partition_details']
-                        if row['topic'] == 'orders'}
+            missing = {
+                partition: len(set(offsets) - set(fault_harness.numbers(running, 'orders', partition)))
+                for partition, offsets in load.acknowledged.items()
+            }
+            reported = {
+                row['partition']: row.get('lost_records', 0)
+                for row in self.rows()['partition_details']
+                if row['topic'] == 'orders'
+            }
             print(f'missing {missing}, reported {reported}', flush=True)
             if not any(missing.values()):
                 return False

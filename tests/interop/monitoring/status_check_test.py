@@ -1,4 +1,7 @@
-"""Checks `status --check` on a local and an external cluster: stalled groups, clients without a name, and best practices."""
+"""Checks `status --check` on a local and an external cluster: stalled groups, clients without a name, and
+best practices.
+"""
+
 import json
 import os
 import socket
@@ -62,13 +65,18 @@ class StatusCheck(unittest.TestCase):
         self.server.ctl('produce', topic, '--json', stdin='\n'.join(lines))
 
     def commit(self, group, topic, offset):
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': group, 'log_level': 0})
+        consumer = confluent_kafka.Consumer(
+            {'bootstrap.servers': self.server.bootstrap, 'group.id': group, 'log_level': 0}
+        )
 
         def committed():
             try:
-                return consumer.commit(offsets=[confluent_kafka.TopicPartition(topic, 0, offset)], asynchronous=False)
+                return consumer.commit(
+                    offsets=[confluent_kafka.TopicPartition(topic, 0, offset)], asynchronous=False
+                )
             except confluent_kafka.KafkaException:
                 return False
+
         until(committed, 'a coordinator')
         consumer.close()
 
@@ -79,7 +87,14 @@ class StatusCheck(unittest.TestCase):
             self.commit(*place)
 
         # Only an aborted transaction, a marker and an open transaction follow the commit of `job`.
-        producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': 'tx', 'client.id': 'tx', 'log_level': 0})
+        producer = confluent_kafka.Producer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'transactional.id': 'tx',
+                'client.id': 'tx',
+                'log_level': 0,
+            }
+        )
         producer.init_transactions(60)
         for end in producer.abort_transaction, producer.flush:
             producer.begin_transaction()
@@ -89,10 +104,15 @@ class StatusCheck(unittest.TestCase):
             end(60)
 
         for where in self.local, self.external:
-            until_equal(lambda: [(it['severity'], it['groups']) for it in self.check(where)['application_problems']],
-                        [('warning', ['mailer']), ('info', ['forgotten'])])
+            until_equal(
+                lambda: [(it['severity'], it['groups']) for it in self.check(where)['application_problems']],
+                [('warning', ['mailer']), ('info', ['forgotten'])],
+            )
             self.assertRegex(run_cli('topic', 'list', *where).stdout, r'idle +1 +3 +in sync +job\n')
-        self.assertIn('Group mailer is stopped, with a lag of 3', run_cli('status', '--check', *self.local, code=3).stdout)
+        self.assertIn(
+            'Group mailer is stopped, with a lag of 3',
+            run_cli('status', '--check', *self.local, code=3).stdout,
+        )
 
         self.commit('mailer', 'orders', 5)
         for where in self.local, self.external:
@@ -106,39 +126,74 @@ class StatusCheck(unittest.TestCase):
         self.addCleanup(self.enterContext(subprocess.Popen(command, stdin=subprocess.PIPE)).kill)
 
         for where in self.local, self.external:
-            until(lambda: 'stalled, with a lag of 20 in idle-0' in run_cli('status', '--commit-wait', '1s', *where).stdout, 'the problem')
+            until(
+                lambda: (
+                    'stalled, with a lag of 20 in idle-0'
+                    in run_cli('status', '--commit-wait', '1s', *where).stdout
+                ),
+                'the problem',
+            )
 
     def test_the_printed_commands_fix_the_findings(self):
         environment = {**os.environ, 'PATH': f'{os.path.dirname(CTL)}:{os.environ["PATH"]}'}
         for number, where in enumerate((self.local, self.external)):
             self.server.ctl('topic', 'create', f'lone{number}:2:1')
-            self.server.ctl('topic', 'create', f'a{number}:1', f'b{number}:1', '--config', 'min.insync.replicas=3')
-            until_equal(lambda: [len(it['topics']) for it in self.check(where)['best_practices'] if it['topics']], [1, 2])
+            self.server.ctl(
+                'topic', 'create', f'a{number}:1', f'b{number}:1', '--config', 'min.insync.replicas=3'
+            )
+            until_equal(
+                lambda: [len(it['topics']) for it in self.check(where)['best_practices'] if it['topics']],
+                [1, 2],
+            )
             until_equal(lambda: self.check(where)['check_failures'], ['min_isr', 'replication_factor'])
 
             for finding in self.check(where)['best_practices']:
                 command = finding['fix'].replace('reassign execute', 'reassign execute --yes')
-                result = subprocess.run(command, shell=True, check=False, cwd=self.enterContext(Folder()), env=environment,
-                                        capture_output=True, text=True)
+                result = subprocess.run(
+                    command,
+                    shell=True,
+                    check=False,
+                    cwd=self.enterContext(Folder()),
+                    env=environment,
+                    capture_output=True,
+                    text=True,
+                )
                 self.assertEqual(result.returncode, 0, result.stderr)
             until_equal(lambda: self.check(where)['check_failures'], [])
 
     def test_processes_with_the_default_id_and_clients_without_a_name_are_listed(self):
-        self.server.ctl('acl', 'deny', '--principal', 'User:ANONYMOUS', '--operation', 'write', '--topic', 'idle')
+        self.server.ctl(
+            'acl', 'deny', '--principal', 'User:ANONYMOUS', '--operation', 'write', '--topic', 'idle'
+        )
         expected = {self.start_producer('orders'): 'healthy', self.start_producer('idle'): 'failing'}
         self.start_producer('orders', 'ssl')
 
         def states():
-            return {it['pid']: it['health']['state'] for it in json.loads(self.server.ctl('client', 'list', '-o', 'json')) if 'pid' in it}
+            return {
+                it['pid']: it['health']['state']
+                for it in json.loads(self.server.ctl('client', 'list', '-o', 'json'))
+                if 'pid' in it
+            }
+
         until_equal(states, expected)
-        until(lambda: '127.0.0.1 sent TLS to a plaintext listener' in self.server.ctl('status'), 'the TLS client')
+        until(
+            lambda: '127.0.0.1 sent TLS to a plaintext listener' in self.server.ctl('status'),
+            'the TLS client',
+        )
         self.assertEqual(self.check(self.local)['check_failures'], ['client_unhealthy'])
 
     def test_requests_that_wait_for_the_process_lookup_are_answered_in_order(self):
         api_versions, no_client_id = 18, -1
-        connections = [self.enterContext(socket.create_connection(first_address(self.server.bootstrap), 30)) for _ in range(100)]
+        connections = [
+            self.enterContext(socket.create_connection(first_address(self.server.bootstrap), 30))
+            for _ in range(100)
+        ]
         for connection in connections:
-            connection.sendall(b''.join(struct.pack('>ihhih', 10, api_versions, 0, number, no_client_id) for number in range(3)))
+            connection.sendall(
+                b''.join(
+                    struct.pack('>ihhih', 10, api_versions, 0, number, no_client_id) for number in range(3)
+                )
+            )
 
         for connection in connections:
             with connection.makefile('rb') as responses:
@@ -150,7 +205,10 @@ class StatusCheck(unittest.TestCase):
     def test_a_cluster_that_cannot_be_read_fails_the_check(self):
         self.server.ctl('cluster', 'stop')
         for where in self.local, self.external:
-            self.assertEqual(json.loads(run_cli('status', '--check', '-o', 'json', *where, code=1).stdout)['health'], 'unknown')
+            self.assertEqual(
+                json.loads(run_cli('status', '--check', '-o', 'json', *where, code=1).stdout)['health'],
+                'unknown',
+            )
 
     def test_a_script_waits_for_the_cluster_to_be_healthy(self):
         self.server.ctl('fault', 'broker', 'stop', 2)

@@ -1,10 +1,11 @@
 """One MSK cluster with every feature goes through each operation that affects them all.
 
-The tiered topic `orders` feeds a sink connector, a SQL query that writes Avro, a Lambda function and a Firehose stream.
-After each operation, new records are produced, and every record must be at every destination.
-The cluster's security group admits only its own members and those of the application's group.
+The tiered topic `orders` feeds a sink connector, a SQL query that writes Avro, a Lambda function and a
+Firehose stream. After each operation, new records are produced, and every record must be at every
+destination. The cluster's security group admits only its own members and those of the application's group.
 All operations take minutes, so only the slow test feature_pairs_long runs them.
 """
+
 import glob
 import json
 import os
@@ -28,12 +29,26 @@ class ContainerDeployment(Deployment):
         document = self.folder / 'shop.yaml'
         document.write_text('name: shop\npreset: single\n')
         environment = {**os.environ, 'KAFKA_LOG_DIRS': str(self.folder / 'volume'), 'RIPARIUM_TOKEN': TOKEN}
-        self.server = test.enterContext(Server(str(document), '--container', '--aws', '--tiered-storage', '--listeners', 'plaintext,iam',
-                                               environment=environment))
+        self.server = test.enterContext(
+            Server(
+                str(document),
+                '--container',
+                '--aws',
+                '--tiered-storage',
+                '--listeners',
+                'plaintext,iam',
+                environment=environment,
+            )
+        )
         self.data_dir = self.server.ready['data_dir']
         self.account_folder = f'{self.data_dir}/aws'
 
-        self.s3 = aws.boto3.client('s3', endpoint_url='http://127.0.0.1:4590', aws_access_key_id='riparium', aws_secret_access_key=TOKEN)
+        self.s3 = aws.boto3.client(
+            's3',
+            endpoint_url='http://127.0.0.1:4590',
+            aws_access_key_id='riparium',
+            aws_secret_access_key=TOKEN,
+        )
         self.s3.create_bucket(Bucket='lake')
 
     def objects(self):
@@ -58,8 +73,19 @@ class FeaturePairs(unittest.TestCase):
 
         operations = [self.create, self.kill, self.recreate_topic]
         if IS_LONG_RUN:
-            operations = [self.create, self.restart, self.kill, self.recreate_topic, self.add_partitions, self.clone, self.copy,
-                          self.dump_and_apply, self.reencrypt, self.lose_volume, self.remove_broker]
+            operations = [
+                self.create,
+                self.restart,
+                self.kill,
+                self.recreate_topic,
+                self.add_partitions,
+                self.clone,
+                self.copy,
+                self.dump_and_apply,
+                self.reencrypt,
+                self.lose_volume,
+                self.remove_broker,
+            ]
 
         for operation in operations:
             print(operation.__name__, flush=True)
@@ -67,7 +93,8 @@ class FeaturePairs(unittest.TestCase):
             self.shop.produce()
             self.shop.await_delivery()
 
-            # Only records in flight may be repeated. The pipelines commit each batch, so they never start again from the first.
+            # Only records in flight may be repeated. The pipelines commit each batch, so they never start
+            # again from the first.
             delivered = self.shop.delivered()
             self.assertEqual([delivered[name].count(0) for name in ('function', 'bucket')], [1, 1])
 
@@ -76,7 +103,10 @@ class FeaturePairs(unittest.TestCase):
     def assert_strangers_are_dropped(self):
         host, port = self.shop.account.brokers(self.shop.arn).split(',')[0].split(':')
         with socket.create_connection((host, port)):
-            until(lambda: 'no inbound rule' in self.shop.ctl('cluster', 'events'), 'the security group is enforced')
+            until(
+                lambda: 'no inbound rule' in self.shop.ctl('cluster', 'events'),
+                'the security group is enforced',
+            )
 
     def create(self):
         self.shop.create_topic()
@@ -89,7 +119,9 @@ class FeaturePairs(unittest.TestCase):
     def restart(self):
         self.shop.produce()
         self.assertEqual(self.shop.account.stop(), 0)
-        self.assertRaisesRegex(AssertionError, 'belongs to an AWS account', ripariumctl, 'cluster', 'delete', self.shop.data_dir)
+        self.assertRaisesRegex(
+            AssertionError, 'belongs to an AWS account', ripariumctl, 'cluster', 'delete', self.shop.data_dir
+        )
         self.shop.start()
         self.assertIn('sink', self.shop.ctl('connector', 'list'), 'the listing waits for the worker')
 
@@ -108,7 +140,9 @@ class FeaturePairs(unittest.TestCase):
         old_end_offset = len(self.shop.in_topic)
         self.shop.ctl('topic', 'delete', 'orders', '--yes')
         self.shop.create_topic()
-        self.shop.produce(old_end_offset + 1)  # An old position is valid again, so only the topic ID shows the change.
+        self.shop.produce(
+            old_end_offset + 1
+        )  # An old position is valid again, so only the topic ID shows the change.
 
     def add_partitions(self):
         self.shop.partitions = 2
@@ -118,14 +152,25 @@ class FeaturePairs(unittest.TestCase):
         self.assertEqual(ids_in(other.ctl('consume', 'orders')), self.shop.in_topic)
         self.assertEqual(set(ids_in(other.ctl('consume', 'derived'))), set(self.shop.produced))
         topics = [topic['name'] for topic in json.loads(other.ctl('status', '-o', 'json'))['topics']]
-        for topic in {'__riparium_connect_configs', '_confluent-ksql-default__command_topic'}.intersection(topics):
+        for topic in {'__riparium_connect_configs', '_confluent-ksql-default__command_topic'}.intersection(
+            topics
+        ):
             self.assertNotIn('orders', other.ctl('consume', topic))
         other.ctl('produce', 'orders', stdin='{"id": -1}')  # It must never reach the original's destinations.
 
     def clone(self):
         self.shop.await_offloading()
         document = self.shop.folder / 'clone.yaml'
-        ripariumctl('cluster', 'clone', '--from', self.shop.data_dir, document, '--records', 1000, env=as_application())
+        ripariumctl(
+            'cluster',
+            'clone',
+            '--from',
+            self.shop.data_dir,
+            document,
+            '--records',
+            1000,
+            env=as_application(),
+        )
         clone = Server(str(document))
         clone.ready_seconds = TIMEOUT
         with clone:
@@ -133,8 +178,18 @@ class FeaturePairs(unittest.TestCase):
 
     def copy(self):
         with Server('--preset', 'single', '--schema-registry') as target:
-            ripariumctl('copy', '--from', self.shop.data_dir, '--to', target.ready['data_dir'], '--topic', '.*', '--schemas', '--groups',
-                        env=as_application())
+            ripariumctl(
+                'copy',
+                '--from',
+                self.shop.data_dir,
+                '--to',
+                target.ready['data_dir'],
+                '--topic',
+                '.*',
+                '--schemas',
+                '--groups',
+                env=as_application(),
+            )
             self.assert_has_only_the_data(target)
 
     def dump_and_apply(self):
@@ -143,7 +198,11 @@ class FeaturePairs(unittest.TestCase):
         second.enable_services()
 
         document = second.folder / 'shop.yaml'
-        document.write_text(self.shop.ctl('dump').replace(str(self.shop.sink), str(second.sink)).replace(self.shop.function.url, second.function.url))
+        document.write_text(
+            self.shop.ctl('dump')
+            .replace(str(self.shop.sink), str(second.sink))
+            .replace(self.shop.function.url, second.function.url)
+        )
         second.ctl('apply', '-f', document, '--yes')
         ripariumctl('approval', 'grant', second.account.folder, '--yes')
 
@@ -164,7 +223,9 @@ class FeaturePairs(unittest.TestCase):
         self.shop.start()
 
     def lose_volume(self):
-        """The topic loses its only replicas. The connector then has only its commit, and the others a running consumer."""
+        """The topic loses its only replicas. The connector then has only its commit, and the others a running
+        consumer.
+        """
         self.shop.ctl('topic', 'alter', 'orders', '-c', 'min.insync.replicas=1')
         for partition in range(self.shop.partitions):
             self.shop.ctl('reassign', 'orders', partition, 2)
@@ -174,7 +235,9 @@ class FeaturePairs(unittest.TestCase):
         self.shop.ctl('fault', 'broker', 'lose-volume', 2, '--yes')
         self.shop.ctl('fault', 'broker', 'start', 2)
         lost, self.shop.in_topic = self.shop.in_topic, []
-        self.shop.produce(len(lost))  # The old positions are valid again, so only the leader epoch shows the change.
+        self.shop.produce(
+            len(lost)
+        )  # The old positions are valid again, so only the leader epoch shows the change.
         self.shop.ctl('connector', 'resume', 'sink')
 
     def remove_broker(self):
@@ -182,11 +245,22 @@ class FeaturePairs(unittest.TestCase):
         self.shop.ctl('broker', 'delete', 1, '--yes')
 
     def delete(self):
-        helpers = json.loads(self.shop.ctl('sql', 'servers', '-o', 'json')) + json.loads(self.shop.ctl('connect', 'workers', '-o', 'json'))[0]['workers']
+        helpers = (
+            json.loads(self.shop.ctl('sql', 'servers', '-o', 'json'))
+            + json.loads(self.shop.ctl('connect', 'workers', '-o', 'json'))[0]['workers']
+        )
         self.shop.account.kafka.delete_cluster(ClusterArn=self.shop.arn)
         until(lambda: not os.path.exists(self.shop.data_dir), 'the data folder is gone, with the remote tier')
-        until(lambda: not any(os.path.exists(f'/proc/{helper["pid"]}/exe') for helper in helpers), 'the worker and the SQL server have ended')
-        until_equal(lambda: [bool(each['problem']) for each in self.shop.account.call_raw('DescribePipelines')['pipelines']], [True, True])
+        until(
+            lambda: not any(os.path.exists(f'/proc/{helper["pid"]}/exe') for helper in helpers),
+            'the worker and the SQL server have ended',
+        )
+        until_equal(
+            lambda: [
+                bool(each['problem']) for each in self.shop.account.call_raw('DescribePipelines')['pipelines']
+            ],
+            [True, True],
+        )
 
 
 if __name__ == '__main__':

@@ -1,4 +1,5 @@
 """Fills volumes of 1 GiB, the smallest size, and recovers in every supported way."""
+
 import datetime
 import json
 import subprocess
@@ -18,7 +19,9 @@ KAFKA_STORAGE_ERROR = 56
 class FullVolumeTest(unittest.TestCase):
     def setUp(self):
         self.account = self.enterContext(aws.Account(self.enterContext(Folder()), '--enforce-volume-size'))
-        self.arn = self.account.create('small', Provisioned=aws.provisioned(volume=1, StorageMode='TIERED', **aws.PLAIN))
+        self.arn = self.account.create(
+            'small', Provisioned=aws.provisioned(volume=1, StorageMode='TIERED', **aws.PLAIN)
+        )
         self.bootstrap, self.folder = self.account.brokers(self.arn), self.account.data_dir('small')
         self.create('bulk')
         self.acknowledged = self.fill('bulk')
@@ -32,11 +35,15 @@ class FullVolumeTest(unittest.TestCase):
 
     def write(self, topic, count):
         """Returns how many of `count` records are acknowledged before a volume is full."""
-        producer = confluent_kafka.Producer({'bootstrap.servers': self.bootstrap, 'retries': 0, 'log_level': 0})
+        producer = confluent_kafka.Producer(
+            {'bootstrap.servers': self.bootstrap, 'retries': 0, 'log_level': 0}
+        )
 
         errors = []
         while errors.count(None) < count:
-            producer.produce(topic, VALUE, partition=0, on_delivery=lambda error, _: errors.append(error and error.code()))
+            producer.produce(
+                topic, VALUE, partition=0, on_delivery=lambda error, _: errors.append(error and error.code())
+            )
             self.assertEqual(producer.flush(60), 0)
             if errors[-1] == KAFKA_STORAGE_ERROR:
                 break
@@ -46,7 +53,10 @@ class FullVolumeTest(unittest.TestCase):
 
     def await_full(self, *brokers):
         problems = lambda: json.loads(self.ctl('status', '-o', 'json'))['problems']
-        until(lambda: {it['node']['id'] for it in problems() if it['kind'] == 'volume_full'} == set(brokers), f'the full brokers are {brokers}')
+        until(
+            lambda: {it['node']['id'] for it in problems() if it['kind'] == 'volume_full'} == set(brokers),
+            f'the full brokers are {brokers}',
+        )
 
     def fill(self, topic):
         count = self.write(topic, 1300)
@@ -59,8 +69,14 @@ class FullVolumeTest(unittest.TestCase):
         self.assertEqual(self.write('bulk', 1), 1)
 
     def assert_nothing_lost(self):
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.bootstrap, 'group.id': 'readers', 'enable.auto.commit': False,
-                                             'queued.max.messages.kbytes': 500_000})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.bootstrap,
+                'group.id': 'readers',
+                'enable.auto.commit': False,
+                'queued.max.messages.kbytes': 500_000,
+            }
+        )
         self.addCleanup(consumer.close)
         consumer.assign([confluent_kafka.TopicPartition('bulk', 0, 0)])
         for offset in range(self.acknowledged):
@@ -76,7 +92,13 @@ class FullVolumeTest(unittest.TestCase):
         self.assertIn('writes refused', self.ctl('status').splitlines()[0])
         self.assertIn('1 refusing writes (volume full)', self.ctl('topic', 'list'))
         self.assertEqual(json.loads(self.ctl('topic', 'describe', 'bulk', '-o', 'json'))[0]['volume_full'], 1)
-        refused = subprocess.run([CTL, 'produce', 'bulk', '-d', self.folder], input='x\n', capture_output=True, text=True, check=False)
+        refused = subprocess.run(
+            [CTL, 'produce', 'bulk', '-d', self.folder],
+            input='x\n',
+            capture_output=True,
+            text=True,
+            check=False,
+        )
         self.assertIn('broker resize', refused.stderr)
 
         self.ctl('cluster', 'enforce-volume-size', 'off')
@@ -86,8 +108,11 @@ class FullVolumeTest(unittest.TestCase):
         self.ctl('broker', 'resize', '1', '--storage-gib', '2')
         self.await_full(2)
         self.assertEqual(self.write('bulk', 1), 0)
-        self.account.kafka.update_broker_storage(ClusterArn=self.arn, CurrentVersion=self.account.active(self.arn)['CurrentVersion'],
-                                                 TargetBrokerEBSVolumeInfo=[{'KafkaBrokerNodeId': 'ALL', 'VolumeSizeGB': 12}])
+        self.account.kafka.update_broker_storage(
+            ClusterArn=self.arn,
+            CurrentVersion=self.account.active(self.arn)['CurrentVersion'],
+            TargetBrokerEBSVolumeInfo=[{'KafkaBrokerNodeId': 'ALL', 'VolumeSizeGB': 12}],
+        )
         self.assert_recovers()
 
     def test_deleting_data_and_auto_scaling_make_space(self):
@@ -102,24 +127,66 @@ class FullVolumeTest(unittest.TestCase):
         self.fill('bulk')
         for broker in self.bootstrap.split(','):  # Only the leader accepts it.
             with RawConnection(broker) as connection:
-                connection.response_fields('DeleteRecords', 1, 'error_code', name='bulk', partition_index=0, offset=100, timeout_ms=30000)
+                connection.response_fields(
+                    'DeleteRecords',
+                    1,
+                    'error_code',
+                    name='bulk',
+                    partition_index=0,
+                    offset=100,
+                    timeout_ms=30000,
+                )
         self.assert_recovers()
 
         self.fill('bulk')
         now, hour = datetime.datetime.now(datetime.timezone.utc), datetime.timedelta(hours=1)
         cloudwatch = self.account.client('cloudwatch')
-        until(lambda: any(point['Maximum'] >= 100 for point in cloudwatch.get_metric_statistics(
-            Namespace='AWS/Kafka', MetricName='KafkaDataLogsDiskUsed', StartTime=now - hour, EndTime=now + hour, Period=60, Statistics=['Maximum'],
-            Dimensions=[{'Name': 'Cluster Name', 'Value': 'small'}, {'Name': 'Broker ID', 'Value': '1'}])['Datapoints']), 'the metric is 100')
+        until(
+            lambda: any(
+                point['Maximum'] >= 100
+                for point in cloudwatch.get_metric_statistics(
+                    Namespace='AWS/Kafka',
+                    MetricName='KafkaDataLogsDiskUsed',
+                    StartTime=now - hour,
+                    EndTime=now + hour,
+                    Period=60,
+                    Statistics=['Maximum'],
+                    Dimensions=[
+                        {'Name': 'Cluster Name', 'Value': 'small'},
+                        {'Name': 'Broker ID', 'Value': '1'},
+                    ],
+                )['Datapoints']
+            ),
+            'the metric is 100',
+        )
         scaling = self.account.client('application-autoscaling')
-        target = {'ServiceNamespace': 'kafka', 'ResourceId': self.arn, 'ScalableDimension': 'kafka:broker-storage:VolumeSize'}
+        target = {
+            'ServiceNamespace': 'kafka',
+            'ResourceId': self.arn,
+            'ScalableDimension': 'kafka:broker-storage:VolumeSize',
+        }
         scaling.register_scalable_target(**target, MinCapacity=1, MaxCapacity=20)
-        scaling.put_scaling_policy(**target, PolicyName='grow', PolicyType='TargetTrackingScaling', TargetTrackingScalingPolicyConfiguration={
-            'TargetValue': 80, 'PredefinedMetricSpecification': {'PredefinedMetricType': 'KafkaBrokerStorageUtilization'}})
+        scaling.put_scaling_policy(
+            **target,
+            PolicyName='grow',
+            PolicyType='TargetTrackingScaling',
+            TargetTrackingScalingPolicyConfiguration={
+                'TargetValue': 80,
+                'PredefinedMetricSpecification': {'PredefinedMetricType': 'KafkaBrokerStorageUtilization'},
+            },
+        )
         self.assert_recovers()
 
     def test_tiering_can_start_while_all_volumes_are_full(self):
-        self.ctl('topic', 'alter', 'bulk', '--config', 'remote.storage.enable=true', '--config', 'local.retention.bytes=1')
+        self.ctl(
+            'topic',
+            'alter',
+            'bulk',
+            '--config',
+            'remote.storage.enable=true',
+            '--config',
+            'local.retention.bytes=1',
+        )
         self.assert_recovers()
         self.assert_nothing_lost()
 

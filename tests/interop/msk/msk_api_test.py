@@ -1,4 +1,5 @@
 """Tests every MSK operation, and a tutorial script, with the current boto3."""
+
 import os
 import pathlib
 import subprocess
@@ -19,8 +20,14 @@ class Boto3(MskContract, unittest.TestCase):
 class ServiceModels(unittest.TestCase):
     def test_the_checked_in_models_match_botocore(self):
         generator = ROOT / 'engine/aws/gateway/models/generate.py'
-        done = subprocess.run([sys.executable, '-B', generator, '--check'], env={**os.environ, 'PYTHONPATH': str(aws.WHEELS)},
-                              capture_output=True, text=True, timeout=120, check=False)
+        done = subprocess.run(
+            [sys.executable, '-B', generator, '--check'],
+            env={**os.environ, 'PYTHONPATH': str(aws.WHEELS)},
+            capture_output=True,
+            text=True,
+            timeout=120,
+            check=False,
+        )
         self.assertEqual(done.returncode, 0, done.stderr)
 
 
@@ -30,12 +37,22 @@ class Tutorial(unittest.TestCase):
         aws.serve(cls)
 
     def test_an_unmodified_aws_tutorial_script_produces_and_consumes(self):
-        environment = self.account.environment_of({'AWS_ACCESS_KEY_ID': 'any', 'AWS_SECRET_ACCESS_KEY': 'will do'})
-        done = subprocess.run([sys.executable, PEERS / 'tutorial.py'], env={**environment, 'SSL_CERT_FILE': self.account.ca_file},
-                              capture_output=True, text=True, timeout=200, check=False)
+        environment = self.account.environment_of(
+            {'AWS_ACCESS_KEY_ID': 'any', 'AWS_SECRET_ACCESS_KEY': 'will do'}
+        )
+        done = subprocess.run(
+            [sys.executable, PEERS / 'tutorial.py'],
+            env={**environment, 'SSL_CERT_FILE': self.account.ca_file},
+            capture_output=True,
+            text=True,
+            timeout=200,
+            check=False,
+        )
         self.assertEqual(done.stdout.splitlines(), ['demo: hello', 'demo-serverless: hello'], done.stderr)
-        self.assertIn('subnet-0a1b2c3d does not exist in this account, so it is treated as a subnet in use1-az1',
-                      str(self.account.call_raw('GetAccount')['notes']))
+        self.assertIn(
+            'subnet-0a1b2c3d does not exist in this account, so it is treated as a subnet in use1-az1',
+            str(self.account.call_raw('GetAccount')['notes']),
+        )
 
         arn = self.kafka.list_clusters()['ClusterInfoList'][0]['ClusterArn']
         host = self.kafka.list_nodes(ClusterArn=arn)['NodeInfoList'][0]['BrokerNodeInfo']['Endpoints'][0]

@@ -1,4 +1,5 @@
 """Tests every MSK operation through the other SDKs and the AWS CLI, and IAM through the two Go signers."""
+
 import base64
 import json
 import subprocess
@@ -31,8 +32,15 @@ class Go(PeerSdk, unittest.TestCase):
 
 
 class Java(PeerSdk, unittest.TestCase):
-    command = staticmethod(lambda: ['java', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.FOLDER / apache_kafka.AWS}/*:{apache_kafka.JARS}/*',
-                                    registries.PEERS / 'java-aws/Sdk.java'])
+    command = staticmethod(
+        lambda: [
+            'java',
+            '-XX:TieredStopAtLevel=1',
+            '-cp',
+            f'{apache_kafka.FOLDER / apache_kafka.AWS}/*:{apache_kafka.JARS}/*',
+            registries.PEERS / 'java-aws/Sdk.java',
+        ]
+    )
 
 
 class DebiansBoto3(PeerSdk, unittest.TestCase):
@@ -41,9 +49,21 @@ class DebiansBoto3(PeerSdk, unittest.TestCase):
 
 class Cli(MskContract, unittest.TestCase):
     def send(self, operation, parameters):
-        done = subprocess.run([aws.WHEELS / 'bin/aws', 'kafka', aws.botocore.xform_name(operation, '-'), '--no-paginate', '--cli-input-json',
-                               json.dumps(parameters, default=bytes.decode)], env=self.account.environment_of(), capture_output=True, text=True,
-                              timeout=60, check=False)
+        done = subprocess.run(
+            [
+                aws.WHEELS / 'bin/aws',
+                'kafka',
+                aws.botocore.xform_name(operation, '-'),
+                '--no-paginate',
+                '--cli-input-json',
+                json.dumps(parameters, default=bytes.decode),
+            ],
+            env=self.account.environment_of(),
+            capture_output=True,
+            text=True,
+            timeout=60,
+            check=False,
+        )
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout or '{}')
 

@@ -1,4 +1,7 @@
-"""A cluster presents its Kafka version to clients, an upgrade changes it broker by broker, and a FAILED cluster restarts."""
+"""A cluster presents its Kafka version to clients, an upgrade changes it broker by broker, and a FAILED
+cluster restarts.
+"""
+
 import contextlib
 import json
 import socket
@@ -41,10 +44,16 @@ class VersionsTest(unittest.TestCase):
         aws.serve(cls)
 
     def create(self, name, version, **more):
-        arn = self.account.create(name, Provisioned=aws.provisioned(**aws.PLAIN, KafkaVersion=version, **more))
+        arn = self.account.create(
+            name, Provisioned=aws.provisioned(**aws.PLAIN, KafkaVersion=version, **more)
+        )
         self.addCleanup(self.kafka.delete_cluster, ClusterArn=arn)
         bootstrap = self.account.brokers(arn)
-        return arn, bootstrap, confluent_kafka.admin.AdminClient({'bootstrap.servers': bootstrap, 'log_level': 0})
+        return (
+            arn,
+            bootstrap,
+            confluent_kafka.admin.AdminClient({'bootstrap.servers': bootstrap, 'log_level': 0}),
+        )
 
     def create_topic(self, admin, name, **config):
         admin.create_topics([confluent_kafka.admin.NewTopic(name, 1, 2, config=config)])[name].result()
@@ -57,7 +66,9 @@ class VersionsTest(unittest.TestCase):
 
         for version, is_served in (12, True), (13, False):
             with RawConnection(bootstrap) as connection:
-                self.assertEqual(connection.call(3, version, schema.encode('Metadata', version, {})) is not None, is_served)
+                self.assertEqual(
+                    connection.call(3, version, schema.encode('Metadata', version, {})) is not None, is_served
+                )
 
         self.create_topic(admin, 'old', **{DIFFERENCE: '86400000'})
         with self.assertRaisesRegex(confluent_kafka.KafkaException, 'Unknown topic config name'):
@@ -74,22 +85,40 @@ class VersionsTest(unittest.TestCase):
         ctl_output(folder, 'produce', 'orders', stdin='one\n')
         self.assertIsNone(aws.round_trip(bootstrap, 'orders'))
         ctl_output(folder, 'quota', 'list')  # Kafka has this API since 2.6.
-        self.assertIn('3.9.x', self.kafka.get_compatible_kafka_versions(ClusterArn=arn)['CompatibleKafkaVersions'][0]['TargetVersions'])
+        self.assertIn(
+            '3.9.x',
+            self.kafka.get_compatible_kafka_versions(ClusterArn=arn)['CompatibleKafkaVersions'][0][
+                'TargetVersions'
+            ],
+        )
 
     def test_a_configuration_must_fit_the_version(self):
-        arn = self.kafka.create_configuration(Name='old', ServerProperties=f'log.{DIFFERENCE}=5'.encode())['Arn']
+        arn = self.kafka.create_configuration(Name='old', ServerProperties=f'log.{DIFFERENCE}=5'.encode())[
+            'Arn'
+        ]
         request = aws.provisioned(KafkaVersion='4.0.x.kraft', ConfigurationInfo={'Arn': arn, 'Revision': 1})
-        self.assertIn('not supported by Apache Kafka 4.0', aws.expect_error(self.kafka.create_cluster_v2, ClusterName='no', Provisioned=request)[2])
+        self.assertIn(
+            'not supported by Apache Kafka 4.0',
+            aws.expect_error(self.kafka.create_cluster_v2, ClusterName='no', Provisioned=request)[2],
+        )
 
     def test_an_upgrade_changes_the_brokers_one_at_a_time(self):
-        configuration = self.kafka.create_configuration(Name='removed', ServerProperties=f'log.{DIFFERENCE}=86400000'.encode())['Arn']
-        arn, bootstrap, admin = self.create('upgraded', '3.9.x.kraft', ConfigurationInfo={'Arn': configuration, 'Revision': 1})
+        configuration = self.kafka.create_configuration(
+            Name='removed', ServerProperties=f'log.{DIFFERENCE}=86400000'.encode()
+        )['Arn']
+        arn, bootstrap, admin = self.create(
+            'upgraded', '3.9.x.kraft', ConfigurationInfo={'Arn': configuration, 'Revision': 1}
+        )
         self.create_topic(admin, 'old', **{DIFFERENCE: '86400000'})
         self.assertEqual(heartbeat_error(bootstrap), 35)  # UNSUPPORTED_VERSION
 
         connections = [self.enterContext(RawConnection(address)) for address in bootstrap.split(',')]
         former_apis = api_versions(connections[0])
-        self.kafka.update_cluster_kafka_version(ClusterArn=arn, CurrentVersion=self.account.info(arn)['CurrentVersion'], TargetKafkaVersion='4.0.x.kraft')
+        self.kafka.update_cluster_kafka_version(
+            ClusterArn=arn,
+            CurrentVersion=self.account.info(arn)['CurrentVersion'],
+            TargetKafkaVersion='4.0.x.kraft',
+        )
 
         # A broker keeps its version until it restarts, which closes its connections.
         for _ in attempts('both brokers restart'):
@@ -99,22 +128,37 @@ class VersionsTest(unittest.TestCase):
                 break
 
         self.account.active(arn)
-        events = map(json.loads, ctl_output(self.account.data_dir('upgraded'), 'cluster', 'events').splitlines())
+        events = map(
+            json.loads, ctl_output(self.account.data_dir('upgraded'), 'cluster', 'events').splitlines()
+        )
         states = [event['state'] for event in events if event['event'] == 'broker_state_changed']
-        self.assertEqual([state for state in states if state in ('offline', 'online')][-4:], ['offline', 'online'] * 2)
+        self.assertEqual(
+            [state for state in states if state in ('offline', 'online')][-4:], ['offline', 'online'] * 2
+        )
 
         self.assertEqual([max_versions(address)[PRODUCE] for address in bootstrap.split(',')], [12, 12])
         until(lambda: heartbeat_error(bootstrap) != 35, 'group.version is finalized')
-        ctl_output(self.account.data_dir('upgraded'), 'config', 'set', 'topic', 'old', 'max.message.bytes=5000')
+        ctl_output(
+            self.account.data_dir('upgraded'), 'config', 'set', 'topic', 'old', 'max.message.bytes=5000'
+        )
 
     def test_kafka_4_2_needs_express_brokers(self):
-        error = aws.expect_error(self.kafka.create_cluster_v2, ClusterName='no', Provisioned=aws.provisioned(KafkaVersion='4.2.x.kraft'))
+        error = aws.expect_error(
+            self.kafka.create_cluster_v2,
+            ClusterName='no',
+            Provisioned=aws.provisioned(KafkaVersion='4.2.x.kraft'),
+        )
         self.assertIn('Standard instance types are not supported for Kafka version 4.2.x.kraft', error[2])
 
     def test_strict_mode_rejects_retired_versions(self):
         self.account.call_raw('PutSettings', strict=True)
         self.addCleanup(self.account.call_raw, 'PutSettings', strict=False)
-        error = aws.expect_error(self.kafka.create_configuration, Name='strict', KafkaVersions=['2.6.0'], ServerProperties=b'num.partitions=1')
+        error = aws.expect_error(
+            self.kafka.create_configuration,
+            Name='strict',
+            KafkaVersions=['2.6.0'],
+            ServerProperties=b'num.partitions=1',
+        )
         self.assertIn('Unsupported KafkaVersion [2.6.0]', error[2])
 
 
@@ -129,7 +173,10 @@ class RestartTest(unittest.TestCase):
                 intruder.close()
 
                 def restart():
-                    return subprocess.run([CTL, 'aws', 'restart', 'orders', '--account', folder], capture_output=True, text=True)
+                    return subprocess.run(
+                        [CTL, 'aws', 'restart', 'orders', '--account', folder], capture_output=True, text=True
+                    )
+
                 self.assertEqual((done := restart()).returncode, 0, done.stderr)
                 self.assertEqual((account.info(arn)['State'], account.brokers(arn)), ('ACTIVE', bootstrap))
                 self.assertIn('Only a FAILED cluster', restart().stderr)

@@ -1,7 +1,10 @@
-"""container_client.py HOST BASE_PORT CA_FILE NAME OTHER: exchanges records with the client OTHER on each listener of the image.
+"""container_client.py HOST BASE_PORT CA_FILE NAME OTHER: exchanges records with the client OTHER on each
+listener of the image.
 
-It writes to all three partitions of the listener's topic, and then waits for OTHER's records, so both must run at the same time.
+It writes to all three partitions of the listener's topic, and then waits for OTHER's records, so both must
+run at the same time.
 """
+
 import sys
 import time
 
@@ -13,12 +16,36 @@ SASL = {'security.protocol': 'SASL_SSL'}
 LISTENERS = [
     ('plaintext', 201, {}),
     ('tls', 401, {'security.protocol': 'SSL'}),
-    ('scram', 601, {**SASL, 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'alice', 'sasl.password': 'alice-secret'}),
-    ('iam', 801, {**SASL, 'sasl.mechanism': 'OAUTHBEARER',
-                  'oauth_cb': lambda _: (MSKAuthTokenProvider.generate_auth_token('us-east-1')[0], time.time() + 600)})]
+    (
+        'scram',
+        601,
+        {
+            **SASL,
+            'sasl.mechanism': 'SCRAM-SHA-512',
+            'sasl.username': 'alice',
+            'sasl.password': 'alice-secret',
+        },
+    ),
+    (
+        'iam',
+        801,
+        {
+            **SASL,
+            'sasl.mechanism': 'OAUTHBEARER',
+            'oauth_cb': lambda _: (
+                MSKAuthTokenProvider.generate_auth_token('us-east-1')[0],
+                time.time() + 600,
+            ),
+        },
+    ),
+]
 
 for topic, offset, security in LISTENERS:
-    config = {'bootstrap.servers': f'{host}:{int(base_port) + offset}', 'ssl.ca.location': ca_file, **security}
+    config = {
+        'bootstrap.servers': f'{host}:{int(base_port) + offset}',
+        'ssl.ca.location': ca_file,
+        **security,
+    }
     producer = Producer(config)
     missing = {0, 1, 2}
     for partition in missing:

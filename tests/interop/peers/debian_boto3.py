@@ -1,4 +1,7 @@
-"""A peer for ../msk/msk_sdks_test.py that uses Debian's boto3, which is too old to read AWS_ENDPOINT_URL itself."""
+"""A peer for ../msk/msk_sdks_test.py that uses Debian's boto3, which is too old to read AWS_ENDPOINT_URL
+itself.
+"""
+
 import base64
 import json
 import os
@@ -16,7 +19,17 @@ for line in sys.stdin:
         parameters['ServerProperties'] = base64.b64decode(parameters['ServerProperties'])
     try:
         response = getattr(kafka, botocore.xform_name(name))(**parameters)
-        print('ok', quote_plus(json.dumps(response, default=lambda item: base64.b64encode(item).decode() if isinstance(item, bytes) else str(item))),
-              flush=True)
+        print(
+            'ok',
+            quote_plus(
+                json.dumps(
+                    response,
+                    default=lambda item: (
+                        base64.b64encode(item).decode() if isinstance(item, bytes) else str(item)
+                    ),
+                )
+            ),
+            flush=True,
+        )
     except (AttributeError, botocore.exceptions.ParamValidationError):
         print('missing', flush=True)

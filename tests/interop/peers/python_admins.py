@@ -1,4 +1,7 @@
-"""The admin steps (see ../harness/contract.py) of the current confluent-kafka and kafka-python: (method, expected pattern, arguments...)."""
+"""The admin steps (see ../harness/contract.py) of the current confluent-kafka and kafka-python: (method,
+expected pattern, arguments...).
+"""
+
 import concurrent.futures
 import enum
 
@@ -16,7 +19,11 @@ def rendered(value):
         return {str(key): rendered(item) for key, item in value.items()}
     if type(value) in (list, tuple):
         return [rendered(item) for item in value]
-    if type(value).__module__.startswith('confluent_kafka') and hasattr(value, '__dict__') and not isinstance(value, enum.Enum):
+    if (
+        type(value).__module__.startswith('confluent_kafka')
+        and hasattr(value, '__dict__')
+        and not isinstance(value, enum.Enum)
+    ):
         return rendered(vars(value))
 
     return value
@@ -25,8 +32,18 @@ def rendered(value):
 def confluent_steps(name):
     client, admin = confluent_kafka, confluent_kafka.admin
     extra, at = f'{name}-extra', lambda *offset: client.TopicPartition(name, 0, *offset)
-    acl = admin.ResourceType.TOPIC, f'{name}-acl', admin.ResourcePatternType.LITERAL, 'User:alice', '*', admin.AclOperation.READ, admin.AclPermissionType.ALLOW
-    retention = admin.ConfigEntry('retention.ms', '7777777', incremental_operation=admin.AlterConfigOpType.SET)
+    acl = (
+        admin.ResourceType.TOPIC,
+        f'{name}-acl',
+        admin.ResourcePatternType.LITERAL,
+        'User:alice',
+        '*',
+        admin.AclOperation.READ,
+        admin.AclPermissionType.ALLOW,
+    )
+    retention = admin.ConfigEntry(
+        'retention.ms', '7777777', incremental_operation=admin.AlterConfigOpType.SET
+    )
     scram = admin.ScramCredentialInfo(admin.ScramMechanism.SCRAM_SHA_512, 4097)
 
     return [
@@ -37,13 +54,25 @@ def confluent_steps(name):
         ('describe_topics', "'id':.1,.'leader'", client.TopicCollection([extra])),
         ('list_topics', extra, None, 30),
         ('delete_topics', 'None', [extra]),
-        ('alter_configs', 'None', [admin.ConfigResource('topic', name, set_config={'segment.ms': '8888888'})]),
-        ('incremental_alter_configs', 'None', [admin.ConfigResource('topic', name, incremental_configs=[retention])]),
+        (
+            'alter_configs',
+            'None',
+            [admin.ConfigResource('topic', name, set_config={'segment.ms': '8888888'})],
+        ),
+        (
+            'incremental_alter_configs',
+            'None',
+            [admin.ConfigResource('topic', name, incremental_configs=[retention])],
+        ),
         ('describe_configs', '(?=.*7777777).*8888888', [admin.ConfigResource('topic', name)]),
         ('create_acls', 'None', [admin.AclBinding(*acl)]),
         ('describe_acls', 'alice', admin.AclBindingFilter(*acl)),
         ('delete_acls', 'alice', [admin.AclBindingFilter(*acl)]),
-        ('alter_user_scram_credentials', 'None', [admin.UserScramCredentialUpsertion(name, scram, b'secret')]),
+        (
+            'alter_user_scram_credentials',
+            'None',
+            [admin.UserScramCredentialUpsertion(name, scram, b'secret')],
+        ),
         ('describe_user_scram_credentials', '4097', [name]),
         ('list_offsets', "'offset':.11", {at(): admin.OffsetSpec.latest()}),
         ('delete_records', "'low_watermark':.2", [at(2)]),
@@ -51,14 +80,25 @@ def confluent_steps(name):
         ('list_groups', name, None, 30),
         ('list_consumer_groups', name),
         ('describe_consumer_groups', 'EMPTY', [name]),
-        ('alter_consumer_group_offsets', 'offset=7.*error=None', [client.ConsumerGroupTopicPartitions(name, [at(7)])]),
+        (
+            'alter_consumer_group_offsets',
+            'offset=7.*error=None',
+            [client.ConsumerGroupTopicPartitions(name, [at(7)])],
+        ),
         ('list_consumer_group_offsets', 'offset=7', [client.ConsumerGroupTopicPartitions(name)]),
-        ('delete_consumer_groups', 'None', [name])]
+        ('delete_consumer_groups', 'None', [name]),
+    ]
 
 
 def kafka_python_steps(name):
     admin, extra, partition = kafka.admin, f'{name}-extra', kafka.TopicPartition(name, 0)
-    acl = 'User:alice', '*', admin.ACLOperation.READ, admin.ACLPermissionType.ALLOW, admin.ResourcePattern(admin.ResourceType.TOPIC, f'{name}-acl')
+    acl = (
+        'User:alice',
+        '*',
+        admin.ACLOperation.READ,
+        admin.ACLPermissionType.ALLOW,
+        admin.ResourcePattern(admin.ResourceType.TOPIC, f'{name}-acl'),
+    )
     topic = lambda configs=None: [admin.ConfigResource(admin.ConfigResourceType.TOPIC, name, configs)]
 
     return [
@@ -82,7 +122,11 @@ def kafka_python_steps(name):
         ('create_acls', "'succeeded':..<ACL", [admin.ACL(*acl)]),
         ('describe_acls', 'alice', admin.ACLFilter(*acl)),
         ('delete_acls', r'\[<ACL.*NoError', [admin.ACLFilter(*acl)]),
-        ('alter_user_scram_credentials', 'None', [admin.UserScramCredentialUpsertion(name, admin.ScramMechanism.SCRAM_SHA_512, 'secret', 4097)]),
+        (
+            'alter_user_scram_credentials',
+            'None',
+            [admin.UserScramCredentialUpsertion(name, admin.ScramMechanism.SCRAM_SHA_512, 'secret', 4097)],
+        ),
         ('describe_user_scram_credentials', '4097', [name]),
         ('list_partition_offsets', 'offset=11', {partition: admin.OffsetSpec.LATEST}),
         ('delete_records', "'low_watermark':.2", {partition: 2}),
@@ -103,4 +147,5 @@ def kafka_python_steps(name):
         ('reset_group_offsets', "'offset':.2", name, {partition: admin.OffsetSpec.EARLIEST}),
         ('remove_group_members', 'UnknownMemberId', name, [admin.MemberToRemove(group_instance_id='absent')]),
         ('delete_group_offsets', 'NoError', name, [partition]),
-        ('delete_groups', 'OK|NoError', [name])]
+        ('delete_groups', 'OK|NoError', [name]),
+    ]

@@ -1,8 +1,11 @@
-"""resubscriber.py ADDRESSES TOPIC...: KIP-848 consumers subscribe and unsubscribe at random, and must get partitions in the end.
+"""resubscriber.py ADDRESSES TOPIC...: KIP-848 consumers subscribe and unsubscribe at random, and must get
+partitions in the end.
 
 The calls race with heartbeats (decision 0045), so it takes many consumers to hit the race reliably.
-No consumer is closed: close() can hang in a pending rebalance callback, which holds the GIL (librdkafka issue 4884).
+No consumer is closed: close() can hang in a pending rebalance callback, which holds the GIL (librdkafka issue
+4884).
 """
+
 import faulthandler
 import os
 import queue
@@ -22,20 +25,31 @@ def finish(failure):
 
 def is_member(group, member_id):
     admin = confluent_kafka.admin.AdminClient({'bootstrap.servers': sys.argv[1]})
-    return member_id in [member.member_id for member in admin.describe_consumer_groups([group])[group].result(30).members]
+    return member_id in [
+        member.member_id for member in admin.describe_consumer_groups([group])[group].result(30).members
+    ]
 
 
 def resubscribe(seed):
-    """Reports whether the consumer got partitions in the end, and keeps polling for the other member's rebalances."""
+    """Reports whether the consumer got partitions in the end, and keeps polling for the other member's
+    rebalances.
+    """
     draw = random.Random(seed)
     group = f'group-{seed // 2}'
-    consumer = confluent_kafka.Consumer({'bootstrap.servers': sys.argv[1], 'group.id': group, 'group.protocol': 'consumer'})
+    consumer = confluent_kafka.Consumer(
+        {'bootstrap.servers': sys.argv[1], 'group.id': group, 'group.protocol': 'consumer'}
+    )
 
     def subscribe():
-        consumer.subscribe(draw.sample(sys.argv[2:], draw.choice([1, 2])), on_assign=lambda *_: None, on_revoke=lambda *_: None)
+        consumer.subscribe(
+            draw.sample(sys.argv[2:], draw.choice([1, 2])),
+            on_assign=lambda *_: None,
+            on_revoke=lambda *_: None,
+        )
 
     def poll():
-        # librdkafka gives a heartbeat only one interval to complete, and reconnects if a busy machine takes longer.
+        # librdkafka gives a heartbeat only one interval to complete, and reconnects if a busy machine takes
+        # longer.
         if (message := consumer.poll(0.02)) and message.error() and message.error().name() != '_TIMED_OUT':
             finish(f'{group}: {message.error()}')
 
@@ -48,8 +62,8 @@ def resubscribe(seed):
     deadline = time.monotonic() + 20
     while not (assigned := bool(consumer.assignment())):
         poll()
-        # If subscribe() races with its own leave request, librdkafka 2.16 can stay in the join state `steady` and
-        # send no further heartbeat. No broker can assign partitions to such a consumer.
+        # If subscribe() races with its own leave request, librdkafka 2.16 can stay in the join state `steady`
+        # and send no further heartbeat. No broker can assign partitions to such a consumer.
         if time.monotonic() > deadline and not is_member(group, consumer.memberid()):
             break
     results.put(assigned)

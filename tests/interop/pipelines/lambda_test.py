@@ -1,4 +1,5 @@
 """Lambda event source mappings with boto3, real clusters, and functions that are a local URL or command."""
+
 import json
 import os
 import pathlib
@@ -41,47 +42,104 @@ class Plaintext(MappingTest):
         self.create()
 
         watch = self.account.client('cloudwatch')
-        metric = {'Namespace': 'AWS/Lambda', 'MetricName': 'OffsetLag', 'Dimensions': [{'Name': 'FunctionName', 'Value': self.name}]}
-        watch.put_metric_alarm(AlarmName='lag', **metric, Statistic='Maximum', Period=1, EvaluationPeriods=1, Threshold=2,
-                               ComparisonOperator='GreaterThanThreshold')
+        metric = {
+            'Namespace': 'AWS/Lambda',
+            'MetricName': 'OffsetLag',
+            'Dimensions': [{'Name': 'FunctionName', 'Value': self.name}],
+        }
+        watch.put_metric_alarm(
+            AlarmName='lag',
+            **metric,
+            Statistic='Maximum',
+            Period=1,
+            EvaluationPeriods=1,
+            Threshold=2,
+            ComparisonOperator='GreaterThanThreshold',
+        )
         until(lambda: watch.describe_alarms(StateValue='ALARM')['MetricAlarms'], 'the alarm')
 
         self.assertEqual(watch.list_metrics(**metric)['Metrics'], [metric])
-        points = watch.get_metric_statistics(**metric, StartTime=time.time() - 600, EndTime=time.time(), Period=60, Statistics=['Maximum'])
+        points = watch.get_metric_statistics(
+            **metric, StartTime=time.time() - 600, EndTime=time.time(), Period=60, Statistics=['Maximum']
+        )
         self.assertEqual(points['Datapoints'][-1]['Maximum'], 3)
 
     def test_the_api_returns_what_was_set(self):
         self.handler()
-        settings = {'BatchSize': 7, 'MaximumRetryAttempts': 3, 'BisectBatchOnFunctionError': True, **PROVISIONED,
-                    'FilterCriteria': {'Filters': [{'Pattern': '{"value": ["a"]}'}]}, 'FunctionResponseTypes': ['ReportBatchItemFailures'],
-                    'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:sqs:us-east-1:000000000000:failed'}}}
-        self.create(Enabled=False, Tags={'a': '1', 'b': '2'}, StartingPosition='AT_TIMESTAMP', StartingPositionTimestamp=1700000000, **settings)
+        settings = {
+            'BatchSize': 7,
+            'MaximumRetryAttempts': 3,
+            'BisectBatchOnFunctionError': True,
+            **PROVISIONED,
+            'FilterCriteria': {'Filters': [{'Pattern': '{"value": ["a"]}'}]},
+            'FunctionResponseTypes': ['ReportBatchItemFailures'],
+            'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:sqs:us-east-1:000000000000:failed'}},
+        }
+        self.create(
+            Enabled=False,
+            Tags={'a': '1', 'b': '2'},
+            StartingPosition='AT_TIMESTAMP',
+            StartingPositionTimestamp=1700000000,
+            **settings,
+        )
 
         mapping = self.get()
         self.assertEqual({key: mapping[key] for key in settings}, settings)
-        self.assertEqual((mapping['State'], mapping['LastProcessingResult'], mapping['StartingPositionTimestamp'].timestamp()),
-                         ('Disabled', 'No records processed', 1700000000))
+        self.assertEqual(
+            (
+                mapping['State'],
+                mapping['LastProcessingResult'],
+                mapping['StartingPositionTimestamp'].timestamp(),
+            ),
+            ('Disabled', 'No records processed', 1700000000),
+        )
 
         self.client.untag_resource(Resource=mapping['EventSourceMappingArn'], TagKeys=['a'])
         self.client.tag_resource(Resource=mapping['EventSourceMappingArn'], Tags={'c': '3'})
-        self.assertEqual(self.client.list_tags(Resource=mapping['EventSourceMappingArn'])['Tags'], {'b': '2', 'c': '3'})
+        self.assertEqual(
+            self.client.list_tags(Resource=mapping['EventSourceMappingArn'])['Tags'], {'b': '2', 'c': '3'}
+        )
 
-        updated = self.client.update_event_source_mapping(UUID=self.uuid, FilterCriteria={}, DestinationConfig={}, ProvisionedPollerConfig={})
-        self.assertEqual((updated['BatchSize'], {'FilterCriteria', 'DestinationConfig', 'ProvisionedPollerConfig'} & set(updated)), (7, set()))
+        updated = self.client.update_event_source_mapping(
+            UUID=self.uuid, FilterCriteria={}, DestinationConfig={}, ProvisionedPollerConfig={}
+        )
+        self.assertEqual(
+            (
+                updated['BatchSize'],
+                {'FilterCriteria', 'DestinationConfig', 'ProvisionedPollerConfig'} & set(updated),
+            ),
+            (7, set()),
+        )
 
-        listed = self.client.list_event_source_mappings(FunctionName=mapping['FunctionArn'])['EventSourceMappings']
+        listed = self.client.list_event_source_mappings(FunctionName=mapping['FunctionArn'])[
+            'EventSourceMappings'
+        ]
         self.assertEqual([item['UUID'] for item in listed], [self.uuid])
-        self.assertEqual(self.account.client('lambda', region='eu-west-1').list_event_source_mappings()['EventSourceMappings'], [])
+        self.assertEqual(
+            self.account.client('lambda', region='eu-west-1').list_event_source_mappings()[
+                'EventSourceMappings'
+            ],
+            [],
+        )
 
         self.assertEqual(aws.expect_error(self.create)[:2], (409, 'ResourceConflictException'))
-        for wrong in ({'FunctionName': 'missing'}, {'Topics': None}, {'StartingPosition': 'AT_TIMESTAMP'}, {'MaximumRecordAgeInSeconds': 5},
-                      {'EventSourceArn': self.arn + 'x'}, {'FilterCriteria': {'Filters': [{'Pattern': '{"value": 1}'}]}},
-                      {'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::mine/x:other'}}},
-                      {'Topics': ['^_.riparium_connect_configs']},
-                      {'AmazonManagedKafkaEventSourceConfig': {'ConsumerGroupId': '_confluent-ksql-default_query_A'}},
-                      {'Topics': ['__riparium_connect_configs']}, {'DestinationConfig': {'OnFailure': {'Destination': 'kafka://_schemas'}}},
-                      {'DestinationConfig': {'OnFailure': {'Destination': f'kafka://{self.name}'}}}):
-            self.assertEqual(aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong)
+        for wrong in (
+            {'FunctionName': 'missing'},
+            {'Topics': None},
+            {'StartingPosition': 'AT_TIMESTAMP'},
+            {'MaximumRecordAgeInSeconds': 5},
+            {'EventSourceArn': self.arn + 'x'},
+            {'FilterCriteria': {'Filters': [{'Pattern': '{"value": 1}'}]}},
+            {'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::mine/x:other'}}},
+            {'Topics': ['^_.riparium_connect_configs']},
+            {'AmazonManagedKafkaEventSourceConfig': {'ConsumerGroupId': '_confluent-ksql-default_query_A'}},
+            {'Topics': ['__riparium_connect_configs']},
+            {'DestinationConfig': {'OnFailure': {'Destination': 'kafka://_schemas'}}},
+            {'DestinationConfig': {'OnFailure': {'Destination': f'kafka://{self.name}'}}},
+        ):
+            self.assertEqual(
+                aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong
+            )
 
         self.assertEqual(self.client.delete_event_source_mapping(UUID=self.uuid)['State'], 'Deleting')
         self.assertEqual(aws.expect_error(self.get)[:2], (404, 'ResourceNotFoundException'))
@@ -93,10 +151,27 @@ class Plaintext(MappingTest):
         self.produce(None, key='k', headers=[('h', b'\x01\xff')], timestamp=1)
 
         self.ctl('aws', 'mapping', 'enable', self.uuid[:8])
-        self.assertEqual(handler.next_event(), {
-            'eventSource': 'aws:kafka', 'eventSourceArn': self.arn, 'bootstrapServers': self.brokers,
-            'records': {f'{self.name}-0': [{'topic': self.name, 'partition': 0, 'offset': 1, 'timestamp': 1, 'timestampType': 'CREATE_TIME',
-                                            'key': 'aw==', 'headers': [{'h': [1, -1]}]}]}})
+        self.assertEqual(
+            handler.next_event(),
+            {
+                'eventSource': 'aws:kafka',
+                'eventSourceArn': self.arn,
+                'bootstrapServers': self.brokers,
+                'records': {
+                    f'{self.name}-0': [
+                        {
+                            'topic': self.name,
+                            'partition': 0,
+                            'offset': 1,
+                            'timestamp': 1,
+                            'timestampType': 'CREATE_TIME',
+                            'key': 'aw==',
+                            'headers': [{'h': [1, -1]}],
+                        }
+                    ]
+                },
+            },
+        )
         self.await_commit(2)
         self.assertEqual((self.get()['State'], self.get()['LastProcessingResult']), ('Enabled', 'OK'))
 
@@ -141,18 +216,33 @@ class Plaintext(MappingTest):
         for values, log_start, log_end in ('bcd', 3, 4), ('ef', 6, 6):
             self.disable()
             self.produce(*values)
-            ctl_output(self.account.data_dir('shop'), 'topic', 'delete-records', self.name, '-p', '0', '--offset', str(log_start), '--yes')
+            ctl_output(
+                self.account.data_dir('shop'),
+                'topic',
+                'delete-records',
+                self.name,
+                '-p',
+                '0',
+                '--offset',
+                str(log_start),
+                '--yes',
+            )
 
             self.ctl('aws', 'mapping', 'enable', self.uuid)
             self.await_commit(log_end)
-            self.assertIn(f'Offsets {log_start - 2} to {log_start - 1} of {self.name}-0 were deleted', self.ctl('aws', 'mapping', 'describe', self.uuid))
+            self.assertIn(
+                f'Offsets {log_start - 2} to {log_start - 1} of {self.name}-0 were deleted',
+                self.ctl('aws', 'mapping', 'describe', self.uuid),
+            )
 
         self.expect_values(handler, *'ad')
         self.assertIn('2 delivered, 4 failed', self.ctl('aws', 'mapping', 'describe', self.uuid))
 
     def test_a_transaction_marker_is_committed_so_that_its_deletion_is_no_loss(self):
         self.handler()
-        producer = confluent_kafka.Producer({'bootstrap.servers': self.brokers, 'transactional.id': self.name, 'log_level': 0})
+        producer = confluent_kafka.Producer(
+            {'bootstrap.servers': self.brokers, 'transactional.id': self.name, 'log_level': 0}
+        )
         producer.init_transactions(60)
         producer.begin_transaction()
         producer.produce(self.name, 'a')
@@ -166,7 +256,10 @@ class Plaintext(MappingTest):
         self.create()
         until(lambda: self.get()['LastProcessingResult'] == 'PROBLEM: Function call failed', 'the failure')
         self.disable()
-        self.assertRegex(self.ctl('aws', 'mapping', 'describe', self.uuid), r'(?s)PROBLEM: Function call failed.*lag unknown')
+        self.assertRegex(
+            self.ctl('aws', 'mapping', 'describe', self.uuid),
+            r'(?s)PROBLEM: Function call failed.*lag unknown',
+        )
 
     def test_a_late_commit_for_a_deleted_topic_is_ignored(self):
         handler = self.handler()
@@ -175,7 +268,12 @@ class Plaintext(MappingTest):
         self.await_commit(1)
         self.disable()
 
-        consumer = kafka.KafkaConsumer(bootstrap_servers=self.brokers, group_id=self.name, enable_auto_commit=False, api_version=(2, 5, 0))
+        consumer = kafka.KafkaConsumer(
+            bootstrap_servers=self.brokers,
+            group_id=self.name,
+            enable_auto_commit=False,
+            api_version=(2, 5, 0),
+        )
         self.addCleanup(consumer.close)
         partition = kafka.TopicPartition(self.name, 0)
         late = consumer.committed(partition, metadata=True)
@@ -191,8 +289,20 @@ class Plaintext(MappingTest):
         events = pathlib.Path(self.enterContext(Folder()), 'events')
         self.ctl('aws', 'function', 'create', self.name, '--command', f'cat >> {events}; echo handled >&2')
         self.produce('{"n": 1}', '{"n": 9}', '{"n": 2}')
-        self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--group', self.name,
-                             '--filter', '{"value": {"n": [{"numeric": [">", 5]}]}}').strip()
+        self.uuid = self.ctl(
+            'aws',
+            'mapping',
+            'create',
+            self.name,
+            self.name,
+            '--bootstrap-server',
+            self.brokers,
+            '--from-beginning',
+            '--group',
+            self.name,
+            '--filter',
+            '{"value": {"n": [{"numeric": [">", 5]}]}}',
+        ).strip()
         self.await_commit(3)
         event = json.loads(events.read_text())
         self.assertEqual((event['eventSource'], values_of(event)), ('SelfManagedKafka', ['{"n": 9}']))
@@ -203,7 +313,16 @@ class Plaintext(MappingTest):
         with unrelated_server() as named:
             named.ctl('topic', 'create', self.name)
             named.ctl('produce', self.name, stdin='first\n')
-            uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning').strip()
+            uuid = self.ctl(
+                'aws',
+                'mapping',
+                'create',
+                self.name,
+                self.name,
+                '--bootstrap-server',
+                named.bootstrap,
+                '--from-beginning',
+            ).strip()
             self.addCleanup(self.client.delete_event_source_mapping, UUID=uuid)
             self.assertEqual(values_of(handler.next_event()), ['first'])
 
@@ -211,8 +330,13 @@ class Plaintext(MappingTest):
             self.assertEqual(other.bootstrap, named.bootstrap)
             other.ctl('topic', 'create', self.name)
             other.ctl('produce', self.name, stdin='second\n')
-            until(lambda: WRONG_CLUSTER in self.ctl('aws', 'mapping', 'describe', self.name), 'the mapping refuses the cluster')
-            self.assertNotIn('second', [value for event in list(handler.events.queue) for value in values_of(event)])
+            until(
+                lambda: WRONG_CLUSTER in self.ctl('aws', 'mapping', 'describe', self.name),
+                'the mapping refuses the cluster',
+            )
+            self.assertNotIn(
+                'second', [value for event in list(handler.events.queue) for value in values_of(event)]
+            )
 
     def test_after_a_restart_only_a_new_self_managed_mapping_reads_a_recreated_cluster(self):
         folder = self.enterContext(Folder())
@@ -220,7 +344,16 @@ class Plaintext(MappingTest):
             handler = self.handler()
             named.ctl('topic', 'create', self.name)
             named.ctl('produce', self.name, stdin='first\n')
-            create = 'aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning'
+            create = (
+                'aws',
+                'mapping',
+                'create',
+                self.name,
+                self.name,
+                '--bootstrap-server',
+                named.bootstrap,
+                '--from-beginning',
+            )
             self.uuid = self.ctl(*create).strip()
             self.assertEqual(values_of(handler.next_event()), ['first'])
 
@@ -238,17 +371,34 @@ class Plaintext(MappingTest):
     def test_a_command_has_the_credentials_of_its_role(self):
         iam, seen = self.account.client('iam'), pathlib.Path(self.enterContext(Folder()), 'environment')
         role = iam.create_role(RoleName='command', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
-        iam.put_role_policy(RoleName='command', PolicyName='own', PolicyDocument=aws.policy(('Allow', ['kafka:*', 'ec2:Describe*', 'riparium:*'], '*')))
-        self.ctl('aws', 'function', 'create', self.name, '--command', f'env | grep ^AWS_ > {seen}', '--role', role)
+        iam.put_role_policy(
+            RoleName='command',
+            PolicyName='own',
+            PolicyDocument=aws.policy(('Allow', ['kafka:*', 'ec2:Describe*', 'riparium:*'], '*')),
+        )
+        self.ctl(
+            'aws', 'function', 'create', self.name, '--command', f'env | grep ^AWS_ > {seen}', '--role', role
+        )
         self.ctl('aws', 'function', 'create', 'twin', '--command', f'env | grep ^AWS_ > {seen}')
-        self.assertEqual(subprocess.check_output([CTL, 'approval', 'list', self.account.folder, '-o', 'json'], text=True).count(str(seen)), 1)
+        self.assertEqual(
+            subprocess.check_output(
+                [CTL, 'approval', 'list', self.account.folder, '-o', 'json'], text=True
+            ).count(str(seen)),
+            1,
+        )
         self.produce('a')
         self.create()
         self.await_commit(1)
         variables = dict(line.split('=', 1) for line in seen.read_text().splitlines())
         self.assertNotIn('AWS_SHARED_CREDENTIALS_FILE', variables)
-        keys = {name: variables[name] for name in ('AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN')}
-        self.assertEqual(self.account.client('sts', keys).get_caller_identity()['Arn'], f'arn:aws:sts::000000000000:assumed-role/command/{self.name}')
+        keys = {
+            name: variables[name]
+            for name in ('AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN')
+        }
+        self.assertEqual(
+            self.account.client('sts', keys).get_caller_identity()['Arn'],
+            f'arn:aws:sts::000000000000:assumed-role/command/{self.name}',
+        )
         with self.assertRaisesRegex(AssertionError, "Only the root's access key"):
             self.account.call_raw('GetFunctionCredentials', keys=keys, functionName='any', roleArn='missing')
 
@@ -260,33 +410,63 @@ class Plaintext(MappingTest):
     def test_a_crash_is_bisected_and_its_record_waits_for_the_destination(self):
         handler = self.handler(lambda event: None if 'poison' in values_of(event) else (200, ''))
         self.produce('a', 'poison', 'b', 'c', key='k')
-        self.create(BatchSize=4, MaximumBatchingWindowInSeconds=60, BisectBatchOnFunctionError=True, MaximumRetryAttempts=1, **PROVISIONED,
-                    DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}})
+        self.create(
+            BatchSize=4,
+            MaximumBatchingWindowInSeconds=60,
+            BisectBatchOnFunctionError=True,
+            MaximumRetryAttempts=1,
+            **PROVISIONED,
+            DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}},
+        )
 
         self.await_problem('on-failure destination')
         self.await_commit(1)
 
         self.create_topic(f'{self.name}-dlq')
         self.await_commit(4)
-        self.assertEqual([' '.join(values_of(event)) for event in handler.events.queue], ['a poison b c', 'a poison', 'a', 'poison', 'poison', 'b c'])
+        self.assertEqual(
+            [' '.join(values_of(event)) for event in handler.events.queue],
+            ['a poison b c', 'a poison', 'a', 'poison', 'poison', 'b c'],
+        )
 
         key, failure = self.first_failure_record()
-        self.assertEqual((key, failure['requestContext']['condition'], failure['requestContext']['approximateInvokeCount']),
-                         (b'k', 'RetryAttemptsExhausted', 2))
+        self.assertEqual(
+            (
+                key,
+                failure['requestContext']['condition'],
+                failure['requestContext']['approximateInvokeCount'],
+            ),
+            (b'k', 'RetryAttemptsExhausted', 2),
+        )
         self.assertEqual(values_of(json.loads(failure['payload'])), ['poison'])
 
     def test_garbage_and_reported_failures_hold_the_offset_and_can_be_replayed(self):
         handler = self.handler(lambda event: (200, '<html>'))
         self.produce('a', 'b', 'c')
-        self.create(BatchSize=3, MaximumBatchingWindowInSeconds=60, FunctionResponseTypes=['ReportBatchItemFailures'], MaximumRetryAttempts=0, **PROVISIONED)
+        self.create(
+            BatchSize=3,
+            MaximumBatchingWindowInSeconds=60,
+            FunctionResponseTypes=['ReportBatchItemFailures'],
+            MaximumRetryAttempts=0,
+            **PROVISIONED,
+        )
         self.await_problem('partial batch response is invalid')
-        self.assertEqual((self.get()['LastProcessingResult'], self.committed()), ('PROBLEM: Function call failed', 0))
+        self.assertEqual(
+            (self.get()['LastProcessingResult'], self.committed()), ('PROBLEM: Function call failed', 0)
+        )
 
-        handler.respond = lambda event: (200, json.dumps({'batchItemFailures': [{'itemIdentifier': {'partition': f'{self.name}-0', 'offset': 1}}]}))
+        handler.respond = lambda event: (
+            200,
+            json.dumps(
+                {'batchItemFailures': [{'itemIdentifier': {'partition': f'{self.name}-0', 'offset': 1}}]}
+            ),
+        )
         batch = self.await_problem('1 of 1 records')['batches'][-1]
         self.await_commit(1)
 
-        kept = json.loads(self.ctl('aws', 'mapping', 'describe', self.uuid, '--batch', str(batch['id']), '-o', 'json'))
+        kept = json.loads(
+            self.ctl('aws', 'mapping', 'describe', self.uuid, '--batch', str(batch['id']), '-o', 'json')
+        )
         self.assertEqual(values_of(json.loads(kept['event'])), ['b'])
 
         self.ctl('aws', 'mapping', 'disable', self.uuid)
@@ -315,8 +495,18 @@ class Plaintext(MappingTest):
         self.addCleanup(brokers.send_signal, signal.SIGCONT)
         with Folder() as folder, aws.Account(folder) as self.account:
             self.handler(lambda event: brokers.send_signal(signal.SIGSTOP) or (200, ''))
-            self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers,
-                                 '--from-beginning', '--window', '0s').strip()
+            self.uuid = self.ctl(
+                'aws',
+                'mapping',
+                'create',
+                self.name,
+                self.name,
+                '--bootstrap-server',
+                self.brokers,
+                '--from-beginning',
+                '--window',
+                '0s',
+            ).strip()
             until(lambda: self.status()['deliveredRecords'], 'the commit is sent')
             self.account.process.terminate()
             self.assertEqual(self.account.process.wait(9), 0)  # Less than the session timeout.
@@ -341,7 +531,14 @@ class Plaintext(MappingTest):
 
     def test_a_record_over_6_mb_blocks_until_there_is_a_destination(self):
         handler = self.handler()
-        ctl_output(self.account.data_dir('shop'), 'topic', 'alter', self.name, '--config', 'max.message.bytes=8000000')
+        ctl_output(
+            self.account.data_dir('shop'),
+            'topic',
+            'alter',
+            self.name,
+            '--config',
+            'max.message.bytes=8000000',
+        )
         self.create_topic(f'{self.name}-dlq')
         self.produce('x' * 5_000_000, 'small')
 
@@ -349,10 +546,15 @@ class Plaintext(MappingTest):
         self.await_problem('MaximumPayloadSizeExceeded')
         self.assertEqual((self.committed(), handler.events.qsize()), (0, 0))
 
-        self.client.update_event_source_mapping(UUID=self.uuid, DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}})
+        self.client.update_event_source_mapping(
+            UUID=self.uuid, DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}}
+        )
         self.assertEqual(values_of(handler.next_event()), ['small'])
         failure = self.first_failure_record()[1]
-        self.assertEqual((failure['requestContext']['condition'], failure['responseContext']), ('MaximumPayloadSizeExceeded', None))
+        self.assertEqual(
+            (failure['requestContext']['condition'], failure['responseContext']),
+            ('MaximumPayloadSizeExceeded', None),
+        )
 
     def test_only_an_approved_function_runs(self):
         marker = pathlib.Path(self.enterContext(Folder()), 'ran')
@@ -360,8 +562,14 @@ class Plaintext(MappingTest):
             self.account.call_raw('PutLocalFunction', name=self.name, command=f'touch {marker}')
 
         self.ctl('aws', 'function', 'create', self.name, '--command', f'touch {marker}')
-        approval = lambda *words: subprocess.run([CTL, 'approval', *words], capture_output=True, text=True, check=True).stdout
-        [entry] = [item['id'] for item in json.loads(approval('list', self.account.folder, '-o', 'json')) if str(marker) in item['value']]
+        approval = lambda *words: (
+            subprocess.run([CTL, 'approval', *words], capture_output=True, text=True, check=True).stdout
+        )
+        [entry] = [
+            item['id']
+            for item in json.loads(approval('list', self.account.folder, '-o', 'json'))
+            if str(marker) in item['value']
+        ]
         approval('revoke', self.account.folder, entry)
 
         self.produce('a')
@@ -381,20 +589,29 @@ class Iam(MappingTest):
     @classmethod
     def setUpClass(cls):
         aws.serve(cls)
-        cls.arn = create_cluster(cls.account, 'guarded', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}, 'Scram': {'Enabled': True}}})
+        cls.arn = create_cluster(
+            cls.account,
+            'guarded',
+            ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}, 'Scram': {'Enabled': True}}},
+        )
 
     def test_the_poller_logs_in_with_a_scram_secret(self):
         secret = self.account.secret('AmazonMSK_poller', 'poller', 'password')
         self.kafka.batch_associate_scram_secret(ClusterArn=self.arn, SecretArnList=[secret])
         handler = self.handler()
-        self.create(StartingPosition='LATEST', SourceAccessConfigurations=[{'Type': 'SASL_SCRAM_512_AUTH', 'URI': secret}])
+        self.create(
+            StartingPosition='LATEST',
+            SourceAccessConfigurations=[{'Type': 'SASL_SCRAM_512_AUTH', 'URI': secret}],
+        )
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='a\n')
         self.assertEqual(values_of(handler.next_event()), ['a'])
 
     def test_the_poller_has_the_permissions_of_the_role(self):
         iam = self.account.client('iam')
         role = iam.create_role(RoleName='reader', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
-        allow = lambda *actions: iam.put_role_policy(RoleName='reader', PolicyName='own', PolicyDocument=aws.policy(('Allow', list(actions), '*')))
+        allow = lambda *actions: iam.put_role_policy(
+            RoleName='reader', PolicyName='own', PolicyDocument=aws.policy(('Allow', list(actions), '*'))
+        )
         handler = self.handler(lambda event: (200, ''), '--role', role)
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='secret\n')
 
@@ -402,7 +619,9 @@ class Iam(MappingTest):
         allow('kafka:*')
         self.assertIn('ec2:DescribeSecurityGroups', aws.expect_error(self.create)[2])
 
-        iam.attach_role_policy(RoleName='reader', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
+        iam.attach_role_policy(
+            RoleName='reader', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole'
+        )
         self.create()
         self.await_problem('SASL authentication failed')
 
@@ -410,14 +629,21 @@ class Iam(MappingTest):
         self.await_problem('Cluster failed to authorize Lambda')
         self.assertTrue(handler.events.empty())
 
-        allow(*(f'kafka-cluster:{action}' for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup', 'AlterGroup')))
+        allow(
+            *(
+                f'kafka-cluster:{action}'
+                for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup', 'AlterGroup')
+            )
+        )
         self.assertEqual(values_of(handler.next_event()), ['secret'])
         until(lambda: self.get()['LastProcessingResult'] == 'OK', 'the problem has ended')
 
     def test_latest_is_estimated_and_reported_if_the_role_was_denied_at_creation(self):
         iam = self.account.client('iam')
         role = iam.create_role(RoleName='late', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
-        iam.attach_role_policy(RoleName='late', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
+        iam.attach_role_policy(
+            RoleName='late', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole'
+        )
         handler = self.handler(lambda event: (200, ''), '--role', role)
 
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='before\n')
@@ -425,9 +651,13 @@ class Iam(MappingTest):
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='after\n')
         self.await_problem('SASL authentication failed')
 
-        iam.put_role_policy(RoleName='late', PolicyName='own', PolicyDocument=aws.policy(('Allow', 'kafka-cluster:*', '*')))
+        iam.put_role_policy(
+            RoleName='late', PolicyName='own', PolicyDocument=aws.policy(('Allow', 'kafka-cluster:*', '*'))
+        )
         self.assertEqual(values_of(handler.next_event()), ['after'])
-        self.assertIn('The latest offsets were not known', pathlib.Path(self.account.folder, 'account.json').read_text())
+        self.assertIn(
+            'The latest offsets were not known', pathlib.Path(self.account.folder, 'account.json').read_text()
+        )
 
     def test_the_policy_of_a_secret_applies_to_the_role(self):
         iam, secrets = self.account.client('iam'), self.account.client('secretsmanager')
@@ -435,9 +665,33 @@ class Iam(MappingTest):
         iam.put_role_policy(RoleName='wide', PolicyName='own', PolicyDocument=aws.policy(('Allow', '*', '*')))
         secret = secrets.create_secret(Name='login', SecretString='{"username": "a", "password": "b"}')['ARN']
         self.handler(lambda event: (200, ''), '--role', role)
-        self.uuid = self.ctl('aws', 'mapping', 'create', self.name, self.name, '--bootstrap-server', '127.0.0.1:1', '--scram-secret', secret).strip()
-        secrets.put_resource_policy(SecretId=secret, ResourcePolicy=json.dumps({'Version': '2012-10-17', 'Statement': [
-            {'Effect': 'Deny', 'Principal': {'AWS': role}, 'Action': 'secretsmanager:GetSecretValue', 'Resource': '*'}]}))
+        self.uuid = self.ctl(
+            'aws',
+            'mapping',
+            'create',
+            self.name,
+            self.name,
+            '--bootstrap-server',
+            '127.0.0.1:1',
+            '--scram-secret',
+            secret,
+        ).strip()
+        secrets.put_resource_policy(
+            SecretId=secret,
+            ResourcePolicy=json.dumps(
+                {
+                    'Version': '2012-10-17',
+                    'Statement': [
+                        {
+                            'Effect': 'Deny',
+                            'Principal': {'AWS': role},
+                            'Action': 'secretsmanager:GetSecretValue',
+                            'Resource': '*',
+                        }
+                    ],
+                }
+            ),
+        )
         self.await_problem('explicit deny in a resource-based policy')
 
         access = [{'Type': 'SASL_SCRAM_512_AUTH', 'URI': secret}]

@@ -1,4 +1,5 @@
 """Runs MSK to Lambda and MSK to Firehose to S3 with the real AWS emulator. boto3 alone creates everything."""
+
 import gzip
 import io
 import json
@@ -18,8 +19,9 @@ from harness.waiting import until
 
 RECORDS, PARTITIONS, TIMEOUT = 100_000, 6, 600
 
-# It appends what Powertools has parsed to a journal. While the file `hang` exists, it waits to be killed instead.
-HANDLER = '''
+# It appends what Powertools has parsed to a journal. While the file `hang` exists, it waits to be killed
+# instead.
+HANDLER = """
 import json, os, pathlib, signal
 from aws_lambda_powertools.utilities.data_classes import KafkaEvent
 
@@ -38,7 +40,7 @@ def handle(raw, context):
         seen.append([partition, number])
     with open(folder / 'journal', 'a') as journal:
         journal.write('\\n' + json.dumps(seen))
-'''
+"""
 
 
 def eventually(probe, what):
@@ -60,48 +62,114 @@ class Pipelines(unittest.TestCase):
         self.journal = pathlib.Path(self.enterContext(Folder()))
         self.account = self.enterContext(Account(self.enterContext(Folder())))
 
-        self.cluster = self.account.create('shop', Provisioned=aws.provisioned(
-            3, ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}, 'Unauthenticated': {'Enabled': True}},
-            EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT', 'InCluster': True}}))
-        self.account.kafka.create_topic(ClusterArn=self.cluster, TopicName='orders', PartitionCount=PARTITIONS, ReplicationFactor=3)
+        self.cluster = self.account.create(
+            'shop',
+            Provisioned=aws.provisioned(
+                3,
+                ClientAuthentication={
+                    'Sasl': {'Iam': {'Enabled': True}},
+                    'Unauthenticated': {'Enabled': True},
+                },
+                EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT', 'InCluster': True}},
+            ),
+        )
+        self.account.kafka.create_topic(
+            ClusterArn=self.cluster, TopicName='orders', PartitionCount=PARTITIONS, ReplicationFactor=3
+        )
         self.account.client('s3').create_bucket(Bucket='lake')
 
-        self.producer = confluent_kafka.Producer({'bootstrap.servers': self.account.brokers(self.cluster), 'enable.idempotence': True, 'log_level': 0})
+        self.producer = confluent_kafka.Producer(
+            {
+                'bootstrap.servers': self.account.brokers(self.cluster),
+                'enable.idempotence': True,
+                'log_level': 0,
+            }
+        )
         self.objects = {}
 
     def role(self, service, *actions):
         iam = self.account.client('iam')
-        trust = {'Version': '2012-10-17',
-                 'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': f'{service}.amazonaws.com'}}]}
+        trust = {
+            'Version': '2012-10-17',
+            'Statement': [
+                {
+                    'Effect': 'Allow',
+                    'Action': 'sts:AssumeRole',
+                    'Principal': {'Service': f'{service}.amazonaws.com'},
+                }
+            ],
+        }
         arn = iam.create_role(RoleName=service, AssumeRolePolicyDocument=json.dumps(trust))['Role']['Arn']
-        reading = ['kafka:DescribeClusterV2', 'kafka:GetBootstrapBrokers', 'ec2:Describe*',
-                   *(f'kafka-cluster:{action}' for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup'))]
-        iam.put_role_policy(RoleName=service, PolicyName='pipeline', PolicyDocument=policy(('Allow', [*reading, *actions], '*')))
+        reading = [
+            'kafka:DescribeClusterV2',
+            'kafka:GetBootstrapBrokers',
+            'ec2:Describe*',
+            *(
+                f'kafka-cluster:{action}'
+                for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup')
+            ),
+        ]
+        iam.put_role_policy(
+            RoleName=service,
+            PolicyName='pipeline',
+            PolicyDocument=policy(('Allow', [*reading, *actions], '*')),
+        )
         return arn
 
     def create_stream(self, source=None, **destination):
         role = self.role('firehose', 's3:PutObject')
         self.account.client('firehose').create_delivery_stream(
-            DeliveryStreamName='orders', DeliveryStreamType='MSKAsSource',
-            MSKSourceConfiguration={'MSKClusterARN': self.cluster, 'TopicName': 'orders', **(source or {}),
-                                    'AuthenticationConfiguration': {'RoleARN': role, 'Connectivity': 'PRIVATE'}},
-            ExtendedS3DestinationConfiguration={'RoleARN': role, 'BucketARN': 'arn:aws:s3:::lake',
-                                                'BufferingHints': {'SizeInMBs': 5, 'IntervalInSeconds': 1}, **destination})
+            DeliveryStreamName='orders',
+            DeliveryStreamType='MSKAsSource',
+            MSKSourceConfiguration={
+                'MSKClusterARN': self.cluster,
+                'TopicName': 'orders',
+                **(source or {}),
+                'AuthenticationConfiguration': {'RoleARN': role, 'Connectivity': 'PRIVATE'},
+            },
+            ExtendedS3DestinationConfiguration={
+                'RoleARN': role,
+                'BucketARN': 'arn:aws:s3:::lake',
+                'BufferingHints': {'SizeInMBs': 5, 'IntervalInSeconds': 1},
+                **destination,
+            },
+        )
 
     def create_mapping(self):
         functions = self.account.client('lambda')
-        functions.meta.events.unregister('after-call', aws.check_response)  # The emulator's responses are not exact.
-        functions.create_function(FunctionName='orders', Runtime='python3.12', Handler='handler.handle', Timeout=120,
-                                  Role=self.role('lambda', 'kafka-cluster:AlterGroup'), Code={'ZipFile': function_package()},
-                                  Environment={'Variables': {'JOURNAL': str(self.journal), 'CLUSTER': self.cluster}})
-        functions.create_event_source_mapping(FunctionName='orders', EventSourceArn=self.cluster, Topics=['orders'],
-                                              StartingPosition='TRIM_HORIZON', BatchSize=1000)
+        functions.meta.events.unregister(
+            'after-call', aws.check_response
+        )  # The emulator's responses are not exact.
+        functions.create_function(
+            FunctionName='orders',
+            Runtime='python3.12',
+            Handler='handler.handle',
+            Timeout=120,
+            Role=self.role('lambda', 'kafka-cluster:AlterGroup'),
+            Code={'ZipFile': function_package()},
+            Environment={'Variables': {'JOURNAL': str(self.journal), 'CLUSTER': self.cluster}},
+        )
+        functions.create_event_source_mapping(
+            FunctionName='orders',
+            EventSourceArn=self.cluster,
+            Topics=['orders'],
+            StartingPosition='TRIM_HORIZON',
+            BatchSize=1000,
+        )
 
     def produce(self, start, end):
-        """Produces the records from `start` to `end` percent. A value is its partition and its position there."""
+        """Produces the records from `start` to `end` percent. A value is its partition and its position
+        there.
+        """
         for index in range(RECORDS * start // 100, RECORDS * end // 100):
             number, partition = divmod(index, PARTITIONS)
-            self.producer.produce('orders', json.dumps([partition, number]), str(number), partition, headers={'trace': b'\xff\x01'})
+            self.producer.produce(
+                'orders',
+                json.dumps([partition, number]),
+                str(number),
+                partition,
+                headers={'trace': b'\xff\x01'},
+            )
 
     def in_function(self):
         journal = self.journal / 'journal'
@@ -110,7 +178,11 @@ class Pipelines(unittest.TestCase):
 
     def in_bucket(self):
         s3 = self.account.client('s3')
-        keys = [item['Key'] for page in s3.get_paginator('list_objects_v2').paginate(Bucket='lake') for item in page.get('Contents', [])]
+        keys = [
+            item['Key']
+            for page in s3.get_paginator('list_objects_v2').paginate(Bucket='lake')
+            for item in page.get('Contents', [])
+        ]
         for key in set(keys) - set(self.objects):
             self.objects[key] = gzip.decompress(s3.get_object(Bucket='lake', Key=key)['Body'].read())
         return [tuple(json.loads(line)) for key in keys for line in self.objects[key].splitlines()]
@@ -120,7 +192,10 @@ class Pipelines(unittest.TestCase):
 
     def test_every_record_arrives_in_order_despite_faults(self):
         self.create_mapping()
-        self.create_stream(CompressionFormat='GZIP', ProcessingConfiguration={'Enabled': True, 'Processors': [{'Type': 'AppendDelimiterToRecord'}]})
+        self.create_stream(
+            CompressionFormat='GZIP',
+            ProcessingConfiguration={'Enabled': True, 'Processors': [{'Type': 'AppendDelimiterToRecord'}]},
+        )
 
         self.produce(0, 25)
         eventually(lambda: self.in_function() and self.in_bucket(), 'both pipelines deliver')
@@ -131,7 +206,9 @@ class Pipelines(unittest.TestCase):
         (self.journal / 'hang').touch()
         self.produce(50, 70)
         pid = self.journal / 'pid'
-        os.kill(int(eventually(lambda: pid.exists() and pid.read_text(), 'the function hangs')), signal.SIGKILL)
+        os.kill(
+            int(eventually(lambda: pid.exists() and pid.read_text(), 'the function hangs')), signal.SIGKILL
+        )
 
         handled = len(self.in_function())
         eventually(lambda: len(self.in_function()) > handled, 'the function runs again')
@@ -155,7 +232,10 @@ class Pipelines(unittest.TestCase):
                 last[partition] = max(last[partition], number)
             print(f'{name}: {len(records) - RECORDS} duplicates')
 
-        eventually(lambda: [(status.get('lag'), status['problem']) for status in self.statuses()] == [(0, '')] * 2, 'no lag and no problem')
+        eventually(
+            lambda: [(status.get('lag'), status['problem']) for status in self.statuses()] == [(0, '')] * 2,
+            'no lag and no problem',
+        )
 
 
 if __name__ == '__main__':

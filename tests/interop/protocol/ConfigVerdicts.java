@@ -1,5 +1,6 @@
 // Validates every broker and topic config with Apache Kafka's own classes, using a list of edge-case values.
-// Prints tests/data/configs.tsv, whose columns tests/data/README.md describes. configs_test.py runs it with Kafka's jars.
+// Prints tests/data/configs.tsv, whose columns tests/data/README.md describes. configs_test.py runs it with
+// Kafka's jars.
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,24 +21,36 @@ import scala.Option;
 public class ConfigVerdicts {
     /** Numbers at the limits of types and ranges, almost valid strings, and lists with empty items. */
     private static final String[] ODD = {
-            "", " ", "x", "-", "+", "0", "1", "-1", "-2", "-3", "2", "3", "4", "5", "6", "9", "10", "11", "17", "18", "22", "23",
-            "25", "26", "99", "100", "101", "500", "501", "1000", "1001", "1023", "1024", "2000", "2001", "10000", "10001",
+            "", " ", "x", "-", "+", "0", "1", "-1", "-2", "-3", "2", "3", "4", "5", "6", "9", "10", "11",
+            "17", "18", "22", "23",
+            "25", "26", "99", "100", "101", "500", "501", "1000", "1001", "1023", "1024", "2000", "2001",
+            "10000", "10001",
             "30000",
-            "30001", "60001", "86400", "86401", "524287", "524288", "1048575", "1048576", "8388607", "8388608", "104857600",
-            "1073741824", "32767", "32768", "-32769", "-131072", "-131073", "2147483647", "2147483648", "-2147483649",
-            "9223372036854775807", "9223372036854775808", "-9223372036854775808", " 7 ", "\t7\n", "+7", "+-7", "007", "1_000",
+            "30001", "60001", "86400", "86401", "524287", "524288", "1048575", "1048576", "8388607",
+            "8388608", "104857600",
+            "1073741824", "32767", "32768", "-32769", "-131072", "-131073", "2147483647", "2147483648",
+            "-2147483649",
+            "9223372036854775807", "9223372036854775808", "-9223372036854775808", " 7 ", "\t7\n", "+7", "+-7",
+            "007", "1_000",
             "1,000",
-            "1e3", "0x10", "7L", "0.5", "1.0", "1.5", "-0.1", ".5", "5.", "1d", "1f", "0x1p3", "1e400", "NaN", "nan", "Infinity",
+            "1e3", "0x10", "7L", "0.5", "1.0", "1.5", "-0.1", ".5", "5.", "1d", "1f", "0x1p3", "1e400", "NaN",
+            "nan", "Infinity",
             "-Infinity",
-            "inf", "true", "TRUE", " False ", "yes", "null", "a,b", "a, b", "a,,b", ",", "a,", ",a", "a,a", "a, a", "A,a",
-            "delete", "compact", "delete,", "delete,compact", "compact , delete", "delete,delete", "Delete", "none", "gzip",
+            "inf", "true", "TRUE", " False ", "yes", "null", "a,b", "a, b", "a,,b", ",", "a,", ",a", "a,a",
+            "a, a", "A,a",
+            "delete", "compact", "delete,", "delete,compact", "compact , delete", "delete,delete", "Delete",
+            "none", "gzip",
             "GZIP", "lz4",
-            "snappy", "zstd", "uncompressed", "producer", "zstd ", "CreateTime", "createtime", "LogAppendTime", "*", "*,",
+            "snappy", "zstd", "uncompressed", "producer", "zstd ", "CreateTime", "createtime",
+            "LogAppendTime", "*", "*,",
             "*,1:2", "1:2",
-            "1:2,3:4", "1:2,1:2", "1:2,", "1:", ":2", "1:2:3", "a:b", "required", "requested", "REQUIRED", "classic", "consumer",
-            "classic,consumer", "classic,consumer,streams,share", "CLASSIC", "uniform", "range", "simple", "bidirectional",
+            "1:2,3:4", "1:2,1:2", "1:2,", "1:", ":2", "1:2:3", "a:b", "required", "requested", "REQUIRED",
+            "classic", "consumer",
+            "classic,consumer", "classic,consumer,streams,share", "CLASSIC", "uniform", "range", "simple",
+            "bidirectional",
             "UPGRADE",
-            "PLAINTEXT", "SSL", "SASL_SSL", "plaintext", "PLAIN", "PLAIN,SCRAM-SHA-512", "DEFAULT", "RULE:x", "RS256", "es256",
+            "PLAINTEXT", "SSL", "SASL_SSL", "plaintext", "PLAIN", "PLAIN,SCRAM-SHA-512", "DEFAULT", "RULE:x",
+            "RS256", "es256",
             "INFO", "DEBUG", "info",
             "127.0.0.1:5", "host:5,host:6", "https://127.0.0.1/x", "/tmp/x", "com.example.Missing",
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
@@ -125,8 +138,10 @@ public class ConfigVerdicts {
         running.dynamicConfig().initialize(Option.empty());
         for (String name : new TreeSet<>(LogConfig.configNames()))
             verdicts("topic", name,
-                    value -> LogConfig.validate(Map.of(), Map.of(name, value), running.extractLogConfigMap(), false));
-        for (String name : names) verdicts("static", name, value -> KafkaConfig.fromProps(with(name, value), false));
+                    value -> LogConfig.validate(Map.of(), Map.of(name, value), running.extractLogConfigMap(),
+                            false));
+        for (String name : names)
+            verdicts("static", name, value -> KafkaConfig.fromProps(with(name, value), false));
         for (String name : names) {
             verdicts("one broker", name, value -> dynamic(running, name, value, true));
             verdicts("all brokers", name, value -> dynamic(running, name, value, false));

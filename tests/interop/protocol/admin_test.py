@@ -1,4 +1,5 @@
 """Tests admin operations with real clients: topics, partitions, configs and offsets by timestamp."""
+
 import pathlib
 import unittest
 
@@ -37,7 +38,9 @@ class Admin(unittest.TestCase):
         return self.confluent.describe_configs([resource])[resource].result(60)[key].value
 
     def test_confluent_creates_grows_configures_and_deletes_a_topic(self):
-        self.confluent.create_topics([NewTopic('grows', 2, 1, config={'retention.ms': '1000'})])['grows'].result(60)
+        self.confluent.create_topics([NewTopic('grows', 2, 1, config={'retention.ms': '1000'})])[
+            'grows'
+        ].result(60)
         self.has_partitions('grows', 2)
         self.has_config('grows', 'retention.ms', '1000')
 
@@ -53,18 +56,23 @@ class Admin(unittest.TestCase):
         self.has_partitions('grows', None)
 
     def test_kafka_python_creates_grows_configures_and_deletes_a_topic(self):
-        self.python.create_topics([kafka.admin.NewTopic('python', 1, 1, topic_configs={'segment.bytes': '1048576'})])
+        self.python.create_topics(
+            [kafka.admin.NewTopic('python', 1, 1, topic_configs={'segment.bytes': '1048576'})]
+        )
         self.has_partitions('python', 1)
 
         self.python.create_partitions({'python': kafka.admin.NewPartitions(3)})
         self.has_partitions('python', 3)
 
-        self.python.alter_configs([PythonResource(ConfigResourceType.TOPIC, 'python', {'retention.bytes': '5'})])
+        self.python.alter_configs(
+            [PythonResource(ConfigResourceType.TOPIC, 'python', {'retention.bytes': '5'})]
+        )
         self.has_config('python', 'retention.bytes', '5')
 
         def retention_bytes():
             described = self.python.describe_configs([PythonResource(ConfigResourceType.TOPIC, 'python')])
             return {entry[0]: entry[1] for entry in described[0].resources[0][4]}.get('retention.bytes')
+
         until_equal(retention_bytes, '5')  # This client may ask another broker.
 
         self.python.delete_topics(['python'])
@@ -88,12 +96,13 @@ class Admin(unittest.TestCase):
 
     def test_invalid_topics_are_rejected_with_kafkas_error_codes(self):
         clients.create_topic(self.server, 'taken', 1)
-        for topic, code in [(NewTopic('taken', 1, 1), confluent_kafka.KafkaError.TOPIC_ALREADY_EXISTS),
-                            (NewTopic('a/b', 1, 1), confluent_kafka.KafkaError.TOPIC_EXCEPTION),
-                            (NewTopic('none', 0, 1), confluent_kafka.KafkaError.INVALID_PARTITIONS),
-                            (NewTopic('wide', 1, 9), confluent_kafka.KafkaError.INVALID_REPLICATION_FACTOR),
-                            (NewTopic('odd', 1, 1, config={'retention.ms': 'x'}),
-                             confluent_kafka.KafkaError.INVALID_CONFIG)]:
+        for topic, code in [
+            (NewTopic('taken', 1, 1), confluent_kafka.KafkaError.TOPIC_ALREADY_EXISTS),
+            (NewTopic('a/b', 1, 1), confluent_kafka.KafkaError.TOPIC_EXCEPTION),
+            (NewTopic('none', 0, 1), confluent_kafka.KafkaError.INVALID_PARTITIONS),
+            (NewTopic('wide', 1, 9), confluent_kafka.KafkaError.INVALID_REPLICATION_FACTOR),
+            (NewTopic('odd', 1, 1, config={'retention.ms': 'x'}), confluent_kafka.KafkaError.INVALID_CONFIG),
+        ]:
             with self.subTest(topic=topic.topic), self.assertRaises(confluent_kafka.KafkaException) as caught:
                 self.confluent.create_topics([topic])[topic.topic].result(60)
             self.assertEqual(caught.exception.args[0].code(), code)
@@ -104,9 +113,20 @@ class Admin(unittest.TestCase):
             settings = self.confluent.describe_configs([resource])[resource].result(60)
 
             own = f'PLAINTEXT://{broker.host}:{broker.port}'
-            actual = {key: settings[key].value for key in ('node.id', 'broker.id', 'process.roles', 'listeners', 'advertised.listeners')}
-            self.assertEqual(actual, {'node.id': str(broker.id), 'broker.id': str(broker.id), 'process.roles': 'broker',
-                                      'listeners': own, 'advertised.listeners': own})
+            actual = {
+                key: settings[key].value
+                for key in ('node.id', 'broker.id', 'process.roles', 'listeners', 'advertised.listeners')
+            }
+            self.assertEqual(
+                actual,
+                {
+                    'node.id': str(broker.id),
+                    'broker.id': str(broker.id),
+                    'process.roles': 'broker',
+                    'listeners': own,
+                    'advertised.listeners': own,
+                },
+            )
 
             self.assertTrue(settings['broker.rack'].value)
             self.assertTrue(pathlib.Path(settings['log.dirs'].value).is_dir())
@@ -115,7 +135,11 @@ class Admin(unittest.TestCase):
 
     def test_invalid_dynamic_broker_configs_are_rejected(self):
         for broker in ('1', '2'):
-            for key, value in (('log.dirs', '/tmp'), ('controller.socket.timeout.ms', '5'), ('log.cleanup.policy', 'delete,')):
+            for key, value in (
+                ('log.dirs', '/tmp'),
+                ('controller.socket.timeout.ms', '5'),
+                ('log.cleanup.policy', 'delete,'),
+            ):
                 resource = ConfigResource('broker', broker, set_config={key: value})
                 with self.assertRaises(confluent_kafka.KafkaException, msg=key) as refused:
                     self.confluent.alter_configs([resource])[resource].result(60)
@@ -127,7 +151,9 @@ class Admin(unittest.TestCase):
 
     def test_offsets_are_found_by_time_exactly(self):
         name = clients.create_topic(self.server, 'by-time', 1)
-        producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'compression.type': 'gzip'})
+        producer = confluent_kafka.Producer(
+            {'bootstrap.servers': self.server.bootstrap, 'compression.type': 'gzip'}
+        )
         for number in range(1000):
             producer.produce(name, b'v', partition=0, timestamp=NOON + number * 10)
         self.assertEqual(producer.flush(30), 0)
@@ -141,7 +167,9 @@ class Admin(unittest.TestCase):
             self.assertEqual((found.offset, found.timestamp), (offset, NOON + offset * 10), query)
 
         self.assertIsNone(consumer.offsets_for_times({where: NOON + 9991})[where])
-        self.assertEqual((consumer.beginning_offsets([where])[where], consumer.end_offsets([where])[where]), (0, 1000))
+        self.assertEqual(
+            (consumer.beginning_offsets([where])[where], consumer.end_offsets([where])[where]), (0, 1000)
+        )
 
     def test_a_recreated_topic_is_empty(self):
         name = clients.create_topic(self.server, 'again', 1)
@@ -158,8 +186,9 @@ class Admin(unittest.TestCase):
         producer.produce(name, b'v', partition=0, timestamp=NOON)
         self.assertEqual(producer.flush(30), 0)
 
-        consumer = confluent_kafka.Consumer({
-            'bootstrap.servers': self.server.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False})
+        consumer = confluent_kafka.Consumer(
+            {'bootstrap.servers': self.server.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False}
+        )
         self.addCleanup(consumer.close)
         consumer.assign([confluent_kafka.TopicPartition(name, 0, 0)])
 

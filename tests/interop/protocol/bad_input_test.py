@@ -1,4 +1,7 @@
-"""Tests malformed and abandoned connections: each gets a response or is closed, and other clients are unaffected."""
+"""Tests malformed and abandoned connections: each gets a response or is closed, and other clients are
+unaffected.
+"""
+
 import contextlib
 import random
 import resource
@@ -72,7 +75,7 @@ class BadInput(unittest.TestCase):
         self.closed_after(hello)
 
     def test_absurd_lengths_are_closed_at_once(self):
-        for size in (-1, -2**31, 104857601, 2**31 - 1):
+        for size in (-1, -(2**31), 104857601, 2**31 - 1):
             with self.subTest(size):
                 self.closed_after(frame(b'\0' * 64, size))
 
@@ -136,7 +139,7 @@ class BadInput(unittest.TestCase):
                 got += connection.recv(65536)
             size, correlation = struct.unpack('>ii', got[:8])
             self.assertEqual(correlation, number)
-            got = got[4 + size:]
+            got = got[4 + size :]
 
     def test_an_unknown_version_of_api_versions_is_answered_in_version_0(self):
         connection = self.connect()
@@ -167,8 +170,15 @@ class BadInput(unittest.TestCase):
         clients.Confluent.produce(self.server, 'unread', [(b'k', b'x' * 100_000, [])] * 200)
 
         topic = struct.pack('>h', 6) + b'unread'
-        fetch = request(1, 4, 1, struct.pack('>iiiib', -1, 100, 1, 50_000_000, 0) + struct.pack('>i', 1) + topic
-                        + struct.pack('>iiqi', 1, 0, 0, 50_000_000))
+        fetch = request(
+            1,
+            4,
+            1,
+            struct.pack('>iiiib', -1, 100, 1, 50_000_000, 0)
+            + struct.pack('>i', 1)
+            + topic
+            + struct.pack('>iiqi', 1, 0, 0, 50_000_000),
+        )
 
         connection = self.connect()
         connection.setblocking(False)

@@ -1,8 +1,11 @@
-"""Checks that tests/data/configs.tsv.gz matches how Apache Kafka's own classes validate each config with edge-case values.
+"""Checks that tests/data/configs.tsv.gz matches how Apache Kafka's own classes validate each config with
+edge-case values.
 
-ConfigVerdicts.java produces the results. If they differ, the test writes the new file under build/ and fails. The test is skipped
-(exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
+ConfigVerdicts.java produces the results. If they differ, the test writes the new file under build/ and fails.
+The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails
+instead.
 """
+
 import gzip
 import subprocess
 import unittest
@@ -15,8 +18,19 @@ TESTS = ROOT / 'tests'
 
 class Configs(unittest.TestCase):
     def test_the_stored_results_match_apache_kafka(self):
-        process = subprocess.run(['java', '-Xmx512m', '-XX:+UseSerialGC', '-cp', f'{apache_kafka.JARS}/*',
-                                  str(TESTS / 'interop/protocol/ConfigVerdicts.java')], capture_output=True, timeout=300, check=False)
+        process = subprocess.run(
+            [
+                'java',
+                '-Xmx512m',
+                '-XX:+UseSerialGC',
+                '-cp',
+                f'{apache_kafka.JARS}/*',
+                str(TESTS / 'interop/protocol/ConfigVerdicts.java'),
+            ],
+            capture_output=True,
+            timeout=300,
+            check=False,
+        )
         self.assertEqual(process.returncode, 0, process.stderr[-2000:])
         stored = gzip.decompress((TESTS / 'data/configs.tsv.gz').read_bytes())
         if process.stdout != stored:

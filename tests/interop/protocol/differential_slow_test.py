@@ -1,8 +1,10 @@
 """Seeded random sequences of requests go to Riparium and to Apache Kafka, and the responses must be equal.
 
 A difference is either fixed, or described in engine/FIDELITY.md and matched in differential/known.py.
-RIPARIUM_SEED sets the first seed (default 1), and RIPARIUM_SEQUENCES the number of sequences per scenario (default 20).
+RIPARIUM_SEED sets the first seed (default 1), and RIPARIUM_SEQUENCES the number of sequences per scenario
+(default 20).
 """
+
 import contextlib
 import os
 import random
@@ -17,16 +19,27 @@ FIRST_SEED = int(os.environ.get('RIPARIUM_SEED', 1))
 SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get('RIPARIUM_SEQUENCES', 20)))
 ATTEMPTS = 3
 SETTINGS = {
-    'auto.create.topics.enable': 'false', 'allow.everyone.if.no.acl.found': 'true',
+    'auto.create.topics.enable': 'false',
+    'allow.everyone.if.no.acl.found': 'true',
     'group.initial.rebalance.delay.ms': 0,
-    'group.consumer.assignors': 'range,uniform', 'group.consumer.assignment.interval.ms': 0, 'group.share.assignment.interval.ms': 0,
-    'share.coordinator.state.topic.num.partitions': 3, 'offsets.topic.num.partitions': 3, 'transaction.state.log.num.partitions': 3}
-KAFKA_ONLY = {'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer', 'group.coordinator.append.linger.ms': 0,
-              'group.consumer.assignor.offload.enable': 'false', 'group.share.assignor.offload.enable': 'false'}
+    'group.consumer.assignors': 'range,uniform',
+    'group.consumer.assignment.interval.ms': 0,
+    'group.share.assignment.interval.ms': 0,
+    'share.coordinator.state.topic.num.partitions': 3,
+    'offsets.topic.num.partitions': 3,
+    'transaction.state.log.num.partitions': 3,
+}
+KAFKA_ONLY = {
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'group.coordinator.append.linger.ms': 0,
+    'group.consumer.assignor.offload.enable': 'false',
+    'group.share.assignor.offload.enable': 'false',
+}
 
 
 def run(addresses, scenario, seed):
     """None, or the first unknown difference and the requests that led to it."""
+
     def tolerated(difference):
         return (entry := known.find(difference)) and not entry.diverges
 
@@ -45,7 +58,10 @@ class Differential(unittest.TestCase):
 
     def test_both_brokers_give_the_same_responses(self):
         configs = [word for key, value in SETTINGS.items() for word in ('--config', f'{key}={value}')]
-        with server.Server('--preset', 'single', '--timings', 'kafka', *configs) as ours, apache_kafka.broker({**SETTINGS, **KAFKA_ONLY}) as theirs:
+        with (
+            server.Server('--preset', 'single', '--timings', 'kafka', *configs) as ours,
+            apache_kafka.broker({**SETTINGS, **KAFKA_ONLY}) as theirs,
+        ):
             addresses = ours.address(), theirs
             for address in addresses:
                 await_coordinators(address)

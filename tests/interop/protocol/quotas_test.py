@@ -1,4 +1,7 @@
-"""Checks that a client over its quota gets a throttle time and has its connection muted, and that other clients are unaffected."""
+"""Checks that a client over its quota gets a throttle time and has its connection muted, and that other
+clients are unaffected.
+"""
+
 import subprocess
 import time
 import unittest
@@ -14,12 +17,31 @@ class Quotas(unittest.TestCase):
         server.serve(cls)
         clients.create_topic(cls.server, 'limited')
         for client in ('slow writer', 'slow reader', 'hasty'):
-            subprocess.run([server.CTL, '--bootstrap-server', cls.server.bootstrap, 'quota', 'set', '--client-id', client,
-                            'producer_byte_rate=1000', 'consumer_byte_rate=1000'], check=True, timeout=30, capture_output=True)
+            subprocess.run(
+                [
+                    server.CTL,
+                    '--bootstrap-server',
+                    cls.server.bootstrap,
+                    'quota',
+                    'set',
+                    '--client-id',
+                    client,
+                    'producer_byte_rate=1000',
+                    'consumer_byte_rate=1000',
+                ],
+                check=True,
+                timeout=30,
+                capture_output=True,
+            )
 
     def producer(self, client, throttle_times):
-        return confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'client.id': client,
-                                         'throttle_cb': lambda event: throttle_times.append(event.throttle_time)})
+        return confluent_kafka.Producer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'client.id': client,
+                'throttle_cb': lambda event: throttle_times.append(event.throttle_time),
+            }
+        )
 
     def test_a_producer_over_its_quota_is_throttled(self):
         throttle_times, others = [], []
@@ -41,13 +63,28 @@ class Quotas(unittest.TestCase):
     def test_a_load_generator_slows_down_instead_of_timing_out(self):
         self.server.ctl('quota', 'set', '--client-id', 'riparium-writer', 'producer_byte_rate=10000')
         self.server.ctl('topic', 'create', 'generated:1')
-        self.server.ctl('workload', 'run', 'generated', '--rate', '500', '--duration', '10s')  # It fails if a record does.
+        self.server.ctl(
+            'workload', 'run', 'generated', '--rate', '500', '--duration', '10s'
+        )  # It fails if a record does.
         self.assertLess(len(self.server.ctl('consume', 'generated')), 500_000)
 
     def test_pipelined_produce_requests_are_throttled(self):
         started = time.monotonic()
-        subprocess.run(['kcat', '-Pb', self.server.bootstrap, '-t', 'limited', '-p0', '-Xclient.id=hasty', '-Xbatch.num.messages=1'],
-                       input=(b'x' * 4000 + b'\n') * 4, check=True, timeout=60)
+        subprocess.run(
+            [
+                'kcat',
+                '-Pb',
+                self.server.bootstrap,
+                '-t',
+                'limited',
+                '-p0',
+                '-Xclient.id=hasty',
+                '-Xbatch.num.messages=1',
+            ],
+            input=(b'x' * 4000 + b'\n') * 4,
+            check=True,
+            timeout=60,
+        )
         self.assertGreater(time.monotonic() - started, 1)
 
     def test_a_consumer_over_its_quota_is_throttled(self):
@@ -56,8 +93,14 @@ class Quotas(unittest.TestCase):
             clients.Confluent.produce(self.server, 'read', [(None, b'x' * 12000, [])])
 
         throttle_times = []
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'client.id': 'slow reader', 'group.id': 'unused',
-                                             'throttle_cb': lambda event: throttle_times.append(event.throttle_time)})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'client.id': 'slow reader',
+                'group.id': 'unused',
+                'throttle_cb': lambda event: throttle_times.append(event.throttle_time),
+            }
+        )
         consumer.assign([confluent_kafka.TopicPartition('read', 0, 0)])
         self.assertEqual(len(consumer.poll(60)), 12000)
 

@@ -1,4 +1,7 @@
-"""Large libraries are loaded only when their feature is used, and a missing one fails only that feature (decision 0139)."""
+"""Large libraries are loaded only when their feature is used, and a missing one fails only that feature
+(decision 0139).
+"""
+
 import os
 import pathlib
 import subprocess
@@ -8,7 +11,9 @@ from unittest import mock
 from harness import aws
 from harness.server import BIN, CTL, Folder, Server, run_cli
 
-LIBRARIES = [pathlib.Path(line).name for line in (BIN.parent / 'optional-libraries.txt').read_text().splitlines()]
+LIBRARIES = [
+    pathlib.Path(line).name for line in (BIN.parent / 'optional-libraries.txt').read_text().splitlines()
+]
 
 
 def loaded_by(server):
@@ -18,7 +23,10 @@ def loaded_by(server):
 
 class Installed(unittest.TestCase):
     def test_an_idle_cluster_has_loaded_none(self):
-        self.assertEqual([name.partition('.')[0] for name in LIBRARIES], ['libarchive', 'libcurl', 'librdkafka', 'libreadline'])
+        self.assertEqual(
+            [name.partition('.')[0] for name in LIBRARIES],
+            ['libarchive', 'libcurl', 'librdkafka', 'libreadline'],
+        )
         with Folder() as folder, Server('--preset', 'ha', '--data-dir', folder) as server:
             server.ctl('topic', 'create', 'orders')
             server.ctl('status')
@@ -39,14 +47,29 @@ class Missing(unittest.TestCase):
             done = run_cli('workload', 'run', 'orders', '--duration', '1s', '-d', self.data, code=1)
             self.assertIn('Install the package librdkafka1', done.stdout + done.stderr)
 
-            done = run_cli('schema', 'list', '-b', server.bootstrap, '--schema-registry-url', 'http://127.0.0.1:1', code=None)
+            done = run_cli(
+                'schema',
+                'list',
+                '-b',
+                server.bootstrap,
+                '--schema-registry-url',
+                'http://127.0.0.1:1',
+                code=None,
+            )
             self.assertIn('Install the package libcurl4', done.stderr)
 
             terminal, other = os.openpty()
             self.addCleanup(os.close, terminal)
             self.addCleanup(os.close, other)
 
-            shell = subprocess.run([CTL, 'sql', '-d', self.data], stdin=other, stdout=other, stderr=other, timeout=60, check=False)
+            shell = subprocess.run(
+                [CTL, 'sql', '-d', self.data],
+                stdin=other,
+                stdout=other,
+                stderr=other,
+                timeout=60,
+                check=False,
+            )
             self.assertEqual(shell.returncode, 1)
             self.assertIn(b'Install the package libreadline8', os.read(terminal, 4096))
 

@@ -1,7 +1,9 @@
-"""The archive in bare Debian 12 and 13 roots, the wheel in a fresh virtual environment, and the Debian packages.
+"""The archive in bare Debian 12 and 13 roots, the wheel in a fresh virtual environment, and the Debian
+packages.
 
 It packages the build of RIPARIUM_BIN. To test a finished release instead, set RIPARIUM_RELEASE to its folder.
 """
+
 import contextlib
 import os
 import platform
@@ -47,7 +49,17 @@ def setUpModule():
     unittest.addModuleCleanup(TEMPORARY.cleanup)
     run(ROOT / 'packaging/install', 'release-test')
     if 'RIPARIUM_RELEASE' not in os.environ:
-        run(ROOT / 'packaging/release', '--from', BIN.parent, '--out', RELEASE, '--fast', 'archive', 'deb', 'wheel')
+        run(
+            ROOT / 'packaging/release',
+            '--from',
+            BIN.parent,
+            '--out',
+            RELEASE,
+            '--fast',
+            'archive',
+            'deb',
+            'wheel',
+        )
     UNPACKED.mkdir()
     run('tar', '-xf', artifact('riparium-*-linux-*.tar.xz'), '-C', UNPACKED, '--strip-components=1')
 
@@ -73,10 +85,24 @@ class Debian13(unittest.TestCase):
                 self.sandbox += ['--tmpfs', f'/{folder.relative_to(root)}']
 
     def with_cluster(self, script, *options):
-        return [*self.sandbox, 'ripariumctl', 'run', '--topic', 'orders', *options, '--', 'bash', '-ec', script]
+        return [
+            *self.sandbox,
+            'ripariumctl',
+            'run',
+            '--topic',
+            'orders',
+            *options,
+            '--',
+            'bash',
+            '-ec',
+            script,
+        ]
 
     def test_a_cluster_serves_records(self):
-        self.assertIn('hello', run(*self.with_cluster('echo hello | ripariumctl produce orders; ripariumctl consume orders')))
+        self.assertIn(
+            'hello',
+            run(*self.with_cluster('echo hello | ripariumctl produce orders; ripariumctl consume orders')),
+        )
 
     def test_children_inherit_no_path_of_the_bundle(self):
         # Helpers are started through the host's prlimit.
@@ -86,33 +112,88 @@ class Debian13(unittest.TestCase):
 
     def test_both_kafka_clients_trust_the_cas_of_a_fedora_host(self):
         self.sandbox += ['--tmpfs', '/etc']
-        run(*self.with_cluster('''
+        run(
+            *self.with_cluster(
+                """
             tls="-b $KAFKA_BOOTSTRAP_SERVERS -X security.protocol=SSL"
             if ripariumctl topic list $tls; then exit 1; fi
             install -D $RIPARIUM_DATA_DIR/security/trusted.pem /etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem
             ripariumctl topic list $tls
-            ripariumctl workload run orders --duration 3s $tls''', '--listeners', 'tls'))
+            ripariumctl workload run orders --duration 3s $tls""",
+                '--listeners',
+                'tls',
+            )
+        )
 
     def test_a_host_without_cas_uses_those_of_the_bundle(self):
-        self.assertGreater((UNPACKED / 'share/ca-certificates.crt').read_text().count('BEGIN CERTIFICATE'), 100)
+        self.assertGreater(
+            (UNPACKED / 'share/ca-certificates.crt').read_text().count('BEGIN CERTIFICATE'), 100
+        )
         self.sandbox += ['--tmpfs', f'{INSTALLED}/share']
-        run(*self.with_cluster(f'''
+        run(
+            *self.with_cluster(
+                f'''
             cp $RIPARIUM_DATA_DIR/security/trusted.pem "{INSTALLED}/share/ca-certificates.crt"
-            ripariumctl topic list -b $KAFKA_BOOTSTRAP_SERVERS -X security.protocol=SSL''', '--listeners', 'tls'))
+            ripariumctl topic list -b $KAFKA_BOOTSTRAP_SERVERS -X security.protocol=SSL''',
+                '--listeners',
+                'tls',
+            )
+        )
 
     def test_a_key_store_with_legacy_encryption_opens(self):
-        run('openssl', 'req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=app', '-keyout', 'key', '-out', 'crt', cwd=self.home)
-        run('openssl', 'pkcs12', '-export', '-legacy', '-in', 'crt', '-inkey', 'key', '-passout', 'pass:secret', '-out', 'old.p12',
-            cwd=self.home)
-        run(*self.with_cluster('''
+        run(
+            'openssl',
+            'req',
+            '-x509',
+            '-newkey',
+            'rsa:2048',
+            '-nodes',
+            '-subj',
+            '/CN=app',
+            '-keyout',
+            'key',
+            '-out',
+            'crt',
+            cwd=self.home,
+        )
+        run(
+            'openssl',
+            'pkcs12',
+            '-export',
+            '-legacy',
+            '-in',
+            'crt',
+            '-inkey',
+            'key',
+            '-passout',
+            'pass:secret',
+            '-out',
+            'old.p12',
+            cwd=self.home,
+        )
+        run(
+            *self.with_cluster(
+                """
             printf 'ssl.keystore.%s\\n' location=old.p12 password=secret | cat $RIPARIUM_CLIENTS/tls/client.properties - > settings
-            ripariumctl topic list -b $KAFKA_BOOTSTRAP_SERVERS --command-config settings''', '--listeners', 'tls'))
+            ripariumctl topic list -b $KAFKA_BOOTSTRAP_SERVERS --command-config settings""",
+                '--listeners',
+                'tls',
+            )
+        )
 
     def test_firehose_knows_time_zones(self):
-        self.assertIn('deliverystream/orders', run(*self.sandbox, 'bash', '-ec', '''
+        self.assertIn(
+            'deliverystream/orders',
+            run(
+                *self.sandbox,
+                'bash',
+                '-ec',
+                """
             exec 3< <(ripariumctl aws serve --data-dir account --upstream http://127.0.0.1:1)
             read -r ready <&3
-            ripariumctl aws firehose create orders --bucket lake --time-zone Asia/Tokyo --account account'''))
+            ripariumctl aws firehose create orders --bucket lake --time-zone Asia/Tokyo --account account""",
+            ),
+        )
 
     def test_the_window_opens_and_lays_out_the_data_flow(self):
         # This wrapper records the output of the bundled dot.
@@ -121,12 +202,23 @@ class Debian13(unittest.TestCase):
         wrapper.chmod(0o755)
         layout.touch()
         self.sandbox += ['--ro-bind', UNPACKED, '/opt', '--ro-bind', wrapper, f'{INSTALLED}/libexec/dot']
-        # The window uses the X server's socket file, and xdotool its abstract socket in this network namespace.
+        # The window uses the X server's socket file, and xdotool its abstract socket in this network
+        # namespace.
         (self.home / '.X11-unix').mkdir()
-        server = self.enterContext(background(*self.sandbox, '--share-net', 'Xvfb', '-displayfd', '1', '-noreset', '-nolisten', 'tcp'))
+        server = self.enterContext(
+            background(
+                *self.sandbox, '--share-net', 'Xvfb', '-displayfd', '1', '-noreset', '-nolisten', 'tcp'
+            )
+        )
         display = f'DISPLAY=:{int(server.stdout.readline())}'
-        window = self.enterContext(background(*self.with_cluster(
-            f'ripariumctl workload run orders > /dev/null & {display} riparium --data-dir $RIPARIUM_DATA_DIR')))
+        window = self.enterContext(
+            background(
+                *self.with_cluster(
+                    f'ripariumctl workload run orders > /dev/null & {display} riparium --data-dir '
+                    '$RIPARIUM_DATA_DIR'
+                )
+            )
+        )
         xdotool = ['env', display, 'timeout', '60', 'xdotool']
         run(*xdotool, 'search', '--sync', '--onlyvisible', '--name', 'Riparium', 'windowfocus')
 
@@ -170,15 +262,33 @@ class Files(unittest.TestCase):
             headers = run('readelf', '--sections', '--notes', WORK / package / 'usr/bin' / package)
             self.assertNotIn('.debug_info', headers)
             build_id = re.search(r'Build ID: (\w+)', headers)[1]
-            self.assertIn(f'{build_id[:2]}/{build_id[2:]}.debug', run('dpkg-deb', '--contents', artifact(f'{package}-dbgsym_*')))
+            self.assertIn(
+                f'{build_id[:2]}/{build_id[2:]}.debug',
+                run('dpkg-deb', '--contents', artifact(f'{package}-dbgsym_*')),
+            )
 
     def test_the_wheel_works_in_a_fresh_virtual_environment(self):
         venv = WORK / 'venv'
         run(sys.executable, '-m', 'venv', venv)
         run(venv / 'bin/pip', 'install', artifact('*.whl'), 'pytest')
         environment = {'PATH': f'{venv}/bin:/usr/bin', 'HOME': str(WORK)}
-        self.assertIn('orders', run('ripariumctl', 'run', '--topic', 'orders', '--', 'ripariumctl', 'topic', 'list', env=environment))
-        (WORK / 'test_fixture.py').write_text('def test_cluster(kafka_cluster):\n    assert kafka_cluster.bootstrap_servers\n')
+        self.assertIn(
+            'orders',
+            run(
+                'ripariumctl',
+                'run',
+                '--topic',
+                'orders',
+                '--',
+                'ripariumctl',
+                'topic',
+                'list',
+                env=environment,
+            ),
+        )
+        (WORK / 'test_fixture.py').write_text(
+            'def test_cluster(kafka_cluster):\n    assert kafka_cluster.bootstrap_servers\n'
+        )
         self.assertIn('1 passed', run('pytest', 'test_fixture.py', cwd=WORK, env=environment))
 
 

@@ -1,4 +1,5 @@
 """The wheel works in a fresh virtual environment with the current pytest, and its types pass mypy."""
+
 import os
 import pathlib
 import subprocess
@@ -7,12 +8,12 @@ import unittest
 
 from harness.server import BIN, ROOT, Folder
 
-SUITE = '''
+SUITE = """
 def test_cluster(kafka_cluster):
     kafka_cluster.create_topic('orders')
     kafka_cluster.ctl('produce', 'orders', stdin='hello')
     assert 'orders' in kafka_cluster.ctl('topic', 'list')
-'''
+"""
 
 
 class Wheel(unittest.TestCase):
@@ -24,9 +25,21 @@ class Wheel(unittest.TestCase):
 
         run(ROOT / 'packaging/bundle', BIN, 'bundle', 'ripariumctl')
         run(ROOT / 'packaging/python/build', 'bundle', '.')
-        wheel, = folder.glob('riparium-*-py3-none-manylinux_*.whl')
+        (wheel,) = folder.glob('riparium-*-py3-none-manylinux_*.whl')
         run(sys.executable, '-m', 'venv', '--without-pip', 'venv')
-        run(sys.executable, '-m', 'pip', '--python', 'venv/bin/python', 'install', '--quiet', '--no-compile', wheel, 'pytest', 'mypy')
+        run(
+            sys.executable,
+            '-m',
+            'pip',
+            '--python',
+            'venv/bin/python',
+            'install',
+            '--quiet',
+            '--no-compile',
+            wheel,
+            'pytest',
+            'mypy',
+        )
         (folder / 'test_cluster.py').write_text(SUITE)
         run('venv/bin/pytest', '-W', 'error', 'test_cluster.py')
         run('venv/bin/ripariumctl', 'run', '--preset', 'single', '--', 'venv/bin/ripariumctl', 'status')

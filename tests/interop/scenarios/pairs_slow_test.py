@@ -1,6 +1,8 @@
-"""Scenarios find the bugs of public bug reports with the right advice, and pass the same applications once they are fixed.
+"""Scenarios find the bugs of public bug reports with the right advice, and pass the same applications once
+they are fixed.
 
-Each file in pairs/ is an application whose argument is `buggy` or `fixed`. It starts with comments of the form `KEY: VALUE`:
+Each file in pairs/ is an application whose argument is `buggy` or `fixed`. It starts with comments of the
+form `KEY: VALUE`:
 
     bug, source, shape  What is wrong, where it was reported, and the kind of application.
     scenario            The scenario that should find the bug. If it passes, `all` must find it.
@@ -10,6 +12,7 @@ Each file in pairs/ is an application whose argument is `buggy` or `fixed`. It s
 
 SCENARIO_PAIRS selects files with a glob pattern.
 """
+
 import concurrent.futures
 import dataclasses
 import json
@@ -24,12 +27,18 @@ import unittest
 from harness import apache_kafka, registries
 from harness.server import CTL, Folder
 
-SOURCES = sorted(pathlib.Path(__file__).resolve().with_name('pairs').glob(os.environ.get('SCENARIO_PAIRS', '*.*')))
+SOURCES = sorted(
+    pathlib.Path(__file__).resolve().with_name('pairs').glob(os.environ.get('SCENARIO_PAIRS', '*.*'))
+)
 PARALLEL_RUNS = 5  # A run mostly waits.
 SPRING_BOOT = 'spring-boot'
 apache_kafka.OPTIONAL_ARTIFACTS[SPRING_BOOT] = [
-    'org.springframework.boot:spring-boot-starter-json:3.4.6', 'org.springframework.kafka:spring-kafka:3.3.6', 'org.slf4j:slf4j-api:2.0.17',
-    f'org.apache.kafka:kafka-streams:{apache_kafka.OLDER}', f'org.apache.kafka:kafka-clients:{apache_kafka.OLDER}']
+    'org.springframework.boot:spring-boot-starter-json:3.4.6',
+    'org.springframework.kafka:spring-kafka:3.3.6',
+    'org.slf4j:slf4j-api:2.0.17',
+    f'org.apache.kafka:kafka-streams:{apache_kafka.OLDER}',
+    f'org.apache.kafka:kafka-clients:{apache_kafka.OLDER}',
+]
 
 
 def read_header(source):
@@ -43,7 +52,9 @@ def read_header(source):
 
 
 def build(source, output):
-    """Installs the client library, and compiles to `output` if needed. Returns the command and its environment."""
+    """Installs the client library, and compiles to `output` if needed. Returns the command and its
+    environment.
+    """
     if source.suffix == '.py':
         return [sys.executable, source], registries.python_environment(registries.toolchain('aiokafka'))
 
@@ -61,7 +72,15 @@ def build(source, output):
         raise registries.Unreachable(reason)
     jars = apache_kafka.FOLDER / SPRING_BOOT
     apache_kafka.compile_java(output, [source], jars.glob('*.jar'))
-    return ['java', '-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{output}:{jars}/*', 'corpus.App'], os.environ
+    return [
+        'java',
+        '-Xmx200m',
+        '-XX:+UseSerialGC',
+        '-XX:TieredStopAtLevel=1',
+        '-cp',
+        f'{output}:{jars}/*',
+        'corpus.App',
+    ], os.environ
 
 
 @dataclasses.dataclass
@@ -82,9 +101,30 @@ class Pair:
         options = [word.replace('$APP', self.application) for word in shlex.split(self.header['options'])]
         command = self.header['command'].replace('$APP', self.application).replace('$VARIANT', variant)
         with Folder() as folder:
-            done = subprocess.run([CTL, 'scenario', 'run', scenario, '-o', 'json', '--start-timeout', '3min', *options, '--', 'sh', '-c', command],
-                                  cwd=folder, env={**self.environment, 'TMPDIR': str(folder)}, stdin=subprocess.DEVNULL,
-                                  capture_output=True, text=True, timeout=1800, check=False)
+            done = subprocess.run(
+                [
+                    CTL,
+                    'scenario',
+                    'run',
+                    scenario,
+                    '-o',
+                    'json',
+                    '--start-timeout',
+                    '3min',
+                    *options,
+                    '--',
+                    'sh',
+                    '-c',
+                    command,
+                ],
+                cwd=folder,
+                env={**self.environment, 'TMPDIR': str(folder)},
+                stdin=subprocess.DEVNULL,
+                capture_output=True,
+                text=True,
+                timeout=1800,
+                check=False,
+            )
         print(self.name, variant, scenario, 'exit code', done.returncode, flush=True)
 
         events = [json.loads(line) for line in done.stdout.splitlines()]
@@ -118,7 +158,9 @@ class Pairs(unittest.TestCase):
                 self.assertRegex(outcome.advice, pair.header['advice'], outcome.log)
 
     def test_each_fixed_application_passes_all_scenarios(self):
-        for pair, outcome in zip(self.pairs, self.pool.map(lambda pair: pair.run('fixed', 'all'), self.pairs)):
+        for pair, outcome in zip(
+            self.pairs, self.pool.map(lambda pair: pair.run('fixed', 'all'), self.pairs)
+        ):
             with self.subTest(pair.name):
                 self.assertEqual(outcome.code, 0, outcome.log)
 

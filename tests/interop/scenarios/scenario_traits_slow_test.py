@@ -1,4 +1,5 @@
 """The built-in scenarios judge the traits of peers/scenarios/billing.py correctly, with Kafka's timings."""
+
 import re
 import shlex
 import sys
@@ -15,8 +16,20 @@ class BillingCase(ScenarioCase):
     timings = 'kafka'
 
     def judge(self, scenario, traits, *options, code, topics=TOPICS, prefix='exec'):
-        self.where['env']['PYTHONPATH'] = registries.python_environment(registries.toolchain('aws'))['PYTHONPATH']
-        return self.run_scenario(scenario, *topics, '--rate=30', *options, '--', 'sh', '-c', f'{prefix} {BILLING} {traits}', code=code)
+        self.where['env']['PYTHONPATH'] = registries.python_environment(registries.toolchain('aws'))[
+            'PYTHONPATH'
+        ]
+        return self.run_scenario(
+            scenario,
+            *topics,
+            '--rate=30',
+            *options,
+            '--',
+            'sh',
+            '-c',
+            f'{prefix} {BILLING} {traits}',
+            code=code,
+        )
 
     def verdicts(self):
         return {it['name']: it['state'] for it in self.events if it['event'] == 'verdict'}
@@ -24,19 +37,29 @@ class BillingCase(ScenarioCase):
 
 class Faults(BillingCase):
     def test_a_crash_repeats_outputs_which_fails_only_exactly_once(self):
-        self.assertIn('transaction', self.judge('app-crash', '', '--delivery=exactly-once', code=1)['delivery']['advice'])
+        self.assertIn(
+            'transaction',
+            self.judge('app-crash', '', '--delivery=exactly-once', code=1)['delivery']['advice'],
+        )
         self.judge('app-crash', '', code=0)
         self.assertNotIn('warning', [check['state'] for check in self.checks.values()])
 
     def test_a_rejected_dead_letter_must_not_be_ignored(self):
         self.judge('bad-records', 'dead-letters', '--dead-letter-topic=dead', code=0)
-        self.assertEqual(list(self.judge('bad-records', 'dead-letters unchecked', '--dead-letter-topic=dead', code=1)), ['dead_letters'])
+        self.assertEqual(
+            list(self.judge('bad-records', 'dead-letters unchecked', '--dead-letter-topic=dead', code=1)),
+            ['dead_letters'],
+        )
 
     def test_an_unchecked_write_that_is_rejected_is_lost(self):
-        self.assertIn('result of each send', self.judge('lost-acks', 'unchecked', code=1)['delivery']['advice'])
+        self.assertIn(
+            'result of each send', self.judge('lost-acks', 'unchecked', code=1)['delivery']['advice']
+        )
 
     def test_an_abort_without_a_rewind_loses_records(self):
-        self.assertRegex(self.judge('lost-acks', 'unchecked no-rewind', code=1)['delivery']['advice'], '(?i)rewind|seek')
+        self.assertRegex(
+            self.judge('lost-acks', 'unchecked no-rewind', code=1)['delivery']['advice'], '(?i)rewind|seek'
+        )
 
     def test_a_tombstone_is_among_the_bad_records(self):
         self.assertIn('tombstone', self.judge('bad-records', 'needs-value', code=1)['alive']['advice'])
@@ -46,15 +69,25 @@ class Faults(BillingCase):
         self.assertIn('null-key', str(self.last['verdict']['not_covered']))
 
     def test_patching_fails_a_topic_without_a_spare_replica(self):
-        (self.folder / 'cluster.yaml').write_text('topics: [{name: invoices, partitions: 6, replication_factor: 2, config: {min.insync.replicas: 2}}]')
+        (self.folder / 'cluster.yaml').write_text(
+            'topics: [{name: invoices, partitions: 6, replication_factor: 2, config: {min.insync.replicas: '
+            '2}}]'
+        )
         self.assertIn('min.insync.replicas', str(self.judge('patching', '', '--file=cluster.yaml', code=1)))
 
         chart = re.search('<svg.*</svg>', (self.folder / 'scenario-report/report.html').read_text(), re.S)[0]
         self.assertEqual(set(re.findall(r'(?i)broker (\d)', chart)), {'1', '2', '3'})
 
     def test_records_that_a_reset_skipped_are_not_blamed_on_the_producer(self):
-        steps = [{'wait': '6s'}, {'app': 'kill'}, {'wait': '3s'}, {'run': 'topic delete-records orders --partition 0 --offset end --yes'},
-                 {'wait': '3s'}, {'app': 'start'}, {'app': 'await'}]
+        steps = [
+            {'wait': '6s'},
+            {'app': 'kill'},
+            {'wait': '3s'},
+            {'run': 'topic delete-records orders --partition 0 --offset end --yes'},
+            {'wait': '3s'},
+            {'app': 'start'},
+            {'app': 'await'},
+        ]
         for scenario in 'offset-out-of-range', 'added-partitions', self.file(steps):
             self.assertIn('auto.offset.reset', self.judge(scenario, 'latest', code=1)['delivery']['advice'])
 
@@ -62,7 +95,9 @@ class Faults(BillingCase):
 class Instances(BillingCase):
     def test_the_exit_of_one_instance_fails(self):
         steps = [{'shell': 'kill -9 $(cat pid2)'}, {'wait': '1min'}]
-        failed = self.judge(self.file(steps), '', '--instances=2', prefix='echo $$ > pid$RIPARIUM_INSTANCE; exec', code=1)
+        failed = self.judge(
+            self.file(steps), '', '--instances=2', prefix='echo $$ > pid$RIPARIUM_INSTANCE; exec', code=1
+        )
         self.assertRegex(failed['alive']['detail'], '(?i)instance 2')
 
     def test_a_slow_shutdown_gets_no_second_signal(self):
@@ -74,7 +109,11 @@ class Instances(BillingCase):
         self.assertEqual(self.checks['alive']['state'], 'warning')
 
     def test_the_death_of_a_process_behind_a_shell_is_noticed(self):
-        steps = [{'run': 'group list', 'until': '$[0].members == 2 && $[0].state == "Stable"'}, {'shell': 'kill -9 $(cat pid)'}, {'wait': '2s'}]
+        steps = [
+            {'run': 'group list', 'until': '$[0].members == 2 && $[0].state == "Stable"'},
+            {'shell': 'kill -9 $(cat pid)'},
+            {'wait': '2s'},
+        ]
         failed = self.judge(self.file(steps), f'& echo $! > pid; {BILLING}', code=1)
         self.assertIn('disappeared', failed['alive']['detail'])
 
@@ -85,7 +124,9 @@ class Instances(BillingCase):
         bounds = [(it['event'], it['name']) for it in self.events if it['event'] in ('scenario', 'verdict')]
         self.assertEqual(bounds, [(event, name) for name in names for event in ('scenario', 'verdict')])
         self.assertEqual([suite.get('name') for suite in self.junit.iter('testsuite')], names)
-        self.assertEqual([name for name, state in self.verdicts().items() if state != 'passed'], ['credential-expiry'])
+        self.assertEqual(
+            [name for name, state in self.verdicts().items() if state != 'passed'], ['credential-expiry']
+        )
         self.assertEqual(len({it['data_dir'] for it in self.events if it['event'] == 'scenario'}), 4)
 
 
@@ -102,7 +143,12 @@ class Comparison(BillingCase):
         self.judge('app-crash', 'database no-commits', topics=DATABASE, code=0)
 
     def test_a_sink_that_stores_its_offset_before_its_row_loses_one(self):
-        self.assertIn('lost', self.judge('app-crash', 'database no-commits offset-first', topics=DATABASE, code=1)['delivery']['detail'])
+        self.assertIn(
+            'lost',
+            self.judge('app-crash', 'database no-commits offset-first', topics=DATABASE, code=1)['delivery'][
+                'detail'
+            ],
+        )
 
     def test_a_key_in_several_partitions_is_not_in_order(self):
         self.assertIn('partition', self.judge('lost-acks', 'round-robin', code=1)['order']['detail'])
@@ -112,7 +158,14 @@ class Comparison(BillingCase):
         self.assertEqual([self.verdicts()[name] for name in ('patching', 'app-crash')], ['passed', 'failed'])
 
     def test_a_listing_of_nonsense_makes_the_run_invalid(self):
-        self.judge(self.file([{'wait': '1s'}]), 'database', '--list-outputs', 'echo USAGE: ROWS | tr A-Z a-z', topics=TOPICS[:2], code=2)
+        self.judge(
+            self.file([{'wait': '1s'}]),
+            'database',
+            '--list-outputs',
+            'echo USAGE: ROWS | tr A-Z a-z',
+            topics=TOPICS[:2],
+            code=2,
+        )
         self.expect_reason('usage')
 
 

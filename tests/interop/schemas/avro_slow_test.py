@@ -1,4 +1,7 @@
-"""Compares engine/serde/avro with Apache Avro's Java library on generated schemas and records. RIPARIUM_SEED chooses other ones."""
+"""Compares engine/serde/avro with Apache Avro's Java library on generated schemas and records. RIPARIUM_SEED
+chooses other ones.
+"""
+
 import collections
 import decimal
 import json
@@ -11,8 +14,20 @@ from harness.avro_schemas import Generator
 
 SEED = int(os.environ.get('RIPARIUM_SEED', '1'))
 JARS = apache_kafka.FOLDER / 'avro'
-JAVA = ['java', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{JARS}:{JARS}/*', 'AvroPeer', str(SEED)]
-RIPARIUM = [os.path.join(os.environ.get('RIPARIUM_BIN', apache_kafka.FOLDER.parent / 'release/bin'), '../tests/avro_peer')]
+JAVA = [
+    'java',
+    '-XX:+UseSerialGC',
+    '-XX:TieredStopAtLevel=1',
+    '-cp',
+    f'{JARS}:{JARS}/*',
+    'AvroPeer',
+    str(SEED),
+]
+RIPARIUM = [
+    os.path.join(
+        os.environ.get('RIPARIUM_BIN', apache_kafka.FOLDER.parent / 'release/bin'), '../tests/avro_peer'
+    )
+]
 
 
 def run(peer, command, *columns):
@@ -25,11 +40,16 @@ def run(peer, command, *columns):
 
 def plain_value(text):
     """Parses JSON without rounding, and removes the names of union branches."""
+
     def unwrap(members):
         return members[0][1] if len(members) == 1 and not members[0][0].startswith('_') else dict(members)
+
     # Java 17 prints some doubles with more digits than necessary. Only doubles are this large.
-    return json.loads(text, object_pairs_hook=unwrap,
-                      parse_float=lambda number: float(number) if abs(float(number)) > 1e100 else decimal.Decimal(number))
+    return json.loads(
+        text,
+        object_pairs_hook=unwrap,
+        parse_float=lambda number: float(number) if abs(float(number)) > 1e100 else decimal.Decimal(number),
+    )
 
 
 def without_message(response):
@@ -48,12 +68,16 @@ class AvroTest(unittest.TestCase):
 
     def assert_same(self, inputs, ours, expected, key=str):
         different = [row for row in zip(inputs, ours, expected, strict=True) if key(row[1]) != key(row[2])]
-        shortest = sorted(('\n{}\n  Riparium: {}\n  expected: {}'.format(*row) for row in different), key=len)[:5]
+        shortest = sorted(
+            ('\n{}\n  Riparium: {}\n  expected: {}'.format(*row) for row in different), key=len
+        )[:5]
         self.assertEqual(len(different), 0, ''.join(shortest))
 
     def test_verdicts_equal_those_of_schema_compatibility(self):
         expected = run(JAVA, 'compare', self.new, self.old)
-        self.assert_same(zip(self.new, self.old), run(RIPARIUM, 'compare', self.new, self.old), expected, without_message)
+        self.assert_same(
+            zip(self.new, self.old), run(RIPARIUM, 'compare', self.new, self.old), expected, without_message
+        )
         counts = collections.Counter(map(without_message, expected))
         print('backward and forward verdicts:', dict(counts))
         self.assertGreaterEqual(len(expected) - counts['error'], 10_000)
@@ -61,7 +85,9 @@ class AvroTest(unittest.TestCase):
         self.assertGreater(min(counts.values()), 500)
 
     def test_validity_text_and_fingerprint_equal_javas(self):
-        self.assert_same(self.new, run(RIPARIUM, 'print', self.new), run(JAVA, 'print', self.new), without_message)
+        self.assert_same(
+            self.new, run(RIPARIUM, 'print', self.new), run(JAVA, 'print', self.new), without_message
+        )
 
     def test_javas_records_decode_to_their_values_and_encode_to_the_same_bytes(self):
         schemas = self.old[:3000]
@@ -74,7 +100,9 @@ class AvroTest(unittest.TestCase):
     def test_java_reads_encoded_samples(self):
         schemas = self.old[:1000]
         payloads = run(RIPARIUM, 'encode', schemas, run(RIPARIUM, 'sample', schemas))
-        self.assert_same(zip(schemas, payloads), run(JAVA, 'read', schemas, payloads), ['complete'] * len(schemas))
+        self.assert_same(
+            zip(schemas, payloads), run(JAVA, 'read', schemas, payloads), ['complete'] * len(schemas)
+        )
 
 
 if __name__ == '__main__':

@@ -1,4 +1,7 @@
-"""AWS's Java serializer registers and evolves schemas in Glue. Its deserializer and a Lambda mapping read the records."""
+"""AWS's Java serializer registers and evolves schemas in Glue. Its deserializer and a Lambda mapping read the
+records.
+"""
+
 import base64
 import json
 import re
@@ -11,7 +14,10 @@ from harness.lambda_schemas import config, received
 
 GLUE = 'glue'
 # The serializer needs Lombok to throw its errors, but does not bring it along.
-apache_kafka.OPTIONAL_ARTIFACTS[GLUE] = ['software.amazon.glue:schema-registry-serde:1.1.27', 'org.projectlombok:lombok:1.18.30']
+apache_kafka.OPTIONAL_ARTIFACTS[GLUE] = [
+    'software.amazon.glue:schema-registry-serde:1.1.27',
+    'org.projectlombok:lombok:1.18.30',
+]
 
 
 class JavaSerializer(MappingTest):
@@ -22,9 +28,21 @@ class JavaSerializer(MappingTest):
         cls.brokers = cls.account.brokers(cls.arn)
 
     def test_all_formats_round_trip_with_and_without_compression(self):
-        done = subprocess.run(['java', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.FOLDER / GLUE}/*',
-                               apache_kafka.PEERS / 'java-aws/GlueRoundTrip.java', self.account.endpoint],
-                              env=self.account.environment_of(), capture_output=True, text=True, timeout=600, check=False)
+        done = subprocess.run(
+            [
+                'java',
+                '-XX:TieredStopAtLevel=1',
+                '-cp',
+                f'{apache_kafka.FOLDER / GLUE}/*',
+                apache_kafka.PEERS / 'java-aws/GlueRoundTrip.java',
+                self.account.endpoint,
+            ],
+            env=self.account.environment_of(),
+            capture_output=True,
+            text=True,
+            timeout=600,
+            check=False,
+        )
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual(len(re.findall('(?m)^refused .*FAILURE', done.stdout)), 3, done.stdout)
         records = [base64.b64decode(text) for text in re.findall('(?m)^record (.*)', done.stdout)]
@@ -32,8 +50,12 @@ class JavaSerializer(MappingTest):
 
         handler, [registry] = self.handler(), self.account.client('glue').list_registries()['Registries']
         self.produce(*records)
-        self.create(AmazonManagedKafkaEventSourceConfig={'SchemaRegistryConfig': config(registry['RegistryArn'])})
-        self.assertEqual([json.loads(base64.b64decode(it['value'])) for it in received(handler, 6)], [{'total': 7}] * 6)
+        self.create(
+            AmazonManagedKafkaEventSourceConfig={'SchemaRegistryConfig': config(registry['RegistryArn'])}
+        )
+        self.assertEqual(
+            [json.loads(base64.b64decode(it['value'])) for it in received(handler, 6)], [{'total': 7}] * 6
+        )
 
 
 if __name__ == '__main__':

@@ -1,4 +1,5 @@
 """Tests `ripariumctl schema`, the registries of contexts, and schemas in copies and cluster files."""
+
 import base64
 import http.server
 import json
@@ -17,13 +18,25 @@ CURRENCY = json.dumps({'type': 'enum', 'name': 'Currency', 'symbols': ['EUR']})
 
 
 def record(**fields):
-    return json.dumps({'type': 'record', 'name': 'Order', 'fields': [{'name': name, 'type': kind} for name, kind in fields.items()]})
+    return json.dumps(
+        {
+            'type': 'record',
+            'name': 'Order',
+            'fields': [{'name': name, 'type': kind} for name, kind in fields.items()],
+        }
+    )
 
 
 class Case(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(Folder()))
-        self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CONFIG_HOME=str(self.folder / 'config'), XDG_STATE_HOME=str(self.folder / 'state')))
+        self.enterContext(
+            unittest.mock.patch.dict(
+                os.environ,
+                XDG_CONFIG_HOME=str(self.folder / 'config'),
+                XDG_STATE_HOME=str(self.folder / 'state'),
+            )
+        )
 
     def ctl(self, line, stdin='', code=0):
         done = run_cli(*line.split(), code=code, stdin=stdin, cwd=self.folder)
@@ -31,14 +44,18 @@ class Case(unittest.TestCase):
 
     def cluster(self, name):
         """Starts a cluster with a registry, and returns the options that reach both from outside."""
-        server = self.enterContext(Server('--preset', 'single', '--schema-registry', '--data-dir', str(self.folder / name)))
+        server = self.enterContext(
+            Server('--preset', 'single', '--schema-registry', '--data-dir', str(self.folder / name))
+        )
         return f'-b {server.bootstrap}', f'--schema-registry-url {server.ready["schema_registry"]}'
 
     def register(self, where, subject, text, code=0):
         return self.ctl(f'schema register {subject} - --type avro {where}', text, code)
 
     def declare(self, *schemas, **more):
-        (self.folder / 'shop.json').write_text(json.dumps({'name': 'shop', 'preset': 'single', 'schemas': schemas, **more}))
+        (self.folder / 'shop.json').write_text(
+            json.dumps({'name': 'shop', 'preset': 'single', 'schemas': schemas, **more})
+        )
 
 
 class Confluent(Case):
@@ -49,7 +66,9 @@ class Confluent(Case):
         self.register('-d a', 'shop/s', record(id='int'))
 
         for where in '-d a', '--context outside', url:
-            self.assertEqual(json.loads(self.ctl(f'schema describe --id 1 {where}')), json.loads(record(id='int')))
+            self.assertEqual(
+                json.loads(self.ctl(f'schema describe --id 1 {where}')), json.loads(record(id='int'))
+            )
             check = f'schema check shop/s - --type avro {where}'
             self.ctl(check, record(id='long'))
             self.assertIn('version 1', self.ctl(check, record(id='string'), code=1))
@@ -95,8 +114,14 @@ class Confluent(Case):
     def test_a_file_is_applied_dumped_compared_and_pruned(self):
         self.ctl('context create a --read-write ' + ' '.join(self.cluster('a')))
         apply = 'apply -f shop.json --context a'
-        schemas = ({'subject': 'orders', 'file': 'order.avsc', 'references': [{'name': 'Currency', 'subject': 'currency'}]},
-                   {'subject': 'currency', 'schema': CURRENCY, 'compatibility': 'FULL'})
+        schemas = (
+            {
+                'subject': 'orders',
+                'file': 'order.avsc',
+                'references': [{'name': 'Currency', 'subject': 'currency'}],
+            },
+            {'subject': 'currency', 'schema': CURRENCY, 'compatibility': 'FULL'},
+        )
         self.declare(*schemas)
 
         for version, kind in enumerate(('int', 'long'), 1):
@@ -147,7 +172,11 @@ class Safety(Case):
         self.ctl('schema config added --compatibility NONE -d a')
 
         copy = 'copy --from a --to b --schemas --topic'
-        for arguments, cause in ('used', 'did not write'), ('missing', 'No topic'), ('empty --mask emial', 'emial'):
+        for arguments, cause in (
+            ('used', 'did not write'),
+            ('missing', 'No topic'),
+            ('empty --mask emial', 'emial'),
+        ):
             self.assertIn(cause, self.ctl(f'{copy} {arguments}', code=1))
             self.assertNotIn('added', self.ctl('schema list -d b'))
 
@@ -164,7 +193,9 @@ class Safety(Case):
         self.ctl('context create guarded --read-write ' + ' '.join(self.cluster('b')))
         self.ctl('topic create nocreate nowrite -d a')
         self.ctl('produce nowrite -d a', '{}')
-        self.ctl('acl allow --principal ANONYMOUS --operation create --operation describe --topic nowrite -d b')
+        self.ctl(
+            'acl allow --principal ANONYMOUS --operation create --operation describe --topic nowrite -d b'
+        )
         self.ctl('acl allow --principal ANONYMOUS --operation write --topic nocreate -d b')
         self.ctl('acl allow --principal ANONYMOUS --operation all --cluster -d b')
         self.ctl('acl deny --principal ANONYMOUS --operation create --cluster -d b')
@@ -190,7 +221,9 @@ class Safety(Case):
         for kind in 'long', 'int':
             self.register('-d a', 's', record(id=kind))
         self.ctl('schema config s --compatibility FULL -d a')
-        (self.folder / 'dump.yaml').write_bytes(subprocess.check_output([CTL, 'dump', '-d', self.folder / 'a']))
+        (self.folder / 'dump.yaml').write_bytes(
+            subprocess.check_output([CTL, 'dump', '-d', self.folder / 'a'])
+        )
         self.assertIn('FULL', self.ctl(f'run -f dump.yaml -- {CTL} schema config s'))
 
     def test_the_variable_overrides_the_current_context_and_run_does_not_pass_it_on(self):
@@ -204,7 +237,12 @@ class Safety(Case):
 
     def test_a_subject_cannot_address_the_global_settings(self):
         for subject in '.', '..':
-            self.assertIn('cannot be named', self.ctl(f'schema config {subject} --mode IMPORT --schema-registry-url http://127.0.0.1:1', code=1))
+            self.assertIn(
+                'cannot be named',
+                self.ctl(
+                    f'schema config {subject} --mode IMPORT --schema-registry-url http://127.0.0.1:1', code=1
+                ),
+            )
 
     def test_the_registry_of_the_environment_is_not_used_for_other_brokers(self):
         brokers, url = self.cluster('a')
@@ -220,7 +258,9 @@ class Safety(Case):
         self.ctl(f'topic create t {brokers}')
         self.ctl(f'produce t --value-subject s {brokers} {url}', '{"id": 4711}\n')
         consume = f'consume t --group g --grep 4711 {brokers}'
-        self.assertIn('schema registry', self.ctl(f'{consume} --schema-registry-url http://127.0.0.1:1', code=1))
+        self.assertIn(
+            'schema registry', self.ctl(f'{consume} --schema-registry-url http://127.0.0.1:1', code=1)
+        )
         self.assertIn('4711', self.ctl(f'{consume} {url}'))
 
     def test_a_file_cannot_publish_other_files_or_declare_invalid_schemas(self):
@@ -229,16 +269,26 @@ class Safety(Case):
         (self.folder / 'keys.json').write_text('{"password": "secret"}')
         os.mkfifo(self.folder / 'pipe.avsc')
 
-        for schema, message in (({'file': 'link.avsc'}, 'folder or below'), ({'file': '.hidden.avsc'}, 'hidden'),
-                                ({'file': 'pipe.avsc'}, 'regular file'), ({'file': 'keys.json'}, 'does not look like'),
-                                ({}, 'either a file'), ({'schema': '{\n!'}, 'line 2'),
-                                ({'schema': CURRENCY, 'references': [{'name': 'n', 'subject': 's'}]}, 'cycle')):
+        for schema, message in (
+            ({'file': 'link.avsc'}, 'folder or below'),
+            ({'file': '.hidden.avsc'}, 'hidden'),
+            ({'file': 'pipe.avsc'}, 'regular file'),
+            ({'file': 'keys.json'}, 'does not look like'),
+            ({}, 'either a file'),
+            ({'schema': '{\n!'}, 'line 2'),
+            ({'schema': CURRENCY, 'references': [{'name': 'n', 'subject': 's'}]}, 'cycle'),
+        ):
             self.declare({'subject': 's', **schema})
             self.assertIn(message, self.ctl('cluster validate shop.json', code=1))
 
     def test_a_context_sends_its_certificate_and_password_only_to_its_registry(self):
-        subprocess.run('openssl req -x509 -newkey ed25519 -nodes -keyout key.pem -out cert.pem -subj /CN=r -addext subjectAltName=IP:127.0.0.1'.split(),
-                       cwd=self.folder, check=True, capture_output=True)
+        subprocess.run(
+            'openssl req -x509 -newkey ed25519 -nodes -keyout key.pem -out cert.pem -subj /CN=r -addext '
+            'subjectAltName=IP:127.0.0.1'.split(),
+            cwd=self.folder,
+            check=True,
+            capture_output=True,
+        )
         seen = set()
 
         class Registry(http.server.BaseHTTPRequestHandler):
@@ -254,8 +304,13 @@ class Safety(Case):
         threading.Thread(target=registry.serve_forever, args=(0.01,), daemon=True).start()
         self.addCleanup(registry.shutdown)
         server = self.enterContext(Server('--preset', 'single', '--data-dir', str(self.folder / 'a')))
-        self.ctl(f'context create c -b {server.bootstrap} --schema-registry-url http://127.0.0.1:1,https://127.0.0.1:{registry.server_port}/ '
-                 '--schema-registry-username al -X schema.registry.ssl.certificate.location=cert.pem -X schema.registry.ssl.key.location=key.pem', 'hunter2\n')
+        self.ctl(
+            f'context create c -b {server.bootstrap} --schema-registry-url '
+            f'http://127.0.0.1:1,https://127.0.0.1:{registry.server_port}/ '
+            '--schema-registry-username al -X schema.registry.ssl.certificate.location=cert.pem -X '
+            'schema.registry.ssl.key.location=key.pem',
+            'hunter2\n',
+        )
         self.assertIn('not trusted', self.ctl('schema list --context c', code=1))
         self.ctl('context set c --schema-registry-ca cert.pem')
         self.ctl('schema list --context c')
@@ -269,25 +324,40 @@ class Safety(Case):
 
 class Glue(Case):
     def test_a_context_refuses_an_option_of_a_registry_that_it_does_not_use(self):
-        self.assertIn('--glue-region requires --glue-registry', self.ctl('context create g -b localhost:1 --glue-region us-east-1', code=2))
+        self.assertIn(
+            '--glue-region requires --glue-registry',
+            self.ctl('context create g -b localhost:1 --glue-region us-east-1', code=2),
+        )
 
     def test_a_context_manages_a_glue_registry_and_an_msk_cluster_resolves_its_ids(self):
         account = self.enterContext(aws.Account(str(self.folder / 'account')))
         os.environ.update(account.root)
         account.client('glue').create_registry(RegistryName='shop')
         arn = account.create('msk', Provisioned=aws.provisioned(**aws.PLAIN))
-        self.ctl(f'context create g -b {account.brokers(arn)} --read-write --glue-registry shop --glue-endpoint {account.endpoint}')
+        self.ctl(
+            f'context create g -b {account.brokers(arn)} --read-write --glue-registry shop --glue-endpoint '
+            f'{account.endpoint}'
+        )
 
-        self.declare({'subject': 'orders', 'schema': record(id='int'), 'compatibility': 'BACKWARD_TRANSITIVE'})
+        self.declare(
+            {'subject': 'orders', 'schema': record(id='int'), 'compatibility': 'BACKWARD_TRANSITIVE'}
+        )
         self.ctl('apply -f shop.json --context g')
         self.assertIn('No changes', self.ctl('apply -f shop.json --context g'))
 
         second = self.register('--context g -o json', 'orders', record(id='long'))
-        self.assertIn('version 1', self.ctl('schema check orders - --type avro --context g', record(id='string'), code=1))
+        self.assertIn(
+            'version 1',
+            self.ctl('schema check orders - --type avro --context g', record(id='string'), code=1),
+        )
         self.assertIn('FAILURE', self.register('--context g', 'orders', record(id='string'), code=1))
-        self.assertEqual([item['version'] for item in self.ctl('schema list orders --context g -o json')], [1, 2])
+        self.assertEqual(
+            [item['version'] for item in self.ctl('schema list orders --context g -o json')], [1, 2]
+        )
         for where in '--context g', '-d ' + account.data_dir('msk'):
-            self.assertEqual(self.ctl(f'schema describe --id {second["guid"]} {where}').strip(), record(id='long'))
+            self.assertEqual(
+                self.ctl(f'schema describe --id {second["guid"]} {where}').strip(), record(id='long')
+            )
 
         self.assertIn('permanently', self.ctl('schema delete orders --context g', code=1))
         self.ctl('schema delete orders --permanent --context g')

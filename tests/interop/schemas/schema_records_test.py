@@ -1,4 +1,7 @@
-"""Filters, copies, samples and load generation with ripariumctl, on records of confluent-kafka's serializers."""
+"""Filters, copies, samples and load generation with ripariumctl,
+on records of confluent-kafka's serializers.
+"""
+
 import json
 import pathlib
 import subprocess
@@ -12,7 +15,11 @@ from harness.waiting import until
 
 def order_options(kind):
     """Order is not the first message of its .proto file."""
-    return ['--value-subject', f'{kind}-value', *(['--value-message', 'shop.Order'] if kind == 'PROTOBUF' else [])]
+    return [
+        '--value-subject',
+        f'{kind}-value',
+        *(['--value-message', 'shop.Order'] if kind == 'PROTOBUF' else []),
+    ]
 
 
 class SchemaRecords(unittest.TestCase):
@@ -32,12 +39,18 @@ class SchemaRecords(unittest.TestCase):
 
     def test_filters_and_text_search_see_decoded_values(self):
         self.create('mixed', self.records)
-        for search in ('--where', '$.total.cents == -250'), ('--grep', '"state":"PAID"'), ('--grep', 'PAID', '--tail', '3'):
+        for search in (
+            ('--where', '$.total.cents == -250'),
+            ('--grep', '"state":"PAID"'),
+            ('--grep', 'PAID', '--tail', '3'),
+        ):
             self.assertEqual(self.ctl('consume', 'mixed', *search, '--format', '%o').stdout, b'012')
 
     def test_a_trace_follows_and_compares_a_field_across_formats(self):
         self.create('traced', self.records)
-        trace = json.loads(self.ctl('topic', 'trace', 'traced', '--field', 'total.cents=-250', '-o', 'json').stdout)
+        trace = json.loads(
+            self.ctl('topic', 'trace', 'traced', '--field', 'total.cents=-250', '-o', 'json').stdout
+        )
         self.assertEqual([record['changes'] for record in trace['records']], [[]] * 3)
 
     def test_a_json_export_is_readable_and_imports_as_the_same_bytes(self):
@@ -46,25 +59,48 @@ class SchemaRecords(unittest.TestCase):
         exported = self.ctl('consume', 'source', '-o', 'json').stdout
         self.assertEqual([json.loads(line)['value'] for line in exported.splitlines()], [ORDER] * 3)
         self.ctl('produce', 'copy', '--json', stdin=exported)
-        self.assertEqual(self.ctl('consume', 'copy', '--raw', '--format', '%s').stdout, b''.join(self.records))
+        self.assertEqual(
+            self.ctl('consume', 'copy', '--raw', '--format', '%s').stdout, b''.join(self.records)
+        )
 
     def test_an_edited_export_is_written_as_edited_with_its_schema(self):
         self.create('original', self.records)
         self.create('edited')
-        lines = [json.loads(line) for line in self.ctl('consume', 'original', '-o', 'json').stdout.splitlines()]
+        lines = [
+            json.loads(line) for line in self.ctl('consume', 'original', '-o', 'json').stdout.splitlines()
+        ]
         changed = {**ORDER, 'id': 'new'}
-        edits = [{**line, 'value': changed, 'key': changed, 'keyBase64': line['valueBase64'], 'keyChecksum': line['valueChecksum']}
-                 for line in lines]
+        edits = [
+            {
+                **line,
+                'value': changed,
+                'key': changed,
+                'keyBase64': line['valueBase64'],
+                'keyChecksum': line['valueChecksum'],
+            }
+            for line in lines
+        ]
 
-        self.ctl('produce', 'edited', '--json', stdin='\n'.join(json.dumps(line, sort_keys=True) for line in lines + edits))
+        self.ctl(
+            'produce',
+            'edited',
+            '--json',
+            stdin='\n'.join(json.dumps(line, sort_keys=True) for line in lines + edits),
+        )
 
-        written = [json.loads(line) for line in self.ctl('consume', 'edited', '-o', 'json').stdout.splitlines()]
-        self.assertEqual([line['valueBase64'] for line in written[:3]], [line['valueBase64'] for line in lines])
+        written = [
+            json.loads(line) for line in self.ctl('consume', 'edited', '-o', 'json').stdout.splitlines()
+        ]
+        self.assertEqual(
+            [line['valueBase64'] for line in written[:3]], [line['valueBase64'] for line in lines]
+        )
         self.assertEqual([(line['key'], line['value']) for line in written[3:]], [(changed, changed)] * 3)
 
     def test_an_edited_export_changes_nothing_else(self):
         schema = pathlib.Path(self.enterContext(Folder())) / 'nested.proto'
-        schema.write_text('syntax = "proto3"; message A { map<int32, A> m = 1; message In { string s = 1; int32 n = 2; } }')
+        schema.write_text(
+            'syntax = "proto3"; message A { map<int32, A> m = 1; message In { string s = 1; int32 n = 2; } }'
+        )
         self.ctl('schema', 'register', 'nested-value', schema)
         self.create('nested')
         self.ctl('produce', 'nested', '--value-subject', 'nested-value', stdin='{}')
@@ -74,11 +110,18 @@ class SchemaRecords(unittest.TestCase):
         records = [prefix + path + b'\x0a\x03old' for path in (b'\4\0\0', b'\4\0\2')]
         self.create('before', [*records, records[0] + b'\x10\x80\x80\x80\x80\x10'])
         self.create('after')
-        *lines, too_wide = self.ctl('consume', 'before', '-o', 'json').stdout.replace(b'"old"', b'"new"').splitlines(True)
+        *lines, too_wide = (
+            self.ctl('consume', 'before', '-o', 'json').stdout.replace(b'"old"', b'"new"').splitlines(True)
+        )
 
         self.ctl('produce', 'after', '--json', stdin=b''.join(lines))
-        self.assertEqual(self.ctl('consume', 'after', '--raw', '--format', '%s').stdout, b''.join(records).replace(b'old', b'new'))
-        self.assertIn(b'too large for its field', self.ctl('produce', 'after', '--json', stdin=too_wide, code=1).stderr)
+        self.assertEqual(
+            self.ctl('consume', 'after', '--raw', '--format', '%s').stdout,
+            b''.join(records).replace(b'old', b'new'),
+        )
+        self.assertIn(
+            b'too large for its field', self.ctl('produce', 'after', '--json', stdin=too_wide, code=1).stderr
+        )
 
     def test_an_edit_that_cannot_be_encoded_leaves_the_topic_unchanged(self):
         self.create('exported', self.records[:1])
@@ -89,11 +132,21 @@ class SchemaRecords(unittest.TestCase):
         (folder / 'records.jsonl').write_bytes(line * 5000 + wrong)
         (folder / 'seeded.yaml').write_text('topics:\n  - name: unchanged\n    seed: records.jsonl\n')
 
-        self.assertIn(b'$.total.cents', self.ctl('produce', 'unchanged', '--json', stdin=line + wrong, code=1).stderr)
+        self.assertIn(
+            b'$.total.cents', self.ctl('produce', 'unchanged', '--json', stdin=line + wrong, code=1).stderr
+        )
         with open(folder / 'records.jsonl') as file:
-            done = subprocess.run([CTL, 'produce', 'unchanged', '--json', '-d', self.data_dir], stdin=file, capture_output=True, check=False)
+            done = subprocess.run(
+                [CTL, 'produce', 'unchanged', '--json', '-d', self.data_dir],
+                stdin=file,
+                capture_output=True,
+                check=False,
+            )
         self.assertIn(b'record 5001', done.stderr)
-        self.assertIn(b'line 5001: value was edited', self.ctl('apply', '-f', folder / 'seeded.yaml', '--yes', code=None).stderr)
+        self.assertIn(
+            b'line 5001: value was edited',
+            self.ctl('apply', '-f', folder / 'seeded.yaml', '--yes', code=None).stderr,
+        )
         self.assertEqual(self.ctl('consume', 'unchanged').stdout, b'')
 
     def test_a_bad_line_late_in_a_long_pipe_writes_nothing(self):
@@ -122,18 +175,26 @@ class SchemaRecords(unittest.TestCase):
         self.create('invalid')
         wrong = json.dumps({**ORDER, 'total': {'currency': 'VND', 'cents': True}}).encode()
         for kind in TYPES:
-            self.assertIn(b'$.total.cents', self.ctl('produce', 'invalid', *order_options(kind), stdin=wrong, code=1).stderr)
+            self.assertIn(
+                b'$.total.cents',
+                self.ctl('produce', 'invalid', *order_options(kind), stdin=wrong, code=1).stderr,
+            )
         self.assertEqual(self.ctl('consume', 'invalid').stdout, b'')
 
     def test_python_reads_samples(self):
         for kind in TYPES:
             self.create(kind)
             self.ctl('produce', kind, *order_options(kind), '--sample', '1')
-            self.assertIsInstance(self.python.read(kind, kind, self.ctl('consume', kind, '--raw', '--format', '%s').stdout), dict)
+            self.assertIsInstance(
+                self.python.read(kind, kind, self.ctl('consume', kind, '--raw', '--format', '%s').stdout),
+                dict,
+            )
 
     def test_a_load_generator_writes_records_of_the_subject(self):
         self.create('load')
-        self.ctl('workload', 'run', 'load', '--value-subject', 'AVRO-value', '--duration', '2s', '--consumers', '0')
+        self.ctl(
+            'workload', 'run', 'load', '--value-subject', 'AVRO-value', '--duration', '2s', '--consumers', '0'
+        )
         record = self.ctl('consume', 'load', '--raw', '--tail', '1', '--format', '%s').stdout
         self.assertEqual(self.python.read('AVRO', 'AVRO', record).keys(), ORDER.keys())
 

@@ -1,4 +1,5 @@
 """Tests the schema registry of a running cluster: durability, faults, its topic and security."""
+
 import concurrent.futures
 import http.client
 import itertools
@@ -22,11 +23,15 @@ class SchemaRegistry(unittest.TestCase):
     def serve(self, *options):
         server = Server('--data-dir', self.folder, *options).start()
         self.addCleanup(server.log.close)
-        self.addCleanup(lambda: server.process.poll() is None and self.assertEqual(server.stop(), 0, server.stderr()))
+        self.addCleanup(
+            lambda: server.process.poll() is None and self.assertEqual(server.stop(), 0, server.stderr())
+        )
         return server
 
     def ctl(self, line, stdin='', check=True):
-        return run_cli(*line.split(), '--data-dir', self.folder, code=0 if check else None, stdin=stdin).stdout.strip()
+        return run_cli(
+            *line.split(), '--data-dir', self.folder, code=0 if check else None, stdin=stdin
+        ).stdout.strip()
 
     def leader(self):
         return json.loads(self.ctl('topic describe _schemas -o json'))[0]['partition_details'][0]['leader']
@@ -43,7 +48,9 @@ class SchemaRegistry(unittest.TestCase):
                     return
                 with progress:
                     if 'id' in response:
-                        returned.append((response['id'], f's{number % 50}', response['version'], f'R{number}'))
+                        returned.append(
+                            (response['id'], f's{number % 50}', response['version'], f'R{number}')
+                        )
                     progress.notify()
 
         def await_writes():
@@ -65,7 +72,10 @@ class SchemaRegistry(unittest.TestCase):
             for writer in writers:
                 writer.result()
             server = self.serve()
-            stored = [(one['id'], one['subject'], one['version'], json.loads(one['schema'])['name']) for one in Registry(server).send('GET', '/schemas')]
+            stored = [
+                (one['id'], one['subject'], one['version'], json.loads(one['schema'])['name'])
+                for one in Registry(server).send('GET', '/schemas')
+            ]
             self.assertEqual(set(returned) - set(stored), set())
             self.assertEqual(len({entry[0] for entry in stored}), len(stored))
             self.assertNotIn('Damaged', server.stderr())
@@ -90,7 +100,9 @@ class SchemaRegistry(unittest.TestCase):
         self.assertIn('compact', self.ctl('topic describe _schemas'))
         self.assertTrue(json.loads(self.ctl('status -o json'))['topics'][0]['internal'])
 
-        self.ctl('produce _schemas --json', json.dumps({'key': '{"keytype":"SCHEMA"}', 'value': '{"id":7,"sche'}))
+        self.ctl(
+            'produce _schemas --json', json.dumps({'key': '{"keytype":"SCHEMA"}', 'value': '{"id":7,"sche'})
+        )
         until(lambda: 'offset 2' in self.ctl('status', check=False), 'the report')
         self.assertEqual(registry.register('B')['id'], 8)
 
@@ -101,8 +113,12 @@ class SchemaRegistry(unittest.TestCase):
 
     def test_web_pages_huge_schemas_and_blocked_addresses_are_refused(self):
         server = self.serve('--preset', 'single', '--schema-registry')
-        self.assertEqual(Registry(server).send('GET', '/subjects', Origin='https://example.com')['error_code'], 403)
-        self.assertEqual(Registry(server).send('GET', '/subjects', Host='example.com:8081')['error_code'], 403)
+        self.assertEqual(
+            Registry(server).send('GET', '/subjects', Origin='https://example.com')['error_code'], 403
+        )
+        self.assertEqual(
+            Registry(server).send('GET', '/subjects', Host='example.com:8081')['error_code'], 403
+        )
         self.assertEqual(Registry(server).register('A', doc='x' * 3_000_000)['error_code'], 42201)
         self.ctl('cluster firewall set 127.0.0.0/8:9092')
         self.assertRaises(OSError, Registry(server).send, 'GET', '/subjects')
@@ -134,22 +150,40 @@ class SchemaRegistry(unittest.TestCase):
         self.ctl(f'certificate issue --name CN=app --out {files}')
         tls = ssl.create_default_context(cafile=files / 'ca.pem')
         for context in (None, tls):
-            self.assertRaises((OSError, http.client.HTTPException), Registry(server, context).send, 'GET', '/subjects')
+            self.assertRaises(
+                (OSError, http.client.HTTPException), Registry(server, context).send, 'GET', '/subjects'
+            )
         tls.load_cert_chain(files / 'app.pem')
         self.assertEqual(Registry(server, tls).register('A')['id'], 1)
 
     def test_an_old_avro_schema_with_an_invalid_default_can_be_migrated_and_used(self):
         def note(*more):
-            return {'schema': json.dumps({'type': 'record', 'name': 'Note', 'fields': [{'name': 'text', 'type': 'string', 'default': None}, *more]})}
+            return {
+                'schema': json.dumps(
+                    {
+                        'type': 'record',
+                        'name': 'Note',
+                        'fields': [{'name': 'text', 'type': 'string', 'default': None}, *more],
+                    }
+                )
+            }
 
         server = self.serve('--preset', 'single', '--schema-registry')
         registry = Registry(server)
-        self.assertIn('invalid default', registry.send('POST', '/subjects/notes-value/versions', note())['message'])
+        self.assertIn(
+            'invalid default', registry.send('POST', '/subjects/notes-value/versions', note())['message']
+        )
 
         registry.send('PUT', '/mode/notes-value', {'mode': 'IMPORT'})
-        self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', {**note(), 'id': 41, 'version': 1})['id'], 41)
+        self.assertEqual(
+            registry.send('POST', '/subjects/notes-value/versions', {**note(), 'id': 41, 'version': 1})['id'],
+            41,
+        )
         registry.send('PUT', '/mode/notes-value', {'mode': 'READWRITE'})
-        for path in '/subjects/notes-value', '/subjects/notes-value/versions':  # A serializer does either at its start.
+        for path in (
+            '/subjects/notes-value',
+            '/subjects/notes-value/versions',
+        ):  # A serializer does either at its start.
             self.assertEqual(registry.send('POST', path, note())['id'], 41)
 
         self.ctl('topic create notes')
@@ -160,19 +194,28 @@ class SchemaRegistry(unittest.TestCase):
         self.assertIn('notes-value', dump.read_text())
         self.ctl(f'apply -f {dump}')
 
-        other = self.enterContext(Server('--preset', 'single', '--schema-registry', '--data-dir', self.enterContext(Folder())))
+        other = self.enterContext(
+            Server('--preset', 'single', '--schema-registry', '--data-dir', self.enterContext(Folder()))
+        )
         run_cli('apply', '-f', dump, '-d', other.ready['data_dir'])
         self.assertEqual(Registry(other).send('POST', '/subjects/notes-value', note())['version'], 1)
         self.assertIs(Registry(other).send('GET', '/config/notes-value')['validateNewSchemas'], True)
 
         second = note({'name': 'n', 'type': 'int', 'default': 0})
         self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', second)['error_code'], 42201)
-        self.assertEqual(registry.send('PUT', '/config', {'validateNewSchemas': False}), {'validateNewSchemas': False})
+        self.assertEqual(
+            registry.send('PUT', '/config', {'validateNewSchemas': False}), {'validateNewSchemas': False}
+        )
 
         self.assertEqual(server.stop(), 0)
         registry = Registry(self.serve())
         self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', second)['id'], 42)
-        self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', note({'name': 'm', 'type': 'int'}))['error_code'], 40901)
+        self.assertEqual(
+            registry.send('POST', '/subjects/notes-value/versions', note({'name': 'm', 'type': 'int'}))[
+                'error_code'
+            ],
+            40901,
+        )
 
         dump.write_text(self.ctl('dump'))
         run_cli('apply', '-f', dump, '-d', other.ready['data_dir'])
@@ -181,13 +224,18 @@ class SchemaRegistry(unittest.TestCase):
 
     def test_the_server_metadata_names_the_kafka_cluster(self):
         registry = Registry(self.serve('--preset', 'single', '--schema-registry'))
-        self.assertEqual(registry.send('GET', '/v1/metadata/id')['scope']['clusters']['kafka-cluster'],
-                         json.loads(self.ctl('status -o json'))['cluster']['cluster_id'])
+        self.assertEqual(
+            registry.send('GET', '/v1/metadata/id')['scope']['clusters']['kafka-cluster'],
+            json.loads(self.ctl('status -o json'))['cluster']['cluster_id'],
+        )
         self.assertRegex(registry.send('GET', '/v1/metadata/version')['version'], r'^\d+\.\d+\.\d+$')
 
     def test_run_exports_the_url(self):
-        output = subprocess.check_output([CTL, 'run', '--preset', 'single', '--schema-registry', '--', 'printenv', 'SCHEMA_REGISTRY_URL'], text=True,
-                                         timeout=60)
+        output = subprocess.check_output(
+            [CTL, 'run', '--preset', 'single', '--schema-registry', '--', 'printenv', 'SCHEMA_REGISTRY_URL'],
+            text=True,
+            timeout=60,
+        )
         self.assertRegex(output, r'^http://127\.\d+\.0\.1:8081$')
 
 

@@ -1,4 +1,7 @@
-"""Confluent's serializers for Python, JavaScript and Go, and ripariumctl, read each other's records in all three formats."""
+"""Confluent's serializers for Python, JavaScript and Go, and ripariumctl, read each other's records in all
+three formats.
+"""
+
 import itertools
 import unittest
 
@@ -14,7 +17,9 @@ class AcrossLanguages(unittest.TestCase):
         node, environment = registries.node('node-serializers')
         cls.peers = {
             'go': serializers.Program(cls.server, registries.go_program('go-serializers', cgo=True)),
-            'javascript': serializers.Program(cls.server, node, registries.PEERS / 'node-serializers/main.js', environment=environment),
+            'javascript': serializers.Program(
+                cls.server, node, registries.PEERS / 'node-serializers/main.js', environment=environment
+            ),
             'python': serializers.Python(cls.server),
             'ripariumctl': serializers.Ripariumctl(cls.server, cls.data_dir),
         }

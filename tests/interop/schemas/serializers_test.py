@@ -1,11 +1,19 @@
-"""The Avro, JSON Schema and Protobuf serializers of the current confluent-kafka against the schema registry."""
+"""The Avro, JSON Schema and Protobuf serializers of the current confluent-kafka against the
+schema registry.
+"""
+
 import unittest
 
 from harness import serializers
 from harness.serializers import DATA, ORDER, TYPES, schema_id
 from harness.server import serve
 
-from confluent_kafka.schema_registry import Schema, SchemaReference, SchemaRegistryError, header_schema_id_serializer
+from confluent_kafka.schema_registry import (
+    Schema,
+    SchemaReference,
+    SchemaRegistryError,
+    header_schema_id_serializer,
+)
 from confluent_kafka.serialization import SerializationError
 
 
@@ -46,9 +54,14 @@ class Serializers(unittest.TestCase):
     def test_a_serializer_finds_the_proto_file_that_was_registered_as_text(self):
         client, money = self.python.client(), 'shop/money.proto'
         client.register_schema(money, Schema((DATA / money).read_text(), 'PROTOBUF'))
-        order = Schema((DATA / 'shop/order.proto').read_text(), 'PROTOBUF', [SchemaReference(money, money, 1)])
+        order = Schema(
+            (DATA / 'shop/order.proto').read_text(), 'PROTOBUF', [SchemaReference(money, money, 1)]
+        )
         registered = client.register_schema('text-value', order)
-        self.assertEqual(schema_id(self.python.write('PROTOBUF', 'text', ORDER, {'auto.register.schemas': False})), registered)
+        self.assertEqual(
+            schema_id(self.python.write('PROTOBUF', 'text', ORDER, {'auto.register.schemas': False})),
+            registered,
+        )
 
     def test_the_json_deserializer_validates_with_the_reference(self):
         header = self.python.write('JSON', 'invalid', ORDER)[:5]

@@ -1,8 +1,9 @@
-"""Unauthenticated clients abuse a secured cluster: none is admitted, memory stays bounded, and authenticated clients keep
-working.
+"""Unauthenticated clients abuse a secured cluster: none is admitted, memory stays bounded, and authenticated
+clients keep working.
 
 tests/bench/security.py measures the effect on latency.
 """
+
 import random
 import time
 import unittest
@@ -52,9 +53,15 @@ class Abuse(unittest.TestCase):
     def test_garbage_sasl_messages_are_rejected(self):
         draw = random.Random(14)
         for number in range(24):
-            with RawConnection(self.listeners['sasl_plaintext'], source=(f'127.0.1.{number + 1}', 0)) as connection:
+            with RawConnection(
+                self.listeners['sasl_plaintext'], source=(f'127.0.1.{number + 1}', 0)
+            ) as connection:
                 mechanism = (b'PLAIN', b'SCRAM-SHA-512', b'OAUTHBEARER', draw.randbytes(3000))[number % 4]
-                self.assertFalse(connection.log_in(mechanism, draw.choice([b'', b'n,,']) + draw.randbytes(draw.randrange(300)), b'\1'))
+                self.assertFalse(
+                    connection.log_in(
+                        mechanism, draw.choice([b'', b'n,,']) + draw.randbytes(draw.randrange(300)), b'\1'
+                    )
+                )
         self.assertLess(len(await_audit_entry(self.data_dir, cause='mechanism_off')['detail']), 300)
 
     def test_each_failed_login_is_delayed_longer(self):

@@ -1,4 +1,5 @@
 """Who can reach a cluster is shown, and neither an edit of its file nor a container widens that silently."""
+
 import json
 import os
 import pathlib
@@ -16,7 +17,9 @@ def access(server):
 
 
 def entry_points(server):
-    return {it['name']: (it['reach'], it['authentication'], it['rights']) for it in access(server)['entry_points']}
+    return {
+        it['name']: (it['reach'], it['authentication'], it['rights']) for it in access(server)['entry_points']
+    }
 
 
 def warnings(server):
@@ -30,8 +33,10 @@ class Access(ContainerCase):
         return str(file)
 
     def test_a_restart_warns_of_the_access_that_it_restores(self):
-        file = self.write('users: [{name: ann, password_env: SECRET}, {name: bob, password_env: SECRET}]\n'
-                          'acls: [{principal: "User:ann", topic: pay, operations: [describe_configs]}]')
+        file = self.write(
+            'users: [{name: ann, password_env: SECRET}, {name: bob, password_env: SECRET}]\n'
+            'acls: [{principal: "User:ann", topic: pay, operations: [describe_configs]}]'
+        )
         environment = {**os.environ, 'SECRET': 'old-password'}
         with Server(file, environment=environment) as server:
             self.assertNotIn('This start', server.stderr())
@@ -40,11 +45,17 @@ class Access(ContainerCase):
             server.ctl('acl', 'delete', '--principal', 'ann', '--yes')
 
         with Server(file, environment=environment) as server:
-            for warning in 'replaces the password of the user "ann"', 'creates the user "bob"', 'creates the ACL "ALLOW User:ann':
+            for warning in (
+                'replaces the password of the user "ann"',
+                'creates the user "bob"',
+                'creates the ACL "ALLOW User:ann',
+            ):
                 self.assertIn(warning, server.stderr())
             declared = server.ctl('acl', 'list')
             for variant in ['deny'], ['allow', '--prefixed'], ['allow', '--host', '127.0.0.9']:
-                server.ctl('acl', *variant, '--principal', 'ann', '--operation', 'describe-configs', '--topic', 'pay')
+                server.ctl(
+                    'acl', *variant, '--principal', 'ann', '--operation', 'describe-configs', '--topic', 'pay'
+                )
 
         with Server(file, environment=environment) as server:
             self.assertNotIn('This start', server.stderr())
@@ -54,7 +65,12 @@ class Access(ContainerCase):
 
     def test_a_firewall_without_loopback_blocks_a_loopback_listener(self):
         with Server(self.write()) as server:
-            for source, is_blocked in ('10.0.0.0/8', True), ('0.0.0.0/0', False), ('128.0.0.0/1', True), ('64.0.0.0/2', False):
+            for source, is_blocked in (
+                ('10.0.0.0/8', True),
+                ('0.0.0.0/0', False),
+                ('128.0.0.0/1', True),
+                ('64.0.0.0/2', False),
+            ):
                 server.ctl('cluster', 'firewall', 'set', source)
                 self.assertEqual(access(server)['entry_points'][0]['blocked'], is_blocked, source)
 
@@ -72,7 +88,9 @@ class Access(ContainerCase):
 
         nodes = pathlib.Path(server.ready['data_dir']) / 'nodes.json'
         saved = nodes.read_text()
-        self.assertIn('conflicts with settings', ripariumctl('serve', self.write('listeners: {scram: false}'), code=1))
+        self.assertIn(
+            'conflicts with settings', ripariumctl('serve', self.write('listeners: {scram: false}'), code=1)
+        )
         self.assertEqual(nodes.read_text(), saved)
 
         with Server(self.write('listeners: {plaintext: true}')) as server:
@@ -111,23 +129,42 @@ class Access(ContainerCase):
             self.assertRegex(server.stderr(), r'wider than the cluster file.*: network_rules\.')
 
     def test_a_change_at_run_time_does_not_overwrite_a_pending_edit(self):
-        file, layout = self.volume / 'shop.riparium', {'name': 'shop', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}]}
+        file, layout = (
+            self.volume / 'shop.riparium',
+            {'name': 'shop', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}]},
+        )
         file.write_text(json.dumps(layout))
         with Server(str(file)) as server:
             file.write_text(json.dumps({**layout, 'listeners': {'plaintext': False, 'scram': True}}))
             server.ctl('cluster', 'firewall', 'set', '127.0.0.1')
 
         with Server(str(file)) as server:
-            self.assertEqual([(it['name'], it['firewall']) for it in access(server)['entry_points']], [('scram', ['127.0.0.1'])])
+            self.assertEqual(
+                [(it['name'], it['firewall']) for it in access(server)['entry_points']],
+                [('scram', ['127.0.0.1'])],
+            )
 
     def test_a_container_with_authentication_opens_plaintext_only_on_request(self):
         with self.container(self.write()) as server:
-            self.assertEqual((entry_points(server), warnings(server)), ({'plaintext': ('network', 'none', 'everything')}, []))
+            self.assertEqual(
+                (entry_points(server), warnings(server)),
+                ({'plaintext': ('network', 'none', 'everything')}, []),
+            )
 
-        with self.container(self.write('listeners: {scram: true}'), '--aws', '--schema-registry', RIPARIUM_TOKEN=TOKEN) as server:
+        with self.container(
+            self.write('listeners: {scram: true}'), '--aws', '--schema-registry', RIPARIUM_TOKEN=TOKEN
+        ) as server:
             self.assertRaises(ConnectionRefusedError, socket.create_connection, (CONTAINER, 20201))
-            self.assertEqual({name: it[1] for name, it in entry_points(server).items() if it[0] == 'network'},
-                             {'scram': 'sasl', 'iam': 'iam', 'schema_registry': 'password', 'attach': 'token', 'aws_endpoint': 'iam'})
+            self.assertEqual(
+                {name: it[1] for name, it in entry_points(server).items() if it[0] == 'network'},
+                {
+                    'scram': 'sasl',
+                    'iam': 'iam',
+                    'schema_registry': 'password',
+                    'attach': 'token',
+                    'aws_endpoint': 'iam',
+                },
+            )
             self.assertEqual(warnings(server), [])
 
         with self.container(self.write('listeners: {scram: true, plaintext: true}')) as server:
@@ -137,7 +174,10 @@ class Access(ContainerCase):
     def test_the_overview_follows_acls_and_dynamic_settings(self):
         with Server(self.write('listeners: {scram: true}'), '--metrics') as server:
             self.assertEqual(warnings(server), ['authentication_bypassed'])
-            self.assertEqual(json.loads(ripariumctl('status', '-b', server.bootstrap, '-o', 'json'))['access'], {'known': False})
+            self.assertEqual(
+                json.loads(ripariumctl('status', '-b', server.bootstrap, '-o', 'json'))['access'],
+                {'known': False},
+            )
 
             server.ctl('config', 'set', 'broker', '1', 'sasl.enabled.mechanisms=OAUTHBEARER')
             server.ctl('acl', 'allow', '--principal', 'User:ann', '--operation', 'alter', '--cluster')
@@ -151,7 +191,10 @@ class Access(ContainerCase):
                 self.assertIn(f'send their records to {HOST}:9092,', text)
 
         setting = f'custom.advertised.listeners=CLIENT://{CONTAINER}:9000+{{broker_id}}'
-        self.assertIn(f'send their records to {CONTAINER}:9001,', run_cli('run', '--preset', 'single', '--config', setting, '--', 'true').stderr)
+        self.assertIn(
+            f'send their records to {CONTAINER}:9001,',
+            run_cli('run', '--preset', 'single', '--config', setting, '--', 'true').stderr,
+        )
 
 
 if __name__ == '__main__':

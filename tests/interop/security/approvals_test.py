@@ -1,4 +1,5 @@
 """A cluster or account folder from someone else acts outside itself only after the user has approved it."""
+
 import http.server
 import json
 import os
@@ -20,7 +21,11 @@ def run_ctl(*args):
 
 def blocked(path):
     """The actions that are not approved, by kind."""
-    return {item['kind']: item for item in json.loads(run_ctl('approval', 'list', path, '-o', 'json').stdout) if not item['approved']}
+    return {
+        item['kind']: item
+        for item in json.loads(run_ctl('approval', 'list', path, '-o', 'json').stdout)
+        if not item['approved']
+    }
 
 
 def edit_json(path, change):
@@ -54,6 +59,7 @@ class Approvals(unittest.TestCase):
 
             def log_message(self, *_):
                 pass
+
         server = self.enterContext(http.server.HTTPServer(('127.0.0.1', 0), Handler))
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.addCleanup(server.shutdown)
@@ -64,7 +70,17 @@ class Approvals(unittest.TestCase):
         url, received = self.webhook()
 
         with Server('--preset', 'single', '--data-dir', foreign_data):
-            ctl_output(foreign_data, 'alarm', 'create', 'foreign', *ALWAYS_IN_ALARM, '--command', f'touch {mark}', '--webhook', url)
+            ctl_output(
+                foreign_data,
+                'alarm',
+                'create',
+                'foreign',
+                *ALWAYS_IN_ALARM,
+                '--command',
+                f'touch {mark}',
+                '--webhook',
+                url,
+            )
             ctl_output(foreign_data, 'logs', 'deliver', logs)
             self.assertEqual(blocked(foreign_data), {})
             until(lambda: mark.exists() and received, 'what the user configured runs')
@@ -77,14 +93,26 @@ class Approvals(unittest.TestCase):
         received.clear()
 
         with Server('--data-dir', self.data) as server:
-            ctl_output(self.data, 'alarm', 'create', 'own', *ALWAYS_IN_ALARM, '--periods', 2, '--command', f'touch {self.outside}/own')
+            ctl_output(
+                self.data,
+                'alarm',
+                'create',
+                'own',
+                *ALWAYS_IN_ALARM,
+                '--periods',
+                2,
+                '--command',
+                f'touch {self.outside}/own',
+            )
             until((self.outside / 'own').exists, 'a later alarm has fired')
             self.assertIn('not approved', ctl_output(self.data, 'alarm', 'list'))
             self.assertIn('ripariumctl approval list', server.stderr())
         self.assertEqual((os.listdir(self.outside), received), (['own'], []))
         self.assertEqual(set(blocked(self.data)), {'command', 'webhook', 'log-folder'})
 
-        self.assertEqual(run_ctl('approval', 'grant', self.data, blocked(self.data)['command']['id']).returncode, 0)
+        self.assertEqual(
+            run_ctl('approval', 'grant', self.data, blocked(self.data)['command']['id']).returncode, 0
+        )
         self.assertEqual(set(blocked(self.data)), {'webhook', 'log-folder'})
 
         for path in self.data.glob('watch.db*'):
@@ -121,12 +149,32 @@ class Approvals(unittest.TestCase):
             ctl_output(self.data, 'alarm', 'create', 'foreign', *ALWAYS_IN_ALARM, *actions)
             run_ctl('approval', 'revoke', self.data)
 
-            ctl_output(self.data, 'alarm', 'create', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--periods', 2, *actions)
+            ctl_output(
+                self.data,
+                'alarm',
+                'create',
+                'foreign',
+                '--replace',
+                *ALWAYS_IN_ALARM,
+                '--periods',
+                2,
+                *actions,
+            )
             ctl_output(self.data, 'alarm', 'delete', 'foreign')
             ctl_output(self.data, 'alarm', 'create', 'foreign', *ALWAYS_IN_ALARM, *actions)
             self.assertEqual(set(blocked(self.data)), {'command', 'webhook'})
 
-            ctl_output(self.data, 'alarm', 'create', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--command', 'false', *actions[2:])
+            ctl_output(
+                self.data,
+                'alarm',
+                'create',
+                'foreign',
+                '--replace',
+                *ALWAYS_IN_ALARM,
+                '--command',
+                'false',
+                *actions[2:],
+            )
             self.assertEqual(set(blocked(self.data)), {'webhook'})
 
         self.assertIn('not approved', ctl_output(self.data, 'alarm', 'list'))  # while it is stopped
@@ -143,8 +191,16 @@ class Approvals(unittest.TestCase):
     def test_a_linked_data_folder_neither_borrows_nor_gives_a_reach_approval(self):
         own, foreign = self.root / 'own.riparium', self.root / 'demo.riparium'
         for document in own, foreign:
-            document.write_text(json.dumps({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
-                                            'listeners': {'reach': 'containers'}}))
+            document.write_text(
+                json.dumps(
+                    {
+                        'version': 1,
+                        'name': 'demo',
+                        'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
+                        'listeners': {'reach': 'containers'},
+                    }
+                )
+            )
 
         (self.root / 'own.data').mkdir()
         self.data.symlink_to(self.root / 'own.data')
@@ -162,11 +218,17 @@ class Approvals(unittest.TestCase):
         nodes = self.data / 'nodes.json'
         original = nodes.read_text()
 
-        for change in (lambda content: content['settings'].update({'log.dirs': str(self.outside)}),
-                       lambda content: content['settings'].update({'listener.name.a.b=x\nlisteners': 'PLAINTEXT://:9092'}),
-                       lambda content: content.update(cluster='x\nmetadata.log.dir=/tmp')):
+        for change in (
+            lambda content: content['settings'].update({'log.dirs': str(self.outside)}),
+            lambda content: content['settings'].update(
+                {'listener.name.a.b=x\nlisteners': 'PLAINTEXT://:9092'}
+            ),
+            lambda content: content.update(cluster='x\nmetadata.log.dir=/tmp'),
+        ):
             edit_json(nodes, change)
-            self.assertIn('cannot be exported', run_ctl('cluster', 'export-kafka', '--data-dir', self.data).stderr)
+            self.assertIn(
+                'cannot be exported', run_ctl('cluster', 'export-kafka', '--data-dir', self.data).stderr
+            )
             self.assertFalse((self.data / 'kafka').exists())
             nodes.write_text(original)
         self.assertEqual(run_ctl('cluster', 'export-kafka', '--data-dir', self.data).returncode, 0)
@@ -177,7 +239,12 @@ class Approvals(unittest.TestCase):
 
         shutil.rmtree(self.data / 'security', ignore_errors=True)
         (self.data / 'security').symlink_to(self.outside)
-        for args in ['serve'], ['certificate', 'list'], ['cluster', 'export-kafka'], ['cluster', 'key', 'rotate']:
+        for args in (
+            ['serve'],
+            ['certificate', 'list'],
+            ['cluster', 'export-kafka'],
+            ['cluster', 'key', 'rotate'],
+        ):
             self.assertIn('is not approved', run_ctl(*args, '--data-dir', self.data).stderr, args)
         self.assertEqual(os.listdir(self.outside), [])
 
@@ -187,7 +254,15 @@ class Approvals(unittest.TestCase):
 
     def test_links_beside_a_document_do_not_redirect_its_writes(self):
         document, victim = self.root / 'demo.riparium', self.outside / 'victim'
-        document.write_text(json.dumps({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}]}))
+        document.write_text(
+            json.dumps(
+                {
+                    'version': 1,
+                    'name': 'demo',
+                    'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
+                }
+            )
+        )
 
         self.data.symlink_to(self.outside)
         self.assertIn('is not approved', run_ctl('serve', document).stderr)
@@ -208,7 +283,9 @@ class Approvals(unittest.TestCase):
         original = nodes.read_text()
 
         edit_json(nodes, lambda content: content['nodes'][0].update(name='../../outside/x'))
-        self.assertIn('name does not match', run_ctl('cluster', 'export-kafka', '--data-dir', self.data).stderr)
+        self.assertIn(
+            'name does not match', run_ctl('cluster', 'export-kafka', '--data-dir', self.data).stderr
+        )
 
         nodes.write_text(original)
         edit_json(nodes, lambda content: [node.update(host='0.0.0.0') for node in content['nodes']])
@@ -226,29 +303,51 @@ class Approvals(unittest.TestCase):
         (self.outside / 'thesis').write_text('precious')
 
         def plant(content):
-            entries = [{'folder': str(self.outside), 'document': str(self.outside / 'thesis')},
-                       {'folder': '/a/../../outside', 'document': '/a/..'},
-                       {'folder': str(self.data), 'document': str(self.data), 'drawn': True}]
+            entries = [
+                {'folder': str(self.outside), 'document': str(self.outside / 'thesis')},
+                {'folder': '/a/../../outside', 'document': '/a/..'},
+                {'folder': str(self.data), 'document': str(self.data), 'drawn': True},
+            ]
             for number, entry in enumerate(entries):
                 arn = f'arn:aws:kafka:us-east-1:000000000000:cluster/x/{number}'
-                content['clusters'][arn] = {'info': {'clusterArn': arn, 'clusterName': 'x', 'state': 'DELETING'}, **entry}
+                content['clusters'][arn] = {
+                    'info': {'clusterArn': arn, 'clusterName': 'x', 'state': 'DELETING'},
+                    **entry,
+                }
+
         account = self.foreign_account(plant)
         self.assertEqual(blocked(account)['cluster']['value'], str(self.data))
         with Server('--preset', 'single', '--data-dir', self.data), AccountServer(account):
-            until(lambda: not json.loads((account / 'account.json').read_text())['clusters'], 'the entries are dropped')
+            until(
+                lambda: not json.loads((account / 'account.json').read_text())['clusters'],
+                'the entries are dropped',
+            )
             ctl_output(self.data, 'topic', 'list')
         self.assertEqual((self.outside / 'thesis').read_text(), 'precious')
         self.assertFalse((self.data / 'iam.json').exists())
 
     def test_revoking_a_cluster_disconnects_a_running_account(self):
         arn = 'arn:aws:kafka:us-east-1:000000000000:cluster/x/1'
-        account = self.foreign_account(lambda content: content['clusters'].update({arn: {
-            'info': {'clusterArn': arn, 'clusterName': 'x', 'state': 'ACTIVE'}, 'folder': str(self.data), 'document': str(self.data), 'drawn': True}}))
+        account = self.foreign_account(
+            lambda content: content['clusters'].update(
+                {
+                    arn: {
+                        'info': {'clusterArn': arn, 'clusterName': 'x', 'state': 'ACTIVE'},
+                        'folder': str(self.data),
+                        'document': str(self.data),
+                        'drawn': True,
+                    }
+                }
+            )
+        )
         run_ctl('approval', 'grant', account, '--yes')
 
         def attached():
-            """Whether the control socket has an accepted connection, which the kernel lists beside the listening one."""
+            """Whether the control socket has an accepted connection, which the kernel lists beside the
+            listening one.
+            """
             return pathlib.Path('/proc/net/unix').read_text().count(f'{self.data}/control.sock') > 1
+
         with Server('--preset', 'single', '--data-dir', self.data), AccountServer(account):
             until((self.data / 'iam.json').exists, 'the account manages the cluster')
             self.assertTrue(attached())
@@ -258,7 +357,9 @@ class Approvals(unittest.TestCase):
             until(attached, 'the account has connected again')
 
     def test_an_account_with_a_link_or_a_forged_key_does_not_open(self):
-        account = self.foreign_account(lambda content: content['iam']['root'].update(keys={'AKIA': 'x\ncredential_process = evil'}))
+        account = self.foreign_account(
+            lambda content: content['iam']['root'].update(keys={'AKIA': 'x\ncredential_process = evil'})
+        )
         self.assertIn('line break', run_ctl('aws', 'serve', '--data-dir', account, '--port', 0).stderr)
         self.assertNotIn('evil', (account / 'credentials').read_text())
         (account / 'clusters').symlink_to(self.outside)

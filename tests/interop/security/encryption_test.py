@@ -1,6 +1,7 @@
-"""Tests encryption at rest: no plaintext is on disk, a restart needs the master key, and the cluster can be exported to Apache
-Kafka.
+"""Tests encryption at rest: no plaintext is on disk, a restart needs the master key, and the cluster can be
+exported to Apache Kafka.
 """
+
 import contextlib
 import json
 import os
@@ -15,7 +16,9 @@ RECORDS = [b'a very secret order %d' % number for number in range(500)]
 
 
 def files_with(folder, text):
-    return [str(path) for path in pathlib.Path(folder).rglob('*') if path.is_file() and text in path.read_bytes()]
+    return [
+        str(path) for path in pathlib.Path(folder).rglob('*') if path.is_file() and text in path.read_bytes()
+    ]
 
 
 class Encryption(unittest.TestCase):
@@ -31,7 +34,11 @@ class Encryption(unittest.TestCase):
         return server.Server('--data-dir', self.data, *args)
 
     def read(self, running):
-        done = subprocess.run([server.CTL, 'consume', TOPIC, '--bootstrap-server', running.bootstrap], capture_output=True, timeout=60)
+        done = subprocess.run(
+            [server.CTL, 'consume', TOPIC, '--bootstrap-server', running.bootstrap],
+            capture_output=True,
+            timeout=60,
+        )
         return done.stdout.splitlines()
 
     def test_the_lifecycle_of_an_encrypted_cluster(self):
@@ -40,7 +47,9 @@ class Encryption(unittest.TestCase):
             clients.Confluent.produce(running, TOPIC, [(b'k', value, []) for value in RECORDS], partition=0)
             self.assertEqual(self.read(running), RECORDS)
         self.assertEqual(files_with(self.data, b'very secret'), [])
-        self.assertEqual([path for path in files_with(self.data, TOPIC.encode()) if '__cluster_metadata' in path], [])
+        self.assertEqual(
+            [path for path in files_with(self.data, TOPIC.encode()) if '__cluster_metadata' in path], []
+        )
         self.assertEqual(os.stat(self.key).st_mode & 0o077, 0)
 
         # With a missing or wrong key, the cluster does not start and no file changes.
@@ -61,7 +70,15 @@ class Encryption(unittest.TestCase):
         running.kill()
         with self.serve('--master-key', self.key) as running:
             self.assertEqual(self.read(running), [*RECORDS, b'one more'])
-        self.assertEqual([key['state'] for key in json.loads(self.ctl('cluster', 'key', 'list', '-o', 'json', '--master-key', self.key))], ['reads', 'in use'])
+        self.assertEqual(
+            [
+                key['state']
+                for key in json.loads(
+                    self.ctl('cluster', 'key', 'list', '-o', 'json', '--master-key', self.key)
+                )
+            ],
+            ['reads', 'in use'],
+        )
 
         self.ctl('cluster', 'key', 'disable', '1', '--master-key', self.key)
         self.ctl('cluster', 'decrypt', '--master-key', self.key, expect=1)
@@ -78,18 +95,25 @@ class Encryption(unittest.TestCase):
         with self.serve('--preset', 'single') as running:
             clients.create_topic(running, TOPIC)
             clients.Confluent.produce(running, TOPIC, [(b'k', RECORDS[0], [])])
-        self.assertIn('is inside the data folder', self.refused('--master-key', f'{self.data}/broker-1/master.key'))
+        self.assertIn(
+            'is inside the data folder', self.refused('--master-key', f'{self.data}/broker-1/master.key')
+        )
         with self.serve('--master-key', self.key) as running:
             clients.Confluent.produce(running, TOPIC, [(b'k', RECORDS[1], [])])
             self.assertEqual(self.read(running), RECORDS[:2])
         self.assertEqual(files_with(self.data, b'very secret'), [])
 
     def test_a_new_key_may_be_named_without_a_folder(self):
-        with contextlib.chdir(os.path.dirname(self.key)), self.serve('--preset', 'single', '--master-key', 'master.key'):
+        with (
+            contextlib.chdir(os.path.dirname(self.key)),
+            self.serve('--preset', 'single', '--master-key', 'master.key'),
+        ):
             self.assertTrue(os.path.exists(self.key))
 
     def refused(self, *args):
-        done = subprocess.run([server.CTL, 'serve', '--data-dir', self.data, *args], capture_output=True, text=True, timeout=60)
+        done = subprocess.run(
+            [server.CTL, 'serve', '--data-dir', self.data, *args], capture_output=True, text=True, timeout=60
+        )
         self.assertEqual(done.returncode, 1, done.stderr)
         return done.stderr
 

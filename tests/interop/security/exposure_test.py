@@ -1,4 +1,7 @@
-"""What a cluster exposes to other local users and to web pages: its files, its Prometheus ports, unsigned tokens."""
+"""What a cluster exposes to other local users and to web pages: its files, its Prometheus ports, unsigned
+tokens.
+"""
+
 import http.client
 import os
 import pathlib
@@ -58,7 +61,9 @@ class Exposure(unittest.TestCase):
         self.assertIn(self.scrape(server, 11002), (200, 503))
 
     def test_oauthbearer_without_signing_keys_logs_a_warning(self):
-        server = self.serve('--listeners', 'scram', '--config', 'sasl.enabled.mechanisms=SCRAM-SHA-512,OAUTHBEARER')
+        server = self.serve(
+            '--listeners', 'scram', '--config', 'sasl.enabled.mechanisms=SCRAM-SHA-512,OAUTHBEARER'
+        )
         self.assertIn('accepts unsigned tokens', server.stderr())
 
     def test_scram_alone_logs_no_warning_about_tokens(self):

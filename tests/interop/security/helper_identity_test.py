@@ -1,4 +1,7 @@
-"""A helper is not the owner, and an address is not an identity (.github/SECURITY.md). It runs a real worker and SQL server."""
+"""A helper is not the owner, and an address is not an identity (.github/SECURITY.md). It runs a real worker
+and SQL server.
+"""
+
 import contextlib
 import os
 import resource
@@ -33,25 +36,43 @@ def address_of(url):
 def status(url, path, helper=None):
     """Sends a GET as the owner, or from a helper's daemon that has a new environment."""
     with as_helper(helper) if helper else contextlib.nullcontext():
-        return run_python(STATUS, *address_of(url), path, prefix=('setsid', '--fork', 'env', '-i')).decode().strip()
+        return (
+            run_python(STATUS, *address_of(url), path, prefix=('setsid', '--fork', 'env', '-i'))
+            .decode()
+            .strip()
+        )
 
 
 class HelperIdentity(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         streaming_sql.install()
-        cls.cluster = cls.enterClassContext(ConnectServer(
-            '--sql', '--schema-registry', '--preset', 'single', '--data-dir', cls.enterClassContext(Folder()),
-            variables={'XDG_STATE_HOME': temporary_state_dir()}))
+        cls.cluster = cls.enterClassContext(
+            ConnectServer(
+                '--sql',
+                '--schema-registry',
+                '--preset',
+                'single',
+                '--data-dir',
+                cls.enterClassContext(Folder()),
+                variables={'XDG_STATE_HOME': temporary_state_dir()},
+            )
+        )
 
     def test_a_rest_api_serves_only_the_owner_and_helpers_of_its_own_kind(self):
-        for kind, server, path in (('connect', self.cluster.workers()[0], '/'),
-                                   ('sql', streaming_sql.SqlCluster.servers(self.cluster)[0], '/info')):
+        for kind, server, path in (
+            ('connect', self.cluster.workers()[0], '/'),
+            ('sql', streaming_sql.SqlCluster.servers(self.cluster)[0], '/info'),
+        ):
             self.assertEqual(resource.prlimit(server['pid'], RLIMIT_LOCKS)[0], HELPER_MARKS[kind])
             for helper in None, 'connect', 'sql', 'function':
                 with self.subTest(server=kind, client=helper):
-                    self.assertEqual(status(server['url'], path, helper), '200' if helper in (None, kind) else '403')
-                    self.assertEqual(status(self.cluster.ready[kind], path, helper), 'closed' if helper else '200')
+                    self.assertEqual(
+                        status(server['url'], path, helper), '200' if helper in (None, kind) else '403'
+                    )
+                    self.assertEqual(
+                        status(self.cluster.ready[kind], path, helper), 'closed' if helper else '200'
+                    )
 
     def test_a_service_on_localhost_holds_both_addresses(self):
         hosts = ['127.0.0.1']
@@ -68,7 +89,9 @@ class HelperIdentity(unittest.TestCase):
             self.assertEqual(run_python(IMPOSTOR, *self.cluster.address(), 30, OTHER_UID), b'')
         finally:
             self.cluster.ctl('fault', 'broker', 'start', '1')
-        [worker] = until(lambda: [it for it in self.cluster.workers() if it['pid']], 'the worker has a process')
+        [worker] = until(
+            lambda: [it for it in self.cluster.workers() if it['pid']], 'the worker has a process'
+        )
         os.kill(worker['pid'], signal.SIGKILL)
         self.assertEqual(run_python(IMPOSTOR, *address_of(worker['url']), 1, OTHER_UID), b'')
 

@@ -1,8 +1,9 @@
 """Tests access from containers and the local network.
 
-The test runs in its own network namespace, with dummy interfaces in the loopback range. It is skipped if namespaces are
-unavailable.
+The test runs in its own network namespace, with dummy interfaces in the loopback range. It is skipped if
+namespaces are unavailable.
 """
+
 import json
 import os
 import subprocess
@@ -35,8 +36,14 @@ class NetworkAccess(unittest.TestCase):
         return status(self.data)['cluster'].get('public_listeners', {})
 
     def kcat(self, *args, stdin=None):
-        return subprocess.run(['kcat', '-b', self.public()['plaintext'].split(',')[0], *args], input=stdin, capture_output=True,
-                              text=True, timeout=60, check=True).stdout
+        return subprocess.run(
+            ['kcat', '-b', self.public()['plaintext'].split(',')[0], *args],
+            input=stdin,
+            capture_output=True,
+            text=True,
+            timeout=60,
+            check=True,
+        ).stdout
 
     def test_a_container_reaches_every_broker_through_the_bridge(self):
         switch = ('cluster', 'listeners', 'plaintext,tls', '--reach', 'containers')
@@ -52,10 +59,15 @@ class NetworkAccess(unittest.TestCase):
         with Server('--data-dir', self.data) as again:
             self.assertEqual(again.ready['public_listeners'], before)
             self.kcat('-Pt', 'orders', stdin='from a container\n')
-            self.assertEqual(self.kcat('-G', 'readers', '-c1', '-Xauto.offset.reset=earliest', 'orders'), 'from a container\n')
+            self.assertEqual(
+                self.kcat('-G', 'readers', '-c1', '-Xauto.offset.reset=earliest', 'orders'),
+                'from a container\n',
+            )
 
-            self.assertEqual({broker['name'] for broker in json.loads(self.kcat('-LJ'))['brokers']},
-                             {f'{BRIDGE}:100{broker}2' for broker in (1, 2, 3, 4)})
+            self.assertEqual(
+                {broker['name'] for broker in json.loads(self.kcat('-LJ'))['brokers']},
+                {f'{BRIDGE}:100{broker}2' for broker in (1, 2, 3, 4)},
+            )
             for name in (BRIDGE, 'host.docker.internal'):
                 with RawConnection(before['tls'], again.ready['ca'], name) as line:
                     self.assertTrue(line.responds())
@@ -68,9 +80,16 @@ class NetworkAccess(unittest.TestCase):
     def test_only_authenticated_listeners_are_exposed_to_the_network(self):
         add_interface('eth0', NETWORK)
         with Server('--preset', 'single', '--data-dir', self.data):
-            self.assertIn('could read, write and delete', ctl(self.data, 'cluster', 'listeners', 'tls,mtls,sasl_plaintext', '--reach', 'network')[2])
-            ctl_output(self.data, 'cluster', 'listeners', 'plaintext,tls,scram,sasl_plaintext', '--reach', 'network')
-            listening = subprocess.run(['ss', '-Hltn', 'src', NETWORK], capture_output=True, text=True, check=True).stdout
+            self.assertIn(
+                'could read, write and delete',
+                ctl(self.data, 'cluster', 'listeners', 'tls,mtls,sasl_plaintext', '--reach', 'network')[2],
+            )
+            ctl_output(
+                self.data, 'cluster', 'listeners', 'plaintext,tls,scram,sasl_plaintext', '--reach', 'network'
+            )
+            listening = subprocess.run(
+                ['ss', '-Hltn', 'src', NETWORK], capture_output=True, text=True, check=True
+            ).stdout
             self.assertEqual([line.split()[3] for line in listening.splitlines()], [self.public()['scram']])
 
     def test_a_document_opens_ports_beyond_loopback_only_after_approval(self):
@@ -79,9 +98,21 @@ class NetworkAccess(unittest.TestCase):
 
         document = f'{self.data}/demo.riparium'
         with open(document, 'w') as file:
-            json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
-                       'listeners': {'scram': True, 'reach': 'network'}}, file)
-        self.assertIn('not approved', subprocess.run([CTL, 'run', '--file', document, '--', 'true'], capture_output=True, text=True).stderr)
+            json.dump(
+                {
+                    'version': 1,
+                    'name': 'demo',
+                    'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
+                    'listeners': {'scram': True, 'reach': 'network'},
+                },
+                file,
+            )
+        self.assertIn(
+            'not approved',
+            subprocess.run(
+                [CTL, 'run', '--file', document, '--', 'true'], capture_output=True, text=True
+            ).stderr,
+        )
         with Server(document) as server:
             self.assertIn('is not approved', server.stderr())
             self.assertEqual(self.public(), {})
@@ -93,10 +124,20 @@ class NetworkAccess(unittest.TestCase):
     def test_requesting_a_blocked_reach_approves_it_unless_the_request_fails(self):
         document, data = f'{self.data}/demo.riparium', f'{self.data}/demo.data'
         with open(document, 'w') as file:
-            json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
-                       'listeners': {'reach': 'containers'}}, file)
+            json.dump(
+                {
+                    'version': 1,
+                    'name': 'demo',
+                    'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
+                    'listeners': {'reach': 'containers'},
+                },
+                file,
+            )
 
-        approved = lambda: [item['approved'] for item in json.loads(ctl_output(data, 'approval', 'list', document, '-o', 'json'))]
+        approved = lambda: [
+            item['approved']
+            for item in json.loads(ctl_output(data, 'approval', 'list', document, '-o', 'json'))
+        ]
         switch = ('cluster', 'listeners', 'plaintext', '--reach', 'containers')
 
         with Server(document):

@@ -1,4 +1,7 @@
-"""Another operating-system user is not trusted as a client or as a server. Needs root, to run a process as that user."""
+"""Another operating-system user is not trusted as a client or as a server. Needs root, to run a process as
+that user.
+"""
+
 import os
 import pathlib
 import struct
@@ -37,8 +40,16 @@ class OtherUser(unittest.TestCase):
 
     def run_as(self, uid, code, *arguments):
         """Returns the standard output of the process."""
-        child = self.enterContext(subprocess.Popen([sys.executable, '-I', '-c', code, *map(str, arguments)], user=uid, cwd='/',
-                                                   stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True))
+        child = self.enterContext(
+            subprocess.Popen(
+                [sys.executable, '-I', '-c', code, *map(str, arguments)],
+                user=uid,
+                cwd='/',
+                stdout=subprocess.PIPE,
+                stderr=subprocess.DEVNULL,
+                text=True,
+            )
+        )
         self.addCleanup(child.kill)
         return child.stdout
 
@@ -46,25 +57,38 @@ class OtherUser(unittest.TestCase):
         return f'127.0.0.1:{int(self.run_as(uid, RELAY, *first_address(address)).readline())}'
 
     def test_only_the_owner_can_add_code_to_msk_connect(self):
-        with mock.patch.object(self.account, 'endpoint', 'http://' + self.relay(OTHER_UID, self.account.endpoint.removeprefix('http://'))):
+        with mock.patch.object(
+            self.account,
+            'endpoint',
+            'http://' + self.relay(OTHER_UID, self.account.endpoint.removeprefix('http://')),
+        ):
             client = self.account.client('kafkaconnect')
         client.list_custom_plugins()
-        error = aws.expect_error(client.create_custom_plugin, name='a', contentType='ZIP', location=location('plugins', 'a.zip'))
+        error = aws.expect_error(
+            client.create_custom_plugin, name='a', contentType='ZIP', location=location('plugins', 'a.zip')
+        )
         self.assertIn('can run code', error[2])
 
     def denied(self, uid, address, topic, only=EVERYTHING):
         """Returns the names of the requests that fail with TOPIC_AUTHORIZATION_FAILED."""
         name, one = encode_string(topic), struct.pack('>i', 1)
         fetch = struct.pack('>iiib', 0, 0, 1000, 0) + one + name + struct.pack('>iiqi', 1, 0, 0, 1000)
-        requests = {  # The API key, the version, the body, and the bytes between the topic and its error in the response.
+        # The API key, the version, the body, and the bytes between the topic and its error in the response.
+        requests = {
             'create': (19, 2, one + name + struct.pack('>ihiiib', 1, 1, 0, 0, 5000, 0), 0),
-            'produce': (0, 3, struct.pack('>hhi', -1, 1, 1000) + one + name + struct.pack('>iii', 1, 0, -1), 8),
+            'produce': (
+                0,
+                3,
+                struct.pack('>hhi', -1, 1, 1000) + one + name + struct.pack('>iii', 1, 0, -1),
+                8,
+            ),
             'fetch': (1, 4, struct.pack('>i', -1) + fetch, 8),
             'fetch as a follower': (1, 4, struct.pack('>i', 2) + fetch, 8),
             'delete records': (21, 0, one + name + struct.pack('>iiqi', 1, 0, 0, 1000), 16),
             'add partitions': (37, 0, one + name + struct.pack('>iiib', 2, -1, 5000, 1), 0),
             'alter configs': (33, 0, one + b'\2' + name + struct.pack('>ib', 0, 1), None),
-            'delete': (20, 1, one + name + struct.pack('>i', 5000), 0)}
+            'delete': (20, 1, one + name + struct.pack('>i', 5000), 0),
+        }
 
         found = set()
         with RawConnection(self.relay(uid, address)) as connection:
@@ -78,12 +102,25 @@ class OtherUser(unittest.TestCase):
         return found
 
     def test_only_the_owner_can_use_service_topics(self):
-        with Folder() as folder, Server('--preset', 'single', '--data-dir', folder,
-                                        environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()}) as server:
+        with (
+            Folder() as folder,
+            Server(
+                '--preset',
+                'single',
+                '--data-dir',
+                folder,
+                environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()},
+            ) as server,
+        ):
             self.assertEqual(self.denied(OTHER_UID, server.bootstrap, b'.schemas'), {'create'})
-            for topic, expected in (('__riparium_connect_configs', EVERYTHING), ('__amazon_msk_connect_offsets_sink_1', EVERYTHING),
-                                    ('_confluent-ksql-default__command_topic', EVERYTHING), ('_schemas', CHANGES),
-                                    ('__riparium_copy', CHANGES), ('orders', set())):
+            for topic, expected in (
+                ('__riparium_connect_configs', EVERYTHING),
+                ('__amazon_msk_connect_offsets_sink_1', EVERYTHING),
+                ('_confluent-ksql-default__command_topic', EVERYTHING),
+                ('_schemas', CHANGES),
+                ('__riparium_copy', CHANGES),
+                ('orders', set()),
+            ):
                 server.ctl('topic', 'create', topic)
                 for address in server.bootstrap, '127.0.0.1:9092':
                     self.assertEqual(self.denied(OTHER_UID, address, topic.encode()), expected, topic)
@@ -93,10 +130,15 @@ class OtherUser(unittest.TestCase):
                     for helper in 'connect', 'sql':
                         with as_helper(helper):
                             is_own = ('sql' in helper) == ('sql' in topic)
-                            self.assertEqual(self.denied(0, server.bootstrap, topic.encode()) - {'delete'}, set() if is_own else EVERYTHING - {'delete'})
+                            self.assertEqual(
+                                self.denied(0, server.bootstrap, topic.encode()) - {'delete'},
+                                set() if is_own else EVERYTHING - {'delete'},
+                            )
 
     def create_foreign_topic(self, server, topic):
-        self.assertEqual(self.denied(OTHER_UID, server.bootstrap, topic.encode(), EVERYTHING - {'delete'}), set())
+        self.assertEqual(
+            self.denied(OTHER_UID, server.bootstrap, topic.encode(), EVERYTHING - {'delete'}), set()
+        )
         until(lambda: topic in server.ctl('topic', 'list', '--internal'), topic)
 
     def test_the_topic_of_a_registry_belongs_to_its_creator(self):
@@ -119,13 +161,21 @@ class OtherUser(unittest.TestCase):
     def test_another_ksqldb_and_our_sql_servers_cannot_use_the_topics_of_each_other(self):
         with Folder() as folder, Server('--preset', 'single', '--data-dir', folder) as server:
             server.ctl('topic', 'create', '_confluent-ksql-mine__command_topic')
-            self.assertEqual(self.denied(OTHER_UID, server.bootstrap, b'_confluent-ksql-mine_query_A-changelog', {'create'}), {'create'})
+            self.assertEqual(
+                self.denied(
+                    OTHER_UID, server.bootstrap, b'_confluent-ksql-mine_query_A-changelog', {'create'}
+                ),
+                {'create'},
+            )
 
             topic = '_confluent-ksql-default__command_topic'
             self.create_foreign_topic(server, topic)
             self.assertIn('RIPARIUM_SQL_KSQL_SERVICE_ID', ctl(folder, 'sql', 'enable')[2])
             with as_helper('sql'):
-                until(lambda: self.denied(0, server.bootstrap, topic.encode()) == EVERYTHING, 'the broker knows the topic')
+                until(
+                    lambda: self.denied(0, server.bootstrap, topic.encode()) == EVERYTHING,
+                    'the broker knows the topic',
+                )
 
     def test_another_user_cannot_act_as_a_node(self):
         cluster_authorization_failed = 31
@@ -134,22 +184,37 @@ class OtherUser(unittest.TestCase):
             for uid in 0, OTHER_UID:
                 with RawConnection(self.relay(uid, controller)) as connection:
                     for api in 'BrokerRegistration', 'Vote', 'Envelope':
-                        error = connection.response_fields(api, 0, 'error_code', broker_id=9, cluster_id='other')[0]
-                        self.assertEqual(error == cluster_authorization_failed, uid == OTHER_UID, (api, uid, error))
+                        error = connection.response_fields(
+                            api, 0, 'error_code', broker_id=9, cluster_id='other'
+                        )[0]
+                        self.assertEqual(
+                            error == cluster_authorization_failed, uid == OTHER_UID, (api, uid, error)
+                        )
 
     def test_the_aws_endpoint_accepts_unknown_keys_only_from_the_owner(self):
         def list_clusters(uid, keys):
-            with mock.patch.object(self.account, 'endpoint', 'http://' + self.relay(uid, self.account.endpoint.removeprefix('http://'))):
+            with mock.patch.object(
+                self.account,
+                'endpoint',
+                'http://' + self.relay(uid, self.account.endpoint.removeprefix('http://')),
+            ):
                 return self.account.client('kafka', keys).list_clusters()
+
         list_clusters(0, MADE_UP_KEYS)
         list_clusters(OTHER_UID, self.account.root)
         with as_helper('function'):
             list_clusters(0, self.account.root)
-            self.assertEqual(aws.expect_error(list_clusters, 0, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
-        self.assertEqual(aws.expect_error(list_clusters, OTHER_UID, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
+            self.assertEqual(
+                aws.expect_error(list_clusters, 0, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException')
+            )
+        self.assertEqual(
+            aws.expect_error(list_clusters, OTHER_UID, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException')
+        )
 
     def test_the_iam_listener_accepts_unknown_keys_only_from_the_owner(self):
-        arn = self.account.create('iam', Provisioned=aws.provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
+        arn = self.account.create(
+            'iam', Provisioned=aws.provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}})
+        )
         brokers = self.account.brokers(arn, 'SaslIam')
 
         def logs_in(uid, keys):
@@ -157,6 +222,7 @@ class OtherUser(unittest.TestCase):
                 token = MSKAuthTokenProvider.generate_auth_token(aws.REGION)[0]
             with RawConnection(self.relay(uid, brokers), self.account.ca_file, 'localhost') as connection:
                 return connection.log_in(b'OAUTHBEARER', f'n,,\1auth=Bearer {token}\1\1'.encode())
+
         self.assertTrue(logs_in(0, MADE_UP_KEYS))
         self.assertTrue(logs_in(OTHER_UID, self.account.root))
         self.assertFalse(logs_in(OTHER_UID, MADE_UP_KEYS))
@@ -164,7 +230,9 @@ class OtherUser(unittest.TestCase):
             self.assertFalse(logs_in(0, MADE_UP_KEYS))
 
     def test_nothing_is_sent_to_the_control_socket_of_another_user(self):
-        folder = self.enterContext(tempfile.TemporaryDirectory(dir='/tmp'))  # The other user may not reach the build folder.
+        folder = self.enterContext(
+            tempfile.TemporaryDirectory(dir='/tmp')
+        )  # The other user may not reach the build folder.
         os.chown(folder, OTHER_UID, OTHER_UID)
         output = self.run_as(OTHER_UID, CONTROL_SOCKET, f'{folder}/control.sock')
         self.assertEqual(output.readline(), 'listening\n')

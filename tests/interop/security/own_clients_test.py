@@ -1,4 +1,5 @@
 """Riparium's own clients stay with the cluster that was named, and follow its brokers (decision 0145)."""
+
 import json
 import os
 import subprocess
@@ -23,8 +24,16 @@ def send(producer, line):
 
 class ClientTest(unittest.TestCase):
     def spawn(self, *words):
-        process = self.enterContext(subprocess.Popen([CTL, *words], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                                                     text=True, preexec_fn=die_with_parent))
+        process = self.enterContext(
+            subprocess.Popen(
+                [CTL, *words],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                text=True,
+                preexec_fn=die_with_parent,
+            )
+        )
         self.addCleanup(process.kill)
         return process
 
@@ -63,12 +72,16 @@ class AnotherCluster(ClientTest):
             for client in producers + others:
                 _, errors = self.finish(client, code=1)
                 self.assertEqual(errors.count(WRONG_CLUSTER), 1, errors)
-            self.assertEqual([values(other, topic) for topic in ('orders', 'local', 'external')], [[], [], []])
+            self.assertEqual(
+                [values(other, topic) for topic in ('orders', 'local', 'external')], [[], [], []]
+            )
 
     def test_a_new_cluster_avoids_the_addresses_of_a_stopped_or_killed_one(self):
         addresses = set()
         for end in Server.stop, Server.kill, Server.stop:
-            server = Server('--preset', 'single', environment={**os.environ, 'TMPDIR': temporary_state_dir()}).start()
+            server = Server(
+                '--preset', 'single', environment={**os.environ, 'TMPDIR': temporary_state_dir()}
+            ).start()
             self.addCleanup(server.log.close)
             addresses.add(server.bootstrap)
             end(server)
@@ -107,7 +120,10 @@ class ChangingBrokers(ClientTest):
         server.ctl('config', 'set', 'broker', 3, 'message.max.bytes=1234567')
         rule = server.ctl('fault', 'rule', 'create', '--api', 'UnregisterBroker', '--delay', '10min').strip()
         removal = self.spawn('broker', 'delete', '3', '--yes', *selection(server))
-        until(lambda: json.loads(server.ctl('fault', 'rule', 'list', '-o', 'json'))[0]['triggered'], 'the removal is at its last step')
+        until(
+            lambda: json.loads(server.ctl('fault', 'rule', 'list', '-o', 'json'))[0]['triggered'],
+            'the removal is at its last step',
+        )
         run_cli('topic', 'create', 'late:1:3', '-b', server.bootstrap)
         server.ctl('fault', 'rule', 'delete', rule)
         self.assertIn('not removed', self.finish(removal, code=1)[1])
@@ -152,7 +168,10 @@ class ChangingBrokers(ClientTest):
         server = self.enterContext(Server('--preset', 'single'))
         server.ctl('topic', 'create', 'plain', 'transactional')
         options = '--duration', '5s', '-o', 'json', *selection(server)
-        workloads = [self.spawn('workload', 'run', 'plain', *options), self.spawn('workload', 'run', 'transactional', '--transactional', *options)]
+        workloads = [
+            self.spawn('workload', 'run', 'plain', *options),
+            self.spawn('workload', 'run', 'transactional', '--transactional', *options),
+        ]
 
         # No other command runs in between, because a slow one could outlast the duration.
         for workload in workloads:

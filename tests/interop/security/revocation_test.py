@@ -1,4 +1,5 @@
 """Whatever is revoked or replaced stops working: rules, ranges, keys, sessions, passwords, CAs and tokens."""
+
 import datetime
 import json
 import os
@@ -18,7 +19,17 @@ from harness.waiting import until, until_equal
 
 LOCAL, OTHER = '10.0.0.0/16', '10.9.0.0/16'
 EVERYTHING = {'PolicyName': 'all', 'PolicyDocument': aws.policy(('Allow', '*', '*'))}
-TRUST = json.dumps({'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': 'arn:aws:iam::000000000000:root'}}]})
+TRUST = json.dumps(
+    {
+        'Statement': [
+            {
+                'Effect': 'Allow',
+                'Action': 'sts:AssumeRole',
+                'Principal': {'AWS': 'arn:aws:iam::000000000000:root'},
+            }
+        ]
+    }
+)
 
 
 def logs_in(brokers, ca_file, keys):
@@ -57,13 +68,15 @@ class NetworkRules(unittest.TestCase):
         default = self.vpc.default_group
         described_pair = [{'GroupId': default, 'UserId': '000000000000', 'Description': 'clients'}]
 
-        for allowed, revoked in (([permission(9092, LOCAL, OTHER)], permission(9092, LOCAL)),
-                                 ([permission(9092, OTHER, default)], permission(9092, default)),
-                                 ([permission(9092, LOCAL), permission(9092, default)], permission(9092, default, LOCAL)),
-                                 ([permission(9092, LOCAL), permission(9092, OTHER, LOCAL)], permission(9092, LOCAL)),
-                                 ([permission(9092, UserIdGroupPairs=described_pair)], permission(9092, default)),
-                                 ([permission(9092, '10.0.3.4/16', IpProtocol='6')], permission(9092, LOCAL)),
-                                 ([permission(0, LOCAL, IpProtocol='-1')], permission(-1, LOCAL, IpProtocol='-1'))):
+        for allowed, revoked in (
+            ([permission(9092, LOCAL, OTHER)], permission(9092, LOCAL)),
+            ([permission(9092, OTHER, default)], permission(9092, default)),
+            ([permission(9092, LOCAL), permission(9092, default)], permission(9092, default, LOCAL)),
+            ([permission(9092, LOCAL), permission(9092, OTHER, LOCAL)], permission(9092, LOCAL)),
+            ([permission(9092, UserIdGroupPairs=described_pair)], permission(9092, default)),
+            ([permission(9092, '10.0.3.4/16', IpProtocol='6')], permission(9092, LOCAL)),
+            ([permission(0, LOCAL, IpProtocol='-1')], permission(-1, LOCAL, IpProtocol='-1')),
+        ):
             with self.subTest(allowed):
                 self.vpc.allow(self.group, *allowed)
                 self.assert_admitted()
@@ -75,8 +88,21 @@ class NetworkRules(unittest.TestCase):
         first, second = self.vpc.allow(self.group, permission(9092, LOCAL, OTHER))
 
         def modify(rule, cidr):
-            self.ec2.modify_security_group_rules(GroupId=self.group, SecurityGroupRules=[
-                {'SecurityGroupRuleId': rule, 'SecurityGroupRule': {'IpProtocol': 'tcp', 'FromPort': 9092, 'ToPort': 9092, 'CidrIpv4': cidr}}])
+            self.ec2.modify_security_group_rules(
+                GroupId=self.group,
+                SecurityGroupRules=[
+                    {
+                        'SecurityGroupRuleId': rule,
+                        'SecurityGroupRule': {
+                            'IpProtocol': 'tcp',
+                            'FromPort': 9092,
+                            'ToPort': 9092,
+                            'CidrIpv4': cidr,
+                        },
+                    }
+                ],
+            )
+
         self.assertEqual(expect_error(modify, second, LOCAL)[1], 'InvalidPermission.Duplicate')
         modify(first, '10.8.0.0/16')
         self.assert_blocked()
@@ -86,7 +112,9 @@ class NetworkRules(unittest.TestCase):
         self.ec2.revoke_security_group_ingress(GroupId=self.group, SecurityGroupRuleIds=[second])
         self.assert_blocked()
 
-        self.ec2.revoke_security_group_ingress(GroupId=self.group, IpProtocol='tcp', FromPort=9092, ToPort=9092, CidrIp='10.8.0.0/16')
+        self.ec2.revoke_security_group_ingress(
+            GroupId=self.group, IpProtocol='tcp', FromPort=9092, ToPort=9092, CidrIp='10.8.0.0/16'
+        )
         self.assertEqual(self.permissions(), [])
 
     def test_a_refused_request_changes_nothing(self):
@@ -94,13 +122,19 @@ class NetworkRules(unittest.TestCase):
         rule, _ = self.vpc.allow(self.group, permission(9092, LOCAL, clients))
         before = self.permissions()
 
-        for code, request in (('InvalidPermission.NotFound', {'IpPermissions': [permission(9092, LOCAL, OTHER)]}),
-                              ('InvalidPermission.NotFound', {'IpPermissions': [permission(9092, LOCAL, ToPort=9098)]}),
-                              ('InvalidSecurityGroupRuleId.NotFound', {'SecurityGroupRuleIds': [rule, 'sgr-0']}),
-                              ('MissingParameter', {'IpPermissions': [permission(9092)]}),
-                              ('DryRunOperation', {'SecurityGroupRuleIds': [rule], 'DryRun': True})):
-            self.assertEqual(expect_error(self.ec2.revoke_security_group_ingress, GroupId=self.group, **request)[1], code)
-        self.assertEqual(expect_error(self.ec2.delete_security_group, GroupId=clients)[1], 'DependencyViolation')
+        for code, request in (
+            ('InvalidPermission.NotFound', {'IpPermissions': [permission(9092, LOCAL, OTHER)]}),
+            ('InvalidPermission.NotFound', {'IpPermissions': [permission(9092, LOCAL, ToPort=9098)]}),
+            ('InvalidSecurityGroupRuleId.NotFound', {'SecurityGroupRuleIds': [rule, 'sgr-0']}),
+            ('MissingParameter', {'IpPermissions': [permission(9092)]}),
+            ('DryRunOperation', {'SecurityGroupRuleIds': [rule], 'DryRun': True}),
+        ):
+            self.assertEqual(
+                expect_error(self.ec2.revoke_security_group_ingress, GroupId=self.group, **request)[1], code
+            )
+        self.assertEqual(
+            expect_error(self.ec2.delete_security_group, GroupId=clients)[1], 'DependencyViolation'
+        )
         self.assertEqual(self.permissions(), before)
 
     def test_a_replaced_firewall_range_is_refused(self):
@@ -133,10 +167,21 @@ class Credentials(unittest.TestCase):
         aws.serve(cls)
         cls.iam, cls.pca = cls.account.client('iam'), cls.account.client('acm-pca')
         configuration = {'KeyAlgorithm': 'RSA_2048', 'SigningAlgorithm': 'SHA256WITHRSA', 'Subject': {}}
-        cls.authorities = [cls.pca.create_certificate_authority(CertificateAuthorityType='ROOT', CertificateAuthorityConfiguration=configuration)
-                           ['CertificateAuthorityArn'] for _ in range(2)]
-        cls.arn = cls.account.create('secured', Provisioned=aws.provisioned(ClientAuthentication={
-            'Sasl': {'Iam': {'Enabled': True}, 'Scram': {'Enabled': True}}, 'Tls': {'CertificateAuthorityArnList': cls.authorities[:1]}}))
+        cls.authorities = [
+            cls.pca.create_certificate_authority(
+                CertificateAuthorityType='ROOT', CertificateAuthorityConfiguration=configuration
+            )['CertificateAuthorityArn']
+            for _ in range(2)
+        ]
+        cls.arn = cls.account.create(
+            'secured',
+            Provisioned=aws.provisioned(
+                ClientAuthentication={
+                    'Sasl': {'Iam': {'Enabled': True}, 'Scram': {'Enabled': True}},
+                    'Tls': {'CertificateAuthorityArnList': cls.authorities[:1]},
+                }
+            ),
+        )
         cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
 
     def works(self, keys):
@@ -151,7 +196,9 @@ class Credentials(unittest.TestCase):
         self.iam.put_role_policy(RoleName=name, **EVERYTHING)
 
     def assume(self, name):
-        session = self.account.client('sts').assume_role(RoleArn=f'arn:aws:iam::000000000000:role/{name}', RoleSessionName='test')
+        session = self.account.client('sts').assume_role(
+            RoleArn=f'arn:aws:iam::000000000000:role/{name}', RoleSessionName='test'
+        )
         return aws.keys_of(session['Credentials'])
 
     def test_an_inactive_or_deleted_key_is_refused(self):
@@ -183,32 +230,69 @@ class Credentials(unittest.TestCase):
         self.assertTrue(self.works(session))
 
         now = datetime.datetime.now(datetime.timezone.utc).isoformat(timespec='milliseconds')
-        self.iam.put_role_policy(RoleName='leaked', PolicyName='AWSRevokeOlderSessions', PolicyDocument=json.dumps({'Statement': [
-            {'Effect': 'Deny', 'Action': '*', 'Resource': '*', 'Condition': {'DateLessThan': {'aws:TokenIssueTime': now}}}]}))
+        self.iam.put_role_policy(
+            RoleName='leaked',
+            PolicyName='AWSRevokeOlderSessions',
+            PolicyDocument=json.dumps(
+                {
+                    'Statement': [
+                        {
+                            'Effect': 'Deny',
+                            'Action': '*',
+                            'Resource': '*',
+                            'Condition': {'DateLessThan': {'aws:TokenIssueTime': now}},
+                        }
+                    ]
+                }
+            ),
+        )
         self.assertEqual([self.works(session), self.works(self.assume('leaked'))], [False, True])
 
     def test_a_rotated_or_disassociated_secret_is_refused(self):
         secret = self.account.secret('AmazonMSK_bob', 'bob', 'first')
         brokers = self.account.brokers(self.arn, 'SaslScram')
-        login = {'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'SCRAM-SHA-512', 'ssl.ca.location': self.account.ca_file, 'sasl.username': 'bob'}
+        login = {
+            'security.protocol': 'SASL_SSL',
+            'sasl.mechanism': 'SCRAM-SHA-512',
+            'ssl.ca.location': self.account.ca_file,
+            'sasl.username': 'bob',
+        }
 
         def valid_passwords():
-            return [word for word in ('first', 'second') if aws.round_trip(brokers, 'orders', **login, **{'sasl.password': word}) is None]
+            return [
+                word
+                for word in ('first', 'second')
+                if aws.round_trip(brokers, 'orders', **login, **{'sasl.password': word}) is None
+            ]
+
         self.kafka.batch_associate_scram_secret(ClusterArn=self.arn, SecretArnList=[secret])
         until_equal(valid_passwords, ['first'])
-        self.account.client('secretsmanager').put_secret_value(SecretId=secret, SecretString=json.dumps({'username': 'bob', 'password': 'second'}))
+        self.account.client('secretsmanager').put_secret_value(
+            SecretId=secret, SecretString=json.dumps({'username': 'bob', 'password': 'second'})
+        )
         until_equal(valid_passwords, ['second'])
         self.kafka.batch_disassociate_scram_secret(ClusterArn=self.arn, SecretArnList=[secret])
         until_equal(valid_passwords, [])
 
     def client_context(self, authority):
         file = f'{self.account.folder}/client.pem'
-        request = subprocess.run(['openssl', 'req', '-new', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=app', '-keyout', file],
-                                 capture_output=True, check=True).stdout
-        issued = self.pca.issue_certificate(CertificateAuthorityArn=authority, Csr=request, SigningAlgorithm='SHA256WITHRSA',
-                                            Validity={'Value': 3, 'Type': 'DAYS'})['CertificateArn']
+        request = subprocess.run(
+            ['openssl', 'req', '-new', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=app', '-keyout', file],
+            capture_output=True,
+            check=True,
+        ).stdout
+        issued = self.pca.issue_certificate(
+            CertificateAuthorityArn=authority,
+            Csr=request,
+            SigningAlgorithm='SHA256WITHRSA',
+            Validity={'Value': 3, 'Type': 'DAYS'},
+        )['CertificateArn']
         with open(file, 'a') as key:
-            key.write(self.pca.get_certificate(CertificateAuthorityArn=authority, CertificateArn=issued)['Certificate'])
+            key.write(
+                self.pca.get_certificate(CertificateAuthorityArn=authority, CertificateArn=issued)[
+                    'Certificate'
+                ]
+            )
 
         context = ssl.create_default_context(cafile=self.account.ca_file)
         context.load_cert_chain(file)
@@ -219,12 +303,16 @@ class Credentials(unittest.TestCase):
             with mock.patch('ssl.create_default_context', return_value=context):
                 with RawConnection(brokers, self.account.ca_file) as connection:
                     return connection.responds()
+
         brokers = self.account.brokers(self.arn, 'Tls')
         old, new = map(self.client_context, self.authorities)
         self.assertEqual([is_accepted(old), is_accepted(new)], [True, False])
 
-        self.kafka.update_security(ClusterArn=self.arn, CurrentVersion=self.account.info(self.arn)['CurrentVersion'],
-                                   ClientAuthentication={'Tls': {'CertificateAuthorityArnList': self.authorities[1:]}})
+        self.kafka.update_security(
+            ClusterArn=self.arn,
+            CurrentVersion=self.account.info(self.arn)['CurrentVersion'],
+            ClientAuthentication={'Tls': {'CertificateAuthorityArnList': self.authorities[1:]}},
+        )
         self.account.active(self.arn)
         until(lambda: is_accepted(new), 'the new CA is trusted')
         self.assertFalse(is_accepted(old))
@@ -233,12 +321,22 @@ class Credentials(unittest.TestCase):
 class ContainerToken(unittest.TestCase):
     @needs_root
     def test_as_root_a_replaced_token_is_refused_with_and_without_the_account(self):
-        arguments = '--container', '--preset', 'single', '--listeners', 'iam', '--data-dir', self.enterContext(Folder())
+        arguments = (
+            '--container',
+            '--preset',
+            'single',
+            '--listeners',
+            'iam',
+            '--data-dir',
+            self.enterContext(Folder()),
+        )
         first, second = 'a' * 16, 'b' * 16
         keys = {'AWS_ACCESS_KEY_ID': 'riparium', 'AWS_SECRET_ACCESS_KEY': first}
         for token, more in (first, ['--aws']), (second, []), (second, ['--aws']):
             with Server(*arguments, *more, environment={**os.environ, 'RIPARIUM_TOKEN': token}) as server:
-                self.assertEqual(logs_in(server.ready['listeners']['iam'], server.ready['ca'], keys), token == first, more)
+                self.assertEqual(
+                    logs_in(server.ready['listeners']['iam'], server.ready['ca'], keys), token == first, more
+                )
 
 
 if __name__ == '__main__':

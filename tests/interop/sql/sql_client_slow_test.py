@@ -1,4 +1,5 @@
 """`ripariumctl sql`, its shell, and the SQL statements of cluster files, with a real SQL server."""
+
 import fcntl
 import json
 import os
@@ -49,9 +50,15 @@ class Shell:
 
     def __init__(self, test, *options):
         self.terminal, other = os.openpty()
-        self.process = subprocess.Popen([CTL, 'sql', *options], stdin=other, stdout=other, stderr=other, start_new_session=True,
-                                        env={**os.environ, 'TERM': 'xterm', 'INPUTRC': os.devnull},
-                                        preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
+        self.process = subprocess.Popen(
+            [CTL, 'sql', *options],
+            stdin=other,
+            stdout=other,
+            stderr=other,
+            start_new_session=True,
+            env={**os.environ, 'TERM': 'xterm', 'INPUTRC': os.devnull},
+            preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0),
+        )
         os.close(other)
         test.addCleanup(os.close, self.terminal)
         test.addCleanup(self.process.kill)
@@ -80,12 +87,29 @@ class SqlCommand(unittest.TestCase):
         assert 'sql_problem' not in cls.server.ready, cls.server.ready
 
     def test_output_formats_keep_digits_and_quote_values(self):
-        self.assertEqual(run_cli('sql', '-o', 'csv', stdin='SELECT * FROM orders;').stdout,
-                         'ID,AMOUNT,NOTE\n1,12345678901234567890.10,"a,""b"""\n2,5.00,\n')
-        self.assertEqual(run_cli('sql', '-o', 'json', '--from-beginning', '--define', 'c=amount', '-e',
-                             'SELECT ${c} FROM orders EMIT CHANGES LIMIT 1').stdout, '{"AMOUNT":12345678901234567890.10}\n')
-        self.assertEqual(run_cli('sql', '-e', "SELECT '\x1b[2J' AS x FROM orders LIMIT 1").stdout, 'X\n?[2J\n')
-        self.assertRegex(run_cli('sql', '-e', 'DESCRIBE orders').stdout, r'(?s)Topic: orders.*AMOUNT +DECIMAL\(22, 2\)')
+        self.assertEqual(
+            run_cli('sql', '-o', 'csv', stdin='SELECT * FROM orders;').stdout,
+            'ID,AMOUNT,NOTE\n1,12345678901234567890.10,"a,""b"""\n2,5.00,\n',
+        )
+        self.assertEqual(
+            run_cli(
+                'sql',
+                '-o',
+                'json',
+                '--from-beginning',
+                '--define',
+                'c=amount',
+                '-e',
+                'SELECT ${c} FROM orders EMIT CHANGES LIMIT 1',
+            ).stdout,
+            '{"AMOUNT":12345678901234567890.10}\n',
+        )
+        self.assertEqual(
+            run_cli('sql', '-e', "SELECT '\x1b[2J' AS x FROM orders LIMIT 1").stdout, 'X\n?[2J\n'
+        )
+        self.assertRegex(
+            run_cli('sql', '-e', 'DESCRIBE orders').stdout, r'(?s)Topic: orders.*AMOUNT +DECIMAL\(22, 2\)'
+        )
         self.assertEqual(len(rows("PRINT 'orders' FROM BEGINNING LIMIT 2")), 2)
 
     def test_a_script_stops_at_its_first_error_and_shows_the_place(self):
@@ -126,7 +150,9 @@ class SqlCommand(unittest.TestCase):
         run_cli('sql', '--from-beginning', '-e', 'SELECT * FROM large EMIT CHANGES LIMIT 2')
         query = next(it['ID'] for it in rows('SHOW QUERIES') if it['ID'].startswith('INSERT'))
         self.assertIn('FILTERED: 1 row', run_cli('sql', 'diagnose', query).stdout)
-        self.assertEqual(json.loads(run_cli('sql', 'diagnose', query, '-o', 'json').stdout)['inputs'][0]['end_offset'], 2)
+        self.assertEqual(
+            json.loads(run_cli('sql', 'diagnose', query, '-o', 'json').stdout)['inputs'][0]['end_offset'], 2
+        )
         run_cli('topic', 'create', 'clicks')
         run_cli('produce', 'clicks', stdin='{"page":"home"}\n')
         run_cli('sql', stdin=run_cli('sql', 'infer', 'clicks').stdout)
@@ -143,14 +169,25 @@ class SqlCommand(unittest.TestCase):
         self.assertEqual(shell.leave('exit\n'), 0)
 
     def test_contexts_protect_a_named_server(self):
-        run_cli('context', 'create', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--production')
+        run_cli(
+            'context',
+            'create',
+            'live',
+            '-b',
+            self.server.bootstrap,
+            '--ksql-url',
+            self.server.ready['sql'],
+            '--production',
+        )
         self.addCleanup(run_cli, 'context', 'delete', 'live', '--yes')
         sql = ('sql', '--context', 'live', '-e')
         self.assertIn('5.00', run_cli(*sql, 'SELECT * FROM orders').stdout)
         self.assertIn('read-only', run_cli(*sql, 'INSERT INTO orders (id) VALUES (3)', code=1).stderr)
         self.assertIn('No changes', run_cli('apply', '--context', 'live', '-f', self.document).stdout)
         run_cli('context', 'set', 'live', '--read-write')
-        self.assertIn('--confirm GONE', run_cli(*sql, 'DROP STREAM IF EXISTS ${s}', '--define', 's=gone', code=1).stderr)
+        self.assertIn(
+            '--confirm GONE', run_cli(*sql, 'DROP STREAM IF EXISTS ${s}', '--define', 's=gone', code=1).stderr
+        )
         run_cli(*sql, 'DROP STREAM IF EXISTS gone', '--confirm', 'GONE')
 
         # A refusal of a nested script comes before the first statement of the outer one.
@@ -180,7 +217,10 @@ class SqlDocuments(unittest.TestCase):
             self.assertEqual(rows('SELECT id FROM orders'), [{'ID': 1}, {'ID': 2}])
 
             changed = SCRIPT.replace("'100'", "'200'")
-            self.assertIn('shop.sql:6:1: LARGE exists', run_cli('apply', '-f', write_document(folder, changed), code=1).stderr)
+            self.assertIn(
+                'shop.sql:6:1: LARGE exists',
+                run_cli('apply', '-f', write_document(folder, changed), code=1).stderr,
+            )
             write_document(folder, changed.replace('STREAM large', 'OR REPLACE STREAM large'))
             self.assertIn('~ sql LARGE', run_cli('apply', '-f', document).stdout)
 
@@ -194,7 +234,9 @@ class SqlDocuments(unittest.TestCase):
             self.assertEqual([row['NAME'] for row in rows('SHOW STREAMS')], ['KSQL_PROCESSING_LOG'])
             self.assertIn('LARGE', run_cli('topic', 'list').stdout)
 
-        self.assertIn('amount > 200', run_cli('run', '-f', dump, '--', CTL, 'sql', '-e', 'SHOW QUERIES').stdout)
+        self.assertIn(
+            'amount > 200', run_cli('run', '-f', dump, '--', CTL, 'sql', '-e', 'SHOW QUERIES').stdout
+        )
 
     def test_enabling_after_a_late_installation_waits_for_the_statements(self):
         folder, cache = self.enterContext(Folder()), self.enterContext(Folder())
@@ -209,7 +251,9 @@ class SqlDocuments(unittest.TestCase):
         document = write_document(folder)
         os.rename(f'{folder}/shop.sql', f'{other}/shop.sql')
         os.symlink(f'{other}/shop.sql', f'{folder}/shop.sql')
-        self.assertIn('sql[0]: a SQL file must be in', run_cli('cluster', 'validate', document, code=1).stderr)
+        self.assertIn(
+            'sql[0]: a SQL file must be in', run_cli('cluster', 'validate', document, code=1).stderr
+        )
 
 
 if __name__ == '__main__':

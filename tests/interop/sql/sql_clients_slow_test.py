@@ -1,4 +1,5 @@
 """The client libraries for ksqlDB from PyPI and npm work with the SQL server. The checks are in peers/."""
+
 import json
 import os
 import subprocess
@@ -11,9 +12,11 @@ from harness.streaming_sql import TIMEOUT_SECONDS, SqlServer, eventually
 
 registries.OPTIONAL_WHEELS.update(
     ksqldb='ksqldb==1.0.1',
-    ksql_python_ng='ksql-python-ng==0.29.0.1 httpx==0.27.2',  # It passes an argument that httpx 0.28 has removed.
+    # It passes an argument that httpx 0.28 has removed.
+    ksql_python_ng='ksql-python-ng==0.29.0.1 httpx==0.27.2',
     ksqldb_client='ksqldb-client==0.28.2a2',
-    jetblack_ksql_dbapi='jetblack-ksql-dbapi[httpx]==0.1.0')
+    jetblack_ksql_dbapi='jetblack-ksql-dbapi[httpx]==0.1.0',
+)
 
 
 class Clients(unittest.TestCase):
@@ -29,11 +32,19 @@ class Clients(unittest.TestCase):
         eventually(lambda: cls.sql.rows('SELECT n FROM totals;'), [[1000]] * 20)
 
     def run_peer(self, *command, environment):
-        self.assertEqual(subprocess.check_output([*command, self.sql.url], env=environment, timeout=TIMEOUT_SECONDS), b'ok\n')
+        self.assertEqual(
+            subprocess.check_output([*command, self.sql.url], env=environment, timeout=TIMEOUT_SECONDS),
+            b'ok\n',
+        )
 
     def run_python(self, client, python=sys.executable):
-        self.run_peer(python, '-B', registries.PEERS / 'sql_clients.py', client,
-                      environment={**os.environ, 'PYTHONPATH': str(registries.toolchain(client))})
+        self.run_peer(
+            python,
+            '-B',
+            registries.PEERS / 'sql_clients.py',
+            client,
+            environment={**os.environ, 'PYTHONPATH': str(registries.toolchain(client))},
+        )
 
     def test_npm_ksqldb_client(self):
         node, environment = registries.node('node-sql')
@@ -49,7 +60,10 @@ class Clients(unittest.TestCase):
         self.run_python('ksqldb_client')
 
     def test_pypi_jetblack_ksql_dbapi(self):
-        self.run_python('jetblack_ksql_dbapi', sys.executable if sys.version_info >= (3, 12) else registries.conda('python=3.12') / 'bin/python')
+        self.run_python(
+            'jetblack_ksql_dbapi',
+            sys.executable if sys.version_info >= (3, 12) else registries.conda('python=3.12') / 'bin/python',
+        )
 
 
 if __name__ == '__main__':

@@ -1,4 +1,5 @@
 """Manages the connectors of a real Kafka Connect worker with SQL statements."""
+
 import json
 import pathlib
 import socket
@@ -22,7 +23,7 @@ class SqlConnectors(unittest.TestCase):
         cls.cluster.ctl('connect', 'enable')
 
     def entity(self, statement, kind):
-        entity, = self.cluster.execute(statement)
+        (entity,) = self.cluster.execute(statement)
         self.assertEqual(entity['@type'], kind)
         return entity
 
@@ -37,38 +38,61 @@ class SqlConnectors(unittest.TestCase):
     def test_a_connector_feeds_a_stream_and_leaves_no_password_behind(self):
         cluster = self.cluster
         (self.folder / 'in.txt').write_text('one\n')
-        cluster.execute("CREATE STREAM lines (line STRING) WITH (KAFKA_TOPIC = 'lines', VALUE_FORMAT = 'KAFKA', PARTITIONS = 1);")
-        self.assertEqual(self.entity(self.create('`my lines`'), 'connector_info')['info']['config']['tasks.max'], '1')
+        cluster.execute(
+            "CREATE STREAM lines (line STRING) WITH (KAFKA_TOPIC = 'lines', VALUE_FORMAT = 'KAFKA', "
+            'PARTITIONS = 1);'
+        )
+        self.assertEqual(
+            self.entity(self.create('`my lines`'), 'connector_info')['info']['config']['tasks.max'], '1'
+        )
         self.assertIn('already exists', self.refusal(self.create('`my lines`')))
         self.entity(self.create('IF NOT EXISTS `my lines`'), 'warning_entity')
         eventually(lambda: cluster.rows('SELECT * FROM lines;'), [['one']])
 
-        eventually(lambda: json.loads(cluster.ctl('sql', '-o', 'json', '-e', 'LIST SOURCE CONNECTORS;'))['STATE'],
-                   'RUNNING (1/1 tasks RUNNING)')
+        eventually(
+            lambda: json.loads(cluster.ctl('sql', '-o', 'json', '-e', 'LIST SOURCE CONNECTORS;'))['STATE'],
+            'RUNNING (1/1 tasks RUNNING)',
+        )
         self.assertEqual(self.entity('SHOW SINK CONNECTORS;', 'connector_list')['connectors'], [])
         describe = 'DESCRIBE CONNECTOR `my lines`;'
-        eventually(lambda: [source['name'] for source in self.entity(describe, 'connector_description')['sources']], ['LINES'])
-        self.assertRegex(cluster.ctl('sql', '-e', describe), r'(?s)Name: my lines.*State: RUNNING.*Topics: lines.*Sources: LINES')
+        eventually(
+            lambda: [source['name'] for source in self.entity(describe, 'connector_description')['sources']],
+            ['LINES'],
+        )
+        self.assertRegex(
+            cluster.ctl('sql', '-e', describe),
+            r'(?s)Name: my lines.*State: RUNNING.*Topics: lines.*Sources: LINES',
+        )
         self.assertIn('FileStreamSinkConnector', cluster.ctl('sql', '-e', 'SHOW CONNECTOR PLUGINS;'))
 
-        commands = json.dumps(cluster.rows("PRINT '_confluent-ksql-default__command_topic' FROM BEGINNING LIMIT 2;"))
+        commands = json.dumps(
+            cluster.rows("PRINT '_confluent-ksql-default__command_topic' FROM BEGINNING LIMIT 2;")
+        )
         self.assertIn('CREATE STREAM lines', commands)
         self.assertNotIn('connector', json.dumps(cluster.rest('/status')).lower())
-        self.assertNotIn(PASSWORD, commands + cluster.ctl('sql', 'logs', '--tail', '2000') + cluster.ctl('dump'))
+        self.assertNotIn(
+            PASSWORD, commands + cluster.ctl('sql', 'logs', '--tail', '2000') + cluster.ctl('dump')
+        )
 
-        self.assertEqual(self.entity('DROP CONNECTOR `my lines`;', 'drop_connector')['connectorName'], 'my lines')
+        self.assertEqual(
+            self.entity('DROP CONNECTOR `my lines`;', 'drop_connector')['connectorName'], 'my lines'
+        )
         self.assertIn('Unknown connector', self.refusal('DROP CONNECTOR `my lines`;'))
         self.entity('DROP CONNECTOR IF EXISTS `my lines`;', 'warning_entity')
         self.assertEqual(cluster.servers()[0]['pid'], self.first_server)
 
     def test_an_invalid_configuration_gives_the_error_of_connect(self):
-        create = f"CREATE SINK CONNECTOR c WITH ('a.password' = '{PASSWORD}', 'connector.class' = 'Nonesuch');"
+        create = (
+            f"CREATE SINK CONNECTOR c WITH ('a.password' = '{PASSWORD}', 'connector.class' = 'Nonesuch');"
+        )
         error = run_cli('sql', '-e', create, code=1).stderr
         self.assertIn('Nonesuch', error)
         self.assertNotIn(PASSWORD, error)
 
     def test_only_the_owners_own_statement_starts_a_connector(self):
-        self.assertIn('only the OS user', self.refusal(self.create('sneaky'), {'Riparium-No-Connectors': 'true'}))
+        self.assertIn(
+            'only the OS user', self.refusal(self.create('sneaky'), {'Riparium-No-Connectors': 'true'})
+        )
         document = self.folder / 'sneaky.yaml'
         document.write_text(json.dumps({'sql': [{'text': self.create('sneaky')}]}))
         self.assertIn('needs an approval', run_cli('apply', '-f', document, code=1).stderr)
@@ -76,7 +100,9 @@ class SqlConnectors(unittest.TestCase):
 
     def test_the_relay_to_connect_admits_only_sql_servers(self):
         properties = self.entity('SHOW PROPERTIES;', 'properties')['properties']
-        url = urllib.parse.urlsplit(next(it['value'] for it in properties if it['name'] == 'ksql.connect.url'))
+        url = urllib.parse.urlsplit(
+            next(it['value'] for it in properties if it['name'] == 'ksql.connect.url')
+        )
         with socket.create_connection((url.hostname, url.port), timeout=60) as connection:
             self.assertEqual(connection.recv(1), b'')
 

@@ -1,4 +1,7 @@
-"""With exactly_once_v2 and two SQL servers, aggregates stay exact when a server and a broker are killed under load."""
+"""With exactly_once_v2 and two SQL servers, aggregates stay exact when a server and a broker are killed under
+load.
+"""
+
 import collections
 import itertools
 import json
@@ -26,7 +29,9 @@ TABLES = ('BY_SHOP', 'BY_SECOND')
 
 
 class Payments(threading.Thread):
-    """Produces up to 500 payments a second. `amounts` lists the acknowledged ones by the table and key of each aggregate."""
+    """Produces up to 500 payments a second. `amounts` lists the acknowledged ones by the table and key of
+    each aggregate.
+    """
 
     def __init__(self, config):
         super().__init__()
@@ -38,7 +43,12 @@ class Payments(threading.Thread):
     def run(self):
         while not self.stopping.wait(0.02):
             for number in range(self.sent, self.sent + 10):
-                self.producer.produce('payments', json.dumps({'shop': f's{number % 17}', 'amount': number}), f'a{number % 23}', on_delivery=self.delivered)
+                self.producer.produce(
+                    'payments',
+                    json.dumps({'shop': f's{number % 17}', 'amount': number}),
+                    f'a{number % 23}',
+                    on_delivery=self.delivered,
+                )
             self.sent += 10
             self.producer.poll(0)
         self.producer.flush(TIMEOUT_SECONDS)
@@ -63,9 +73,22 @@ class ExactlyOnce(unittest.TestCase):
         self.victim, self.survivor = (self.enterContext(SqlServer(self.cluster.bootstrap)) for _ in range(2))
         self.victim.execute(STATEMENTS, {'processing.guarantee': 'exactly_once_v2'})
 
-        self.consumer = Consumer({**self.config, 'group.id': 'check', 'enable.auto.commit': False, 'isolation.level': 'read_committed'})
+        self.consumer = Consumer(
+            {
+                **self.config,
+                'group.id': 'check',
+                'enable.auto.commit': False,
+                'isolation.level': 'read_committed',
+            }
+        )
         self.addCleanup(self.consumer.close)
-        self.consumer.assign([TopicPartition(table, partition, OFFSET_BEGINNING) for table in TABLES for partition in range(PARTITIONS)])
+        self.consumer.assign(
+            [
+                TopicPartition(table, partition, OFFSET_BEGINNING)
+                for table in TABLES
+                for partition in range(PARTITIONS)
+            ]
+        )
 
         self.updates = collections.defaultdict(list)
         self.newest_ms = {}
@@ -82,13 +105,22 @@ class ExactlyOnce(unittest.TestCase):
         return sum(map(len, self.updates.values()))
 
     def await_progress(self):
-        """Waits until each partition of each table has counted a payment that is made five seconds from now."""
+        """Waits until each partition of each table has counted a payment that is made five
+        seconds from now.
+        """
         target_ms = (time.time() + 5) * 1000
-        eventually(lambda: self.receive() and sum(newest > target_ms for newest in self.newest_ms.values()), len(TABLES) * PARTITIONS)
+        eventually(
+            lambda: self.receive() and sum(newest > target_ms for newest in self.newest_ms.values()),
+            len(TABLES) * PARTITIONS,
+        )
 
     def working_servers(self, group):
-        return sum(b'payments' in (member.assignment or b'') or b'repartition' in (member.assignment or b'')
-                   for found in self.admin.list_groups(group, TIMEOUT_SECONDS) if found.state == 'Stable' for member in found.members)
+        return sum(
+            b'payments' in (member.assignment or b'') or b'repartition' in (member.assignment or b'')
+            for found in self.admin.list_groups(group, TIMEOUT_SECONDS)
+            if found.state == 'Stable'
+            for member in found.members
+        )
 
     def test_each_payment_is_counted_once(self):
         groups = [query['applicationId'] for query in self.victim.queries().values()]
@@ -109,10 +141,18 @@ class ExactlyOnce(unittest.TestCase):
         eventually(self.receive, len(TABLES) * payments.sent)
         self.assertEqual(set(self.updates), set(payments.amounts))
         for key, amounts in payments.amounts.items():
-            self.assertEqual([update['N'] for update in self.updates[key]], list(range(1, len(amounts) + 1)), key)
+            self.assertEqual(
+                [update['N'] for update in self.updates[key]], list(range(1, len(amounts) + 1)), key
+            )
             totals = [0, *(update['TOTAL'] for update in self.updates[key])]
-            self.assertCountEqual([after - before for before, after in itertools.pairwise(totals)], amounts, key)
-        shops = sorted([key.decode(), len(amounts), sum(amounts)] for (table, key), amounts in payments.amounts.items() if table == 'BY_SHOP')
+            self.assertCountEqual(
+                [after - before for before, after in itertools.pairwise(totals)], amounts, key
+            )
+        shops = sorted(
+            [key.decode(), len(amounts), sum(amounts)]
+            for (table, key), amounts in payments.amounts.items()
+            if table == 'BY_SHOP'
+        )
         for server in self.victim, self.survivor:
             eventually(lambda: sorted(server.rows('SELECT * FROM by_shop;')), shops)
         print(f'{payments.sent} payments gave {len(self.updates)} exact aggregates.')

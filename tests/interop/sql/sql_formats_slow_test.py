@@ -1,11 +1,16 @@
-"""SQL exchanges Avro, Protobuf and JSON Schema records with the serializers of confluent-kafka, through the schema registry."""
+"""SQL exchanges Avro, Protobuf and JSON Schema records with the serializers of confluent-kafka, through the
+schema registry.
+"""
+
 import http.server
 import threading
 import unittest
 import urllib.error
 import urllib.request
 
-from harness import serializers  # First, so that the current confluent-kafka is loaded instead of the system's.
+from harness import (
+    serializers,
+)  # First, so that the current confluent-kafka is loaded instead of the system's.
 from harness.server import Server
 from harness.streaming_sql import EARLIEST, TIMEOUT_SECONDS, SqlServer, eventually
 
@@ -24,9 +29,16 @@ class RegistryProxy(http.server.BaseHTTPRequestHandler):
             self.send_error(503)
             return
 
-        request = urllib.request.Request(self.server.target + self.path, body or None, {'Content-Type': 'application/json'}, method=self.command)
+        request = urllib.request.Request(
+            self.server.target + self.path,
+            body or None,
+            {'Content-Type': 'application/json'},
+            method=self.command,
+        )
         try:
-            response = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=TIMEOUT_SECONDS)
+            response = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(
+                request, timeout=TIMEOUT_SECONDS
+            )
         except urllib.error.HTTPError as error:
             response = error
 
@@ -51,7 +63,12 @@ class RegistryFormats(unittest.TestCase):
         cls.proxy.target, cls.proxy.down = cls.python.url, False
         threading.Thread(target=cls.proxy.serve_forever).start()
         cls.addClassCleanup(cls.proxy.shutdown)
-        cls.sql = cls.enterClassContext(SqlServer(cls.cluster.bootstrap, {'ksql.schema.registry.url': f'http://127.0.0.1:{cls.proxy.server_port}'}))
+        cls.sql = cls.enterClassContext(
+            SqlServer(
+                cls.cluster.bootstrap,
+                {'ksql.schema.registry.url': f'http://127.0.0.1:{cls.proxy.server_port}'},
+            )
+        )
 
     def produce(self, topic, *values):
         producer = Producer(self.ctl.config)
@@ -65,10 +82,14 @@ class RegistryFormats(unittest.TestCase):
             return consumer.poll(TIMEOUT_SECONDS)
 
     def create_orders(self, kind, name):
-        """Registers the hand-written schema, creates a stream without naming its columns, and returns a record for it."""
+        """Registers the hand-written schema, creates a stream without naming its columns, and returns a
+        record for it.
+        """
         record = self.python.write(kind, self.ctl.create_topic(name), serializers.ORDER)
         message = ", VALUE_SCHEMA_FULL_NAME = 'shop.Order'" if kind == 'PROTOBUF' else ''
-        self.sql.execute(f"CREATE STREAM {name} WITH (KAFKA_TOPIC = '{name}', VALUE_FORMAT = '{FORMATS[kind]}'{message});")
+        self.sql.execute(
+            f"CREATE STREAM {name} WITH (KAFKA_TOPIC = '{name}', VALUE_FORMAT = '{FORMATS[kind]}'{message});"
+        )
         return record
 
     def test_hand_written_schemas_with_references_are_read_and_written(self):
@@ -76,14 +97,18 @@ class RegistryFormats(unittest.TestCase):
             with self.subTest(kind):
                 name = f'orders_{kind}'
                 self.produce(name, self.create_orders(kind, name), b'unreadable')
-                self.assertEqual(self.sql.rows(f'SELECT id, total, tags, counts, state FROM {name};'), [ORDER_ROW])
+                self.assertEqual(
+                    self.sql.rows(f'SELECT id, total, tags, counts, state FROM {name};'), [ORDER_ROW]
+                )
                 self.assertIn('đơn-1', str(self.sql.rows(f"PRINT '{name}' FROM BEGINNING LIMIT 1;")))
 
                 inferred = self.sql.rest('/riparium/infer', {'topic': name})
                 self.sql.execute(inferred['statement'])
                 self.sql.execute(f"""INSERT INTO {inferred['name']} (id, total, tags, counts, state)
                                      VALUES ('đơn-1', STRUCT(currency := 'VND', cents := -250), ARRAY['a', 'b'], MAP('lamp' := 2), 'PAID');""")
-                self.assertEqual(self.python.read(kind, name, self.record(name, 2).value()), serializers.ORDER)
+                self.assertEqual(
+                    self.python.read(kind, name, self.record(name, 2).value()), serializers.ORDER
+                )
                 refusal = self.sql.rest('/ksql', {'ksql': f"INSERT INTO {name} (state) VALUES ('LOST');"})
                 self.assertEqual(refusal['error_code'], 40001, refusal)
                 self.assertEqual(self.python.client().get_versions(f'{name}-value'), [1])
@@ -93,17 +118,32 @@ class RegistryFormats(unittest.TestCase):
         for kind, name in FORMATS.items():
             with self.subTest(kind):
                 sink = f'SINK_{kind}'
-                self.sql.execute(f"""CREATE TABLE {sink} WITH (FORMAT = '{name}')
-                                     AS SELECT id, state, SUM(total->cents) AS cents FROM sales GROUP BY id, state;""", EARLIEST)
+                self.sql.execute(
+                    f"""CREATE TABLE {sink} WITH (FORMAT = '{name}')
+                                     AS SELECT id, state, SUM(total->cents) AS cents FROM sales GROUP BY id, state;""",
+                    EARLIEST,
+                )
 
                 record = self.record(sink, 0)
-                for data, expected in (record.key(), {'ID': 'đơn-1', 'STATE': 'PAID'}), (record.value(), {'CENTS': -250}):
-                    message = self.python.registered_message(serializers.schema_id(data)) if kind == 'PROTOBUF' else None
+                for data, expected in (
+                    (record.key(), {'ID': 'đơn-1', 'STATE': 'PAID'}),
+                    (record.value(), {'CENTS': -250}),
+                ):
+                    message = (
+                        self.python.registered_message(serializers.schema_id(data))
+                        if kind == 'PROTOBUF'
+                        else None
+                    )
                     self.assertEqual(self.python.read(kind, sink, data, message=message), expected)
-                self.assertEqual(self.sql.rows(f"SELECT cents FROM {sink} WHERE id = 'đơn-1' AND state = 'PAID';"), [[-250]])
+                self.assertEqual(
+                    self.sql.rows(f"SELECT cents FROM {sink} WHERE id = 'đơn-1' AND state = 'PAID';"),
+                    [[-250]],
+                )
 
                 self.sql.execute(f'DROP TABLE {sink} DELETE TOPIC;')
-                self.assertEqual([subject for subject in self.python.client().get_subjects() if sink in subject], [])
+                self.assertEqual(
+                    [subject for subject in self.python.client().get_subjects() if sink in subject], []
+                )
 
     def test_logical_types_survive_and_a_column_can_be_added(self):
         for name in FORMATS.values():
@@ -115,21 +155,31 @@ class RegistryFormats(unittest.TestCase):
                                      INSERT INTO typed_{name} (s) VALUES ('new');
                                      CREATE STREAM inferred_{name} {options};""")
 
-                self.assertEqual(self.sql.rows(f'SELECT * FROM inferred_{name};'),
-                                 [[1.5, '2026-05-04', '12:30:01', '2026-05-04T12:30:01.123', None], [None] * 4 + ['new']])
+                self.assertEqual(
+                    self.sql.rows(f'SELECT * FROM inferred_{name};'),
+                    [[1.5, '2026-05-04', '12:30:01', '2026-05-04T12:30:01.123', None], [None] * 4 + ['new']],
+                )
 
     def test_no_record_is_skipped_while_the_registry_is_down(self):
         record = self.create_orders('AVRO', 'encoded')
-        _, *created = self.sql.execute("""CREATE STREAM plain (id STRING) WITH (KAFKA_TOPIC = 'plain', PARTITIONS = 1, VALUE_FORMAT = 'JSON');
+        _, *created = (
+            self.sql.execute("""CREATE STREAM plain (id STRING) WITH (KAFKA_TOPIC = 'plain', PARTITIONS = 1, VALUE_FORMAT = 'JSON');
                                           CREATE STREAM reader WITH (VALUE_FORMAT = 'JSON') AS SELECT id FROM encoded;
                                           CREATE STREAM writer WITH (VALUE_FORMAT = 'AVRO') AS SELECT id FROM plain;""")
+        )
 
         self.proxy.down = True
         try:
             self.produce('encoded', record)
             self.produce('plain', b'{"id": "p"}')
             for entity in created:
-                eventually(lambda: 'schema registry' in str(self.sql.queries()[entity['commandStatus']['queryId']].get('error')), True)
+                eventually(
+                    lambda: (
+                        'schema registry'
+                        in str(self.sql.queries()[entity['commandStatus']['queryId']].get('error'))
+                    ),
+                    True,
+                )
         finally:
             self.proxy.down = False
 

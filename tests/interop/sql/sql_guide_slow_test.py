@@ -1,4 +1,5 @@
 """Runs the `sql` blocks of the user guide with a real server."""
+
 import json
 import unittest
 
@@ -17,13 +18,20 @@ def sql_blocks(page):
 
 class SqlGuide(unittest.TestCase):
     def test_only_the_tested_pages_have_statements(self):
-        self.assertCountEqual([page.name for page in guide.PAGES if sql_blocks(page)], ['sql.md', 'sql-functions.md', 'sql-reference.md'])
+        self.assertCountEqual(
+            [page.name for page in guide.PAGES if sql_blocks(page)],
+            ['sql.md', 'sql-functions.md', 'sql-reference.md'],
+        )
 
     def test_the_tutorial_finds_the_boilers_readings(self):
         *setup, push, pull = sql_blocks('sql.md')
         with SqlCluster('--preset', 'single') as cluster:
+
             def run(statements):
-                return [json.loads(line) for line in cluster.ctl('sql', '-o', 'json', '-e', statements).splitlines()]
+                return [
+                    json.loads(line)
+                    for line in cluster.ctl('sql', '-o', 'json', '-e', statements).splitlines()
+                ]
 
             cluster.execute(''.join(setup))
             self.assertEqual([row['TEMPERATURE'] for row in run(push)], [80, 90])

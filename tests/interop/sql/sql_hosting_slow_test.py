@@ -1,4 +1,7 @@
-"""Tests the SQL servers that Riparium runs: secured clusters, faults, restored data folders and external clusters."""
+"""Tests the SQL servers that Riparium runs: secured clusters, faults, restored data folders and external
+clusters.
+"""
+
 import json
 import os
 import pathlib
@@ -17,14 +20,18 @@ EXACTLY_ONCE = {'RIPARIUM_SQL_KSQL_STREAMS_PROCESSING_GUARANTEE': 'exactly_once_
 
 
 def run_ctl(*arguments, stdin='', **variables):
-    return run_cli(*arguments, code=None, stdin=stdin, env={**os.environ, 'XDG_CACHE_HOME': install(), **variables})
+    return run_cli(
+        *arguments, code=None, stdin=stdin, env={**os.environ, 'XDG_CACHE_HOME': install(), **variables}
+    )
 
 
 def sell(cluster, amount, total):
     """Inserts a row, and waits for the new total. A pull query may fail during a rebalance."""
     cluster.ctl('sql', '-e', f"INSERT INTO sales VALUES ('a', {amount});")
     pull = {'ksql': "SELECT total FROM totals WHERE shop = 'a';"}
-    eventually(lambda: f'"columns": [{total}]' in json.dumps(cluster.rest('/query', pull)), f'the total {total}')
+    eventually(
+        lambda: f'"columns": [{total}]' in json.dumps(cluster.rest('/query', pull)), f'the total {total}'
+    )
 
 
 class SqlHosting(unittest.TestCase):
@@ -42,12 +49,18 @@ class SqlHosting(unittest.TestCase):
         self.assertIn(message, result.stderr)
 
     def test_a_query_with_avro_follows_the_listeners_although_acls_deny_everything(self):
-        cluster = self.enterContext(SqlCluster('--preset', 'single', '--listeners', 'scram', '--schema-registry', variables=EXACTLY_ONCE))
+        cluster = self.enterContext(
+            SqlCluster(
+                '--preset', 'single', '--listeners', 'scram', '--schema-registry', variables=EXACTLY_ONCE
+            )
+        )
         for resource in '--topic', '--group':
             cluster.ctl('acl', 'deny', '--principal', 'User:*', '--operation', 'all', resource, '*')
         cluster.execute(TOTALS.format('AVRO'))
         sell(cluster, 1, total=1)
-        self.assertNotIn('PRIVATE KEY', json.dumps(cluster.execute('SHOW PROPERTIES;')) + cluster.ctl('sql', 'logs'))
+        self.assertNotIn(
+            'PRIVATE KEY', json.dumps(cluster.execute('SHOW PROPERTIES;')) + cluster.ctl('sql', 'logs')
+        )
         cluster.ctl('cluster', 'listeners', 'mtls')
         sell(cluster, 2, total=3)
 
@@ -101,21 +114,44 @@ class SqlHosting(unittest.TestCase):
         self.assert_refused('exited with code 1', *run, KSQL_OPTS='-Xnonsense')
 
     def test_a_context_runs_a_server_with_its_own_credentials(self):
-        cluster = self.enterContext(Server('--preset', 'single', '--listeners', 'scram,mtls', '--schema-registry'))
+        cluster = self.enterContext(
+            Server('--preset', 'single', '--listeners', 'scram,mtls', '--schema-registry')
+        )
         password = 'a "quoted" \\ password'
         cluster.ctl('user', 'create', 'ann', '--password-stdin', stdin=password)
         cluster.ctl('certificate', 'issue', '--name', 'CN=app', '--out', str(self.folder))
 
-        logins = {'scram': ['--user', 'ann', '--password-stdin'], 'mtls': ['--certificate', str(self.folder / 'app.pem')]}
+        logins = {
+            'scram': ['--user', 'ann', '--password-stdin'],
+            'mtls': ['--certificate', str(self.folder / 'app.pem')],
+        }
         for name, login in logins.items():
             with self.subTest(name):
                 file = self.folder / f'{name}.properties'
                 file.write_text(cluster.ctl('client', 'config', *login, stdin=password))
 
-                self.ctl('context', 'create', name, '--command-config', str(file), '--sql-servers', '1', '--sql-service-id', name)
+                self.ctl(
+                    'context',
+                    'create',
+                    name,
+                    '--command-config',
+                    str(file),
+                    '--sql-servers',
+                    '1',
+                    '--sql-service-id',
+                    name,
+                )
                 self.assert_refused('read-only', 'sql', '--context', name, '-e', 'SHOW STREAMS;')
 
-                self.ctl('context', 'set', name, '--read-write', '--schema-registry-username', 'ann', stdin=password)
+                self.ctl(
+                    'context',
+                    'set',
+                    name,
+                    '--read-write',
+                    '--schema-registry-username',
+                    'ann',
+                    stdin=password,
+                )
                 script = f"""CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='{name}', VALUE_FORMAT='AVRO', PARTITIONS=1);
                              INSERT INTO s VALUES (4710 + 1); SELECT * FROM s;"""
                 self.assertIn('4711', self.ctl('sql', '--context', name, '-e', script))
@@ -123,10 +159,22 @@ class SqlHosting(unittest.TestCase):
 
     def test_a_context_runs_a_server_with_its_iam_key(self):
         account = self.enterContext(Account(str(self.folder / 'account')))
-        account.create('iam', Provisioned=provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
+        account.create(
+            'iam', Provisioned=provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}})
+        )
         file = self.folder / 'iam.properties'
         file.write_text(self.ctl('client', 'config', '--iam', '--data-dir', account.data_dir('iam')))
-        self.ctl('context', 'create', 'iam', '--command-config', str(file), '--sql-servers', '1', '--read-write', **account.root)
+        self.ctl(
+            'context',
+            'create',
+            'iam',
+            '--command-config',
+            str(file),
+            '--sql-servers',
+            '1',
+            '--read-write',
+            **account.root,
+        )
         script = """CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=1);
                     INSERT INTO s VALUES (4710 + 1); SELECT * FROM s;"""
         self.assertIn('4711', self.ctl('sql', '--context', 'iam', '-e', script, **account.root))

@@ -1,4 +1,7 @@
-"""The SQL server under restarts, concurrent statements, bad commands, failing queries and clients that stop reading."""
+"""The SQL server under restarts, concurrent statements, bad commands, failing queries and clients that stop
+reading.
+"""
+
 import concurrent.futures
 import json
 import os
@@ -29,7 +32,10 @@ def await_rows(sql, table, expected):
 
 
 def await_commit(sql, query, rows):
-    eventually(lambda: sum(part['position'] for part in sql.rest(f'/riparium/queries/{query}')['inputs']) == rows, 'a commit')
+    eventually(
+        lambda: sum(part['position'] for part in sql.rest(f'/riparium/queries/{query}')['inputs']) == rows,
+        'a commit',
+    )
 
 
 class SqlServerTest(unittest.TestCase):
@@ -42,34 +48,52 @@ class SqlServerTest(unittest.TestCase):
         self.topic = self._testMethodName[:40]
         self.prefix = f'_confluent-ksql-{self.topic}'
         self.command_topic = f'{self.prefix}_command_topic'
-        self.events = f"CREATE STREAM events (k STRING KEY, v INT) WITH (KAFKA_TOPIC='{self.topic}', VALUE_FORMAT='JSON', PARTITIONS=2);"
+        self.events = (
+            f"CREATE STREAM events (k STRING KEY, v INT) WITH (KAFKA_TOPIC='{self.topic}', "
+            "VALUE_FORMAT='JSON', PARTITIONS=2);"
+        )
 
     def sql_server(self, properties=None):
-        return SqlServer(self.server.bootstrap, {'ksql.service.id': self.topic, 'ksql.output.topic.name.prefix': self.topic,
-                                                 **(properties or {})})
+        return SqlServer(
+            self.server.bootstrap,
+            {
+                'ksql.service.id': self.topic,
+                'ksql.output.topic.name.prefix': self.topic,
+                **(properties or {}),
+            },
+        )
 
     def produce(self, topic, values):
-        producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'enable.idempotence': True})
+        producer = confluent_kafka.Producer(
+            {'bootstrap.servers': self.server.bootstrap, 'enable.idempotence': True}
+        )
         for value in values:
             producer.produce(topic, value, 'k')
         self.assertEqual(producer.flush(120), 0)
 
     def resources(self, sql, query_id):
         """Returns the topics, groups and state folders of a query."""
-        names = [*self.admin.list_topics(timeout=60).topics, *(group.id for group in self.admin.list_groups(timeout=60)),
-                 *os.listdir(sql.state_dir)]
+        names = [
+            *self.admin.list_topics(timeout=60).topics,
+            *(group.id for group in self.admin.list_groups(timeout=60)),
+            *os.listdir(sql.state_dir),
+        ]
         return [name for name in names if name.startswith(self.prefix) and query_id in name]
 
     def test_restart_keeps_queries_and_repeats_no_side_effect(self):
         with self.sql_server() as sql:
             sql.execute(f'{self.events} DROP STREAM events DELETE TOPIC;')
-            eventually(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
+            eventually(
+                lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted'
+            )
 
             sql.execute(self.events)
             insert(sql, ('before', 0))
 
             counts = start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'})
-            dropped = start_query(sql, 'CREATE TABLE by_value AS SELECT v, COUNT(*) AS n FROM events GROUP BY v;')
+            dropped = start_query(
+                sql, 'CREATE TABLE by_value AS SELECT v, COUNT(*) AS n FROM events GROUP BY v;'
+            )
             paused = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;')
             sql.execute(f'PAUSE {paused};')
 
@@ -83,7 +107,10 @@ class SqlServerTest(unittest.TestCase):
                 sql.kill()
 
             sql.start()
-            self.assertEqual({name: query['state'] for name, query in sql.queries().items()}, {counts: 'RUNNING', paused: 'PAUSED'})
+            self.assertEqual(
+                {name: query['state'] for name, query in sql.queries().items()},
+                {counts: 'RUNNING', paused: 'PAUSED'},
+            )
 
             insert(sql, ('a', 2))
             await_rows(sql, 'counts', [['a', 2]])
@@ -97,11 +124,17 @@ class SqlServerTest(unittest.TestCase):
             insert(sql, ('a', 3), ('a', 4))
             await_rows(sql, 'copy', [['a', 1], ['a', 2], ['a', 4]])
 
-            eventually(lambda: not self.resources(sql, dropped) + self.resources(sql, 'transient'), 'ended queries are cleaned up')
+            eventually(
+                lambda: not self.resources(sql, dropped) + self.resources(sql, 'transient'),
+                'ended queries are cleaned up',
+            )
 
     def delete_group(self, group):
         """Has the effect of offsets.retention.minutes."""
-        eventually(lambda: not any(found.members for found in self.admin.list_groups(group, timeout=60)), 'the group is empty')
+        eventually(
+            lambda: not any(found.members for found in self.admin.list_groups(group, timeout=60)),
+            'the group is empty',
+        )
         ctl_output(self.data_dir, 'group', 'delete', '--yes', group)
 
     def test_expired_offsets_repeat_no_rows(self):
@@ -112,7 +145,10 @@ class SqlServerTest(unittest.TestCase):
             await_rows(sql, 'counts', [['k', 2]])
 
             group = sql.queries()[query]['applicationId']
-            eventually(lambda: f'{group}-offset-backup-topic' in self.admin.list_topics(timeout=60).topics, 'a backup')
+            eventually(
+                lambda: f'{group}-offset-backup-topic' in self.admin.list_topics(timeout=60).topics,
+                'a backup',
+            )
             self.produce(self.topic, ['{"v": 1}'] * 3)
             with sql.query(f"PRINT '{group}-offset-backup-topic' FROM BEGINNING;") as backups:
                 next(row for row in backups if '"offset":5' in row[4])
@@ -136,7 +172,9 @@ class SqlServerTest(unittest.TestCase):
 
             sql.stop()
             self.admin.delete_topics([self.topic])[self.topic].result()
-            eventually(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
+            eventually(
+                lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted'
+            )
             clients.create_topic(self.server, self.topic, 1)
             self.produce(self.topic, (json.dumps({'v': value}) for value in range(3)))
 
@@ -147,11 +185,16 @@ class SqlServerTest(unittest.TestCase):
             eventually(lambda: not self.resources(sql, query), 'the backup is deleted')
 
     def test_dropped_topic_is_not_created_automatically(self):
-        with Server('--preset', 'ha', '--config', 'auto.create.topics.enable=true') as server, \
-                SqlServer(server.bootstrap, {'metadata.max.age.ms': 100}) as sql:
+        with (
+            Server('--preset', 'ha', '--config', 'auto.create.topics.enable=true') as server,
+            SqlServer(server.bootstrap, {'metadata.max.age.ms': 100}) as sql,
+        ):
             sql.execute(self.events)
             insert(sql, ('a', 1))
-            sql.execute("DROP STREAM events DELETE TOPIC; CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='s', FORMAT='JSON', PARTITIONS=1);")
+            sql.execute(
+                "DROP STREAM events DELETE TOPIC; CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='s', "
+                "FORMAT='JSON', PARTITIONS=1);"
+            )
             sql.execute('INSERT INTO s VALUES (1);')
             self.assertEqual(sql.rows('SELECT v FROM s EMIT CHANGES LIMIT 1;', EARLIEST), [[1]])
             self.assertEqual([topic['name'] for topic in sql.execute('SHOW TOPICS;')[0]['topics']], ['s'])
@@ -196,7 +239,11 @@ class SqlServerTest(unittest.TestCase):
             self.assertEqual([entry['state'] for entry in sql.queries().values()], ['RUNNING'])
 
     def test_two_servers_agree_forward_pulls_and_take_over(self):
-        with self.sql_server() as first, self.sql_server() as second, concurrent.futures.ThreadPoolExecutor() as pool:
+        with (
+            self.sql_server() as first,
+            self.sql_server() as second,
+            concurrent.futures.ThreadPoolExecutor() as pool,
+        ):
             for number in range(10):
                 request = {'ksql': f'CREATE TYPE t{number} AS INT;'}
                 results = [pool.submit(sql.rest, '/ksql', request) for sql in (first, second)]
@@ -204,13 +251,17 @@ class SqlServerTest(unittest.TestCase):
 
             first.execute(self.events)
             query = start_query(second, COUNTS)
-            eventually(lambda: len(first.rest('/clusterStatus')['clusterStatus']) == 2, 'both servers run the query')
+            eventually(
+                lambda: len(first.rest('/clusterStatus')['clusterStatus']) == 2, 'both servers run the query'
+            )
 
             expected = [[key, 1] for key in 'abcdefgh']
             insert(first, *expected)
             for sql in first, second:
                 await_rows(sql, 'counts', expected)
-                self.assertEqual([sql.rows(f"SELECT * FROM counts WHERE k = '{key}';")[0] for key, _ in expected], expected)
+                self.assertEqual(
+                    [sql.rows(f"SELECT * FROM counts WHERE k = '{key}';")[0] for key, _ in expected], expected
+                )
             self.assertEqual(first.rest(f'/riparium/queries/{query}')['rowsIn'], 8)
 
             await_commit(first, query, 8)
@@ -226,8 +277,11 @@ class SqlServerTest(unittest.TestCase):
             self.addCleanup(ctl_output, self.data_dir, 'fault', 'broker', 'start', leader)
 
             sql.execute(COUNTS, {'processing.guarantee': 'exactly_once_v2'})
-            acknowledgements = sql.rest('/inserts-stream', b'{"target": "events"}' + b'\n{"k": "a", "v": 1}' * 10_000,
-                                        {'Accept': 'application/json'})
+            acknowledgements = sql.rest(
+                '/inserts-stream',
+                b'{"target": "events"}' + b'\n{"k": "a", "v": 1}' * 10_000,
+                {'Accept': 'application/json'},
+            )
             self.assertEqual(acknowledgements, [{'status': 'ok', 'seq': number} for number in range(10_000)])
             await_rows(sql, 'counts', [['a', 10_000]])
 
@@ -235,7 +289,10 @@ class SqlServerTest(unittest.TestCase):
         with self.sql_server() as sql:
             sql.execute(self.events)
             bad = json.dumps({'ripariumPlanVersion': 3, 'validatedAt': 1, 'statement': 'CREATE NONSENSE;'})
-            self.produce(self.command_topic, [bad, b'\xff', None, '[' * 100_000, '{"statement": "DROP STREAM events;"}'])
+            self.produce(
+                self.command_topic,
+                [bad, b'\xff', None, '[' * 100_000, '{"statement": "DROP STREAM events;"}'],
+            )
             sql.execute(COUNTS)
 
             sql.stop()
@@ -248,7 +305,9 @@ class SqlServerTest(unittest.TestCase):
     def test_large_rows_that_compress_well_do_not_fill_the_heap(self):
         with self.sql_server() as sql:
             sql.execute(self.events)
-            producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'compression.type': 'zstd'})
+            producer = confluent_kafka.Producer(
+                {'bootstrap.servers': self.server.bootstrap, 'compression.type': 'zstd'}
+            )
             for number in range(400):
                 producer.produce(self.topic, json.dumps({'v': number, 'padding': 'a' * 900_000}), 'k')
             self.assertEqual(producer.flush(120), 0)
@@ -256,10 +315,19 @@ class SqlServerTest(unittest.TestCase):
                 self.assertEqual(sql.rows(query, EARLIEST), [[number] for number in range(400)])
 
     def test_the_processing_log_has_rows_on_request_and_not_its_own_errors(self):
-        log = {'topic.auto.create': 'true', 'stream.auto.create': 'true', 'stream.name': 'LOG', 'rows.include': 'true'}
-        with self.sql_server({f'ksql.logging.processing.{name}': value for name, value in log.items()}) as sql:
+        log = {
+            'topic.auto.create': 'true',
+            'stream.auto.create': 'true',
+            'stream.name': 'LOG',
+            'rows.include': 'true',
+        }
+        with self.sql_server(
+            {f'ksql.logging.processing.{name}': value for name, value in log.items()}
+        ) as sql:
             sql.execute(self.events)
-            query = start_query(sql, 'CREATE STREAM ratios AS SELECT k, 1 / v AS ratio FROM events;', EARLIEST)
+            query = start_query(
+                sql, 'CREATE STREAM ratios AS SELECT k, 1 / v AS ratio FROM events;', EARLIEST
+            )
 
             producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap})
             producer.produce(self.topic, '{"v": 0}', 'k')
@@ -268,7 +336,10 @@ class SqlServerTest(unittest.TestCase):
 
             select = """SELECT logger, message->type, 1 / (time - time), message->deserializationError->recordB64,
                         SUBSTRING(message->recordProcessingError->record, 1, 6) FROM log;"""
-            expected = [[f'processing.{query}', 0, None, 'ew==', None], [f'processing.{query}', 1, None, None, '["k",0']]
+            expected = [
+                [f'processing.{query}', 0, None, 'ew==', None],
+                [f'processing.{query}', 1, None, None, '["k",0'],
+            ]
             eventually(lambda: sorted(sql.rows(select)) == expected, 'both errors')
 
             sql.stop()
@@ -295,7 +366,10 @@ class SqlServerTest(unittest.TestCase):
     def test_failing_query_shows_its_error_and_recovers(self):
         with self.sql_server() as sql:
             topic = f'{self.topic}-deleted'
-            sql.execute(f"{self.events} {COUNTS} CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='{topic}', VALUE_FORMAT='JSON', PARTITIONS=1);")
+            sql.execute(
+                f"{self.events} {COUNTS} CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='{topic}', "
+                "VALUE_FORMAT='JSON', PARTITIONS=1);"
+            )
             query = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM s;')
 
             sql.execute('INSERT INTO s VALUES (1);')
@@ -319,40 +393,65 @@ class SqlServerTest(unittest.TestCase):
             count = 50_000
             self.produce(self.topic, (json.dumps({'v': value}) for value in range(count)))
 
-            wide = "SELECT v, LPAD(k, 10000, 'x') FROM events EMIT CHANGES;"  # The result is twice as large as the heap.
+            # The result is twice as large as the heap.
+            wide = "SELECT v, LPAD(k, 10000, 'x') FROM events EMIT CHANGES;"
             with sql.query(wide, EARLIEST) as stalled, sql.query(wide, EARLIEST) as other:
                 self.assertEqual(sql.rest('/query', {'ksql': wide})['error_code'], 42900)
                 self.assertEqual([next(other)[0] for _ in range(count)], list(range(count)))
-                self.assertLess(sql.rest(f'/riparium/queries/{stalled.header["queryId"]}')['rowsOut'], count / 5)
+                self.assertLess(
+                    sql.rest(f'/riparium/queries/{stalled.header["queryId"]}')['rowsOut'], count / 5
+                )
                 self.assertEqual([next(stalled)[0] for _ in range(count // 5)], list(range(count // 5)))
 
                 sql.rest('/close-query', {'queryId': other.header['queryId']})
                 self.assertEqual(list(other), [])
 
-            eventually(lambda: not sql.queries() and not self.resources(sql, 'transient'), 'the disconnect ends the query')
+            eventually(
+                lambda: not sql.queries() and not self.resources(sql, 'transient'),
+                'the disconnect ends the query',
+            )
             self.assertEqual(sql.rows('SELECT v FROM events EMIT CHANGES LIMIT 2;', EARLIEST), [[0], [1]])
 
     def test_unsafe_and_malformed_requests_are_refused(self):
         with self.sql_server({'ssl.key.password': 'hunter2'}) as sql:
             for code, path, body in [
-                    (40000, '/ksql', {'ksql': self.events, 'streamsProperties': {'producer.interceptor.classes': 'a.B'}}),
-                    (40001, '/ksql', {'ksql': "SET 'ksql.streams.bootstrap.servers' = 'elsewhere:9092';"}),
-                    (40002, '/ksql', {'ksql': 'SELECT * FROM events;'}), (40001, '/query', {'ksql': 'SHOW STREAMS;'}),
-                    (40000, '/ksql', b'{'), (40000, '/query-stream', b''), (41300, '/ksql', b' ' * ((1 << 20) + 1)),
-                    (40400, '/nothing', None), (40500, '/ksql', None), (40400, '/riparium/queries/X', None)]:
+                (
+                    40000,
+                    '/ksql',
+                    {'ksql': self.events, 'streamsProperties': {'producer.interceptor.classes': 'a.B'}},
+                ),
+                (40001, '/ksql', {'ksql': "SET 'ksql.streams.bootstrap.servers' = 'elsewhere:9092';"}),
+                (40002, '/ksql', {'ksql': 'SELECT * FROM events;'}),
+                (40001, '/query', {'ksql': 'SHOW STREAMS;'}),
+                (40000, '/ksql', b'{'),
+                (40000, '/query-stream', b''),
+                (41300, '/ksql', b' ' * ((1 << 20) + 1)),
+                (40400, '/nothing', None),
+                (40500, '/ksql', None),
+                (40400, '/riparium/queries/X', None),
+            ]:
                 with sql.open(path, body) as response:
-                    self.assertEqual((response.status, json.load(response)['error_code']), (code // 100, code))
+                    self.assertEqual(
+                        (response.status, json.load(response)['error_code']), (code // 100, code)
+                    )
 
             self.assertEqual(sql.rest('/info', headers={'Origin': 'http://example.com'})['error_code'], 40300)
             self.assertNotIn('hunter2', str(sql.execute('SHOW PROPERTIES;')))
 
             error = sql.rest('/ksql', {'ksql': f'{self.events}\n  DESCRIBE event;'})
-            self.assertEqual((error['line'], error['column'], error['correctedStatement'].upper(), len(error['entities'])),
-                             (2, 12, 'DESCRIBE EVENTS;', 1))
+            self.assertEqual(
+                (error['line'], error['column'], error['correctedStatement'].upper(), len(error['entities'])),
+                (2, 12, 'DESCRIBE EVENTS;', 1),
+            )
 
-            acknowledgements = sql.rest('/inserts-stream', b'{"target": "events"}\n{"v": 1}\n{"v": "x"}\n{"v": 3}',
-                                        {'Accept': 'application/json'})
-            self.assertEqual([(entry['seq'], entry['status']) for entry in acknowledgements], [(0, 'ok'), (1, 'error')])
+            acknowledgements = sql.rest(
+                '/inserts-stream',
+                b'{"target": "events"}\n{"v": 1}\n{"v": "x"}\n{"v": 3}',
+                {'Accept': 'application/json'},
+            )
+            self.assertEqual(
+                [(entry['seq'], entry['status']) for entry in acknowledgements], [(0, 'ok'), (1, 'error')]
+            )
             await_rows(sql, 'events', [[None, 1]])
             self.assertIn('{"V":1}', sql.rows(f"PRINT '{self.topic}' FROM BEGINNING LIMIT 1;")[0])
 

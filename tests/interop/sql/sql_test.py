@@ -1,4 +1,5 @@
 """Runs the usual first tutorial of streaming SQL through `ripariumctl serve --sql`, with a real server."""
+
 import time
 import unittest
 
@@ -19,7 +20,10 @@ class StreamingSql(unittest.TestCase):
             self.assertIn('SIZE', cluster.execute(TUTORIAL)[1]['warnings'][0]['message'])
             start = int(time.time()) // 300 * 300_000  # Both rows must be in one window.
             for temperature in 80.0, 91.0:
-                cluster.execute(f"INSERT INTO readings (ROWTIME, sensor_id, temperature) VALUES ({start}, 'boiler', {temperature});")
+                cluster.execute(
+                    f"INSERT INTO readings (ROWTIME, sensor_id, temperature) VALUES ({start}, 'boiler', "
+                    f'{temperature});'
+                )
 
             select = 'SELECT sensor_id, WINDOWSTART, avg_temp, n FROM per_sensor WHERE'
             expected = [['boiler', start, 85.5, 2]]
@@ -40,12 +44,18 @@ class StreamingSql(unittest.TestCase):
         refusal = cluster.rest('/ksql', {'ksql': "SET 'auto.offset.rest' = 'earliest';"})
         self.assertIn("SET 'auto.offset.reset' = 'earliest'", refusal['correctedStatement'])
 
-        cluster.execute("CREATE STREAM numbers (n INT) WITH (KAFKA_TOPIC = 'sensor-data', VALUE_FORMAT = 'KAFKA');")
+        cluster.execute(
+            "CREATE STREAM numbers (n INT) WITH (KAFKA_TOPIC = 'sensor-data', VALUE_FORMAT = 'KAFKA');"
+        )
         with cluster.query('SELECT * FROM numbers;') as result:
             self.assertIn('UNREADABLE_RECORD: 2', result.read_element()['finalMessage'])
         select = 'SELECT message->deserializationError FROM KSQL_PROCESSING_LOG;'
-        eventually(lambda: [(error['TARGET'], error['TOPIC'], error['RECORDB64']) for error, in cluster.rows(select)],
-                   [('value', 'sensor-data', None)] * 2)
+        eventually(
+            lambda: [
+                (error['TARGET'], error['TOPIC'], error['RECORDB64']) for (error,) in cluster.rows(select)
+            ],
+            [('value', 'sensor-data', None)] * 2,
+        )
 
         self.assertNotIn('PROCESSING_LOG', cluster.ctl('dump').upper())
         self.assertIn('Kafka Connect is off', cluster.rest('/ksql', {'ksql': 'SHOW CONNECTORS;'})['message'])

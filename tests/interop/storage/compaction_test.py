@@ -1,4 +1,7 @@
-"""Checks that a compacted topic shrinks on every replica and that real clients read the latest value of each key."""
+"""Checks that a compacted topic shrinks on every replica and that real clients read the latest value of each
+key.
+"""
+
 import json
 import pathlib
 import unittest
@@ -25,7 +28,11 @@ class Compaction(unittest.TestCase):
         cls.enterClassContext(cls.server)
         admin = clients.admin(cls.server)
         clients.enable_eager_compaction(cls.server)
-        config = {'cleanup.policy': 'compact', 'segment.bytes': '1048576', 'min.cleanable.dirty.ratio': '0.01'}
+        config = {
+            'cleanup.policy': 'compact',
+            'segment.bytes': '1048576',
+            'min.cleanable.dirty.ratio': '0.01',
+        }
         admin.create_topics([NewTopic('table', 1, 3, config=config)])['table'].result(60)
 
     def read(self, reader):
@@ -33,8 +40,14 @@ class Compaction(unittest.TestCase):
         return table((key, value) for offset, key, value in reader() if offset < end)
 
     def confluent(self):
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': 'unused',
-                                             'enable.partition.eof': True, 'check.crcs': True})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'group.id': 'unused',
+                'enable.partition.eof': True,
+                'check.crcs': True,
+            }
+        )
         consumer.assign([confluent_kafka.TopicPartition('table', 0, 0)])
         while (message := consumer.poll(30)) is not None:  # A tombstone message is falsy.
             if message.error():
@@ -68,13 +81,24 @@ class Compaction(unittest.TestCase):
         def ctl(*args, **options):
             return ctl_output(self.folder, *args, **options)
 
-        settings = ('cleanup.policy=compact', 'segment.ms=1', 'delete.retention.ms=1', 'min.cleanable.dirty.ratio=0.01')
+        settings = (
+            'cleanup.policy=compact',
+            'segment.ms=1',
+            'delete.retention.ms=1',
+            'min.cleanable.dirty.ratio=0.01',
+        )
         ctl('topic', 'create', 'away:1:3', *(word for setting in settings for word in ('--config', setting)))
         ctl('produce', 'away', '--key', 'gone', stdin='x')
 
         ctl('fault', 'broker', 'stop', '3')
         ctl('produce', 'away', '--key', 'gone', '--tombstone')
-        until(lambda: ctl('produce', 'away', '--key', 'other', stdin='y') or self.server.stderr().count('away-0: compaction') > 10, 'rounds')
+        until(
+            lambda: (
+                ctl('produce', 'away', '--key', 'other', stdin='y')
+                or self.server.stderr().count('away-0: compaction') > 10
+            ),
+            'rounds',
+        )
 
         ctl('fault', 'heal')
         until(lambda: ', in sync' in ctl('topic', 'describe', 'away'), 'broker 3 is in sync')
@@ -85,8 +109,22 @@ class Compaction(unittest.TestCase):
 
 class Retention(unittest.TestCase):
     def test_retention_runs_on_a_log_that_always_has_a_write_in_flight(self):
-        with server.Folder() as folder, server.Server('--preset', 'single', '--data-dir', folder, '--config', 'log.retention.check.interval.ms=500') as served:
-            ctl_output(folder, 'topic', 'create', 'busy:1', '--config', 'retention.ms=200', '--config', 'segment.ms=200')
+        with (
+            server.Folder() as folder,
+            server.Server(
+                '--preset', 'single', '--data-dir', folder, '--config', 'log.retention.check.interval.ms=500'
+            ) as served,
+        ):
+            ctl_output(
+                folder,
+                'topic',
+                'create',
+                'busy:1',
+                '--config',
+                'retention.ms=200',
+                '--config',
+                'segment.ms=200',
+            )
             ctl_output(folder, 'fault', 'disk', 'slow', 1, '--delay', '200ms')
 
             producer = confluent_kafka.Producer({'bootstrap.servers': served.bootstrap, 'linger.ms': 0})

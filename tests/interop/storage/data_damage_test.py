@@ -1,4 +1,5 @@
 """Checks that damaged or unavailable records are reported and that the remaining records stay readable."""
+
 import json
 import pathlib
 import shutil
@@ -30,7 +31,13 @@ class Damage(unittest.TestCase):
         segment = next(self.folder.glob('data/broker-1/orders-0/*.log'))
         segment.write_bytes(segment.read_bytes().replace(b'as written', b'as altered'))
         with self.serve():
-            done = subprocess.run([CTL, '--data-dir', self.data, 'consume', 'orders'], capture_output=True, text=True, timeout=60, check=False)
+            done = subprocess.run(
+                [CTL, '--data-dir', self.data, 'consume', 'orders'],
+                capture_output=True,
+                text=True,
+                timeout=60,
+                check=False,
+            )
             self.assertEqual((done.stdout, 'checksum' in done.stderr), ('', True), done.stderr)
 
     def test_a_corrupted_encrypted_segment_is_reported(self):
@@ -44,7 +51,10 @@ class Damage(unittest.TestCase):
             segment.seek(250_000)
             segment.write(b'altered')
 
-        with self.serve(*key), subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'orders']) as reader:
+        with (
+            self.serve(*key),
+            subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'orders']) as reader,
+        ):
             until(lambda: 'log of orders-0 is corrupt' in ctl_output(self.data, 'status'), 'the problem')
             reader.kill()
 
@@ -52,7 +62,9 @@ class Damage(unittest.TestCase):
         with self.serve() as server:
             ctl_output(self.data, 'topic', 'create', 'paid:1')
 
-            producer = confluent_kafka.Producer({'bootstrap.servers': server.bootstrap, 'transactional.id': 'till', 'log_level': 0})
+            producer = confluent_kafka.Producer(
+                {'bootstrap.servers': server.bootstrap, 'transactional.id': 'till', 'log_level': 0}
+            )
             producer.init_transactions(30)
             producer.begin_transaction()
             producer.produce('paid', b'never')
@@ -74,7 +86,12 @@ class Damage(unittest.TestCase):
             (folder / f'{9:020}.log').mkdir()
             self.assertEqual(ctl(self.data, 'serve')[0], 1)
             shutil.rmtree(folder)
-        for harm in (shutil.rmtree, after_a_start_that_failed_on_it, lambda folder: next(folder.glob('*.log')).write_text('')):
+
+        for harm in (
+            shutil.rmtree,
+            after_a_start_that_failed_on_it,
+            lambda folder: next(folder.glob('*.log')).write_text(''),
+        ):
             for broker in '123':
                 harm(self.folder / f'data/broker-{broker}/orders-0')
                 with self.serve(preset='ha'):
@@ -82,17 +99,27 @@ class Damage(unittest.TestCase):
                     self.assertEqual(ctl_output(self.data, 'consume', 'orders'), 'kept')
 
     def test_status_shows_the_log_start_offset_after_retention_on_an_idle_topic(self):
-        with self.serve('--config', 'log.retention.check.interval.ms=200', '--config', 'log.retention.ms=3000'):
+        with self.serve(
+            '--config', 'log.retention.check.interval.ms=200', '--config', 'log.retention.ms=3000'
+        ):
             ctl_output(self.data, 'topic', 'create', 'brief:1')
             ctl_output(self.data, 'produce', 'brief', stdin='x')
-            until(lambda: '"log_start_offset":1' in ctl_output(self.data, 'status', '-o', 'json', '--partitions'), 'the new start')
+            until(
+                lambda: (
+                    '"log_start_offset":1' in ctl_output(self.data, 'status', '-o', 'json', '--partitions')
+                ),
+                'the new start',
+            )
 
     def test_a_single_replica_has_an_unclean_election_after_a_kill_but_not_after_a_restart(self):
         with self.serve(preset='ha'):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
             ctl_output(self.data, 'fault', 'broker', 'kill', '1')
             ctl_output(self.data, 'fault', 'heal')
-            until(lambda: ctl_output(self.data, 'cluster', 'events').count('unclean_election') == 2, 'a new leader and ISR')
+            until(
+                lambda: ctl_output(self.data, 'cluster', 'events').count('unclean_election') == 2,
+                'a new leader and ISR',
+            )
             ctl_output(self.data, 'cluster', 'maintenance')
             self.assertEqual(ctl_output(self.data, 'cluster', 'events').count('unclean_election'), 2)
 
@@ -113,13 +140,28 @@ class Damage(unittest.TestCase):
     def test_follow_survives_an_offline_partition_and_exits_when_the_topic_is_recreated(self):
         with self.serve(preset='ha'):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
-            led_by = {row['leader']: row['partition'] for row in json.loads(ctl_output(self.data, 'status', '-o', 'json', '--partitions'))['partition_details']}
+            led_by = {
+                row['leader']: row['partition']
+                for row in json.loads(ctl_output(self.data, 'status', '-o', 'json', '--partitions'))[
+                    'partition_details'
+                ]
+            }
             ctl_output(self.data, 'fault', 'broker', 'kill', '2')
 
             seen = self.folder / 'seen'
-            follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'lone', '--follow'], stdout=seen.open('w'), stderr=subprocess.PIPE)
+            follower = subprocess.Popen(
+                [CTL, '--data-dir', self.data, 'consume', 'lone', '--follow'],
+                stdout=seen.open('w'),
+                stderr=subprocess.PIPE,
+            )
             self.addCleanup(follower.kill)
-            until(lambda: ctl_output(self.data, 'produce', 'lone', '--partition', led_by[1], stdin='here') or seen.read_text(), 'the others')
+            until(
+                lambda: (
+                    ctl_output(self.data, 'produce', 'lone', '--partition', led_by[1], stdin='here')
+                    or seen.read_text()
+                ),
+                'the others',
+            )
 
             ctl_output(self.data, 'fault', 'heal')
             ctl_output(self.data, 'produce', 'lone', '--partition', led_by[2], stdin='back')
@@ -134,8 +176,12 @@ class Damage(unittest.TestCase):
             ctl_output(self.data, 'topic', 'create', 'again:1')
             ctl_output(self.data, 'produce', 'again', stdin='old')
 
-            follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'again', '--group', 'g', '--follow'],
-                                        stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+            follower = subprocess.Popen(
+                [CTL, '--data-dir', self.data, 'consume', 'again', '--group', 'g', '--follow'],
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                text=True,
+            )
             self.addCleanup(follower.kill)
             self.assertEqual(follower.stdout.readline(), 'old\n')
 

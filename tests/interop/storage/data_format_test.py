@@ -1,4 +1,5 @@
 """Checks that every way of opening a folder of another format version refuses it, and leaves it untouched."""
+
 import json
 import os
 import pathlib
@@ -25,7 +26,10 @@ class OtherFormat(unittest.TestCase):
         self.data.chmod(0o755)
 
     def snapshot(self):
-        return {path: (path.stat().st_ctime_ns, path.is_file() and path.read_bytes()) for path in self.folder.rglob('*')}
+        return {
+            path: (path.stat().st_ctime_ns, path.is_file() and path.read_bytes())
+            for path in self.folder.rglob('*')
+        }
 
     def assert_refused(self, *words, message=NEWER, **options):
         with self.subTest(words):
@@ -39,7 +43,15 @@ class OtherFormat(unittest.TestCase):
         self.create_cluster()
         (self.data / 'nodes.json').write_text('{"version": 99, "nodes": "in another form"}')
 
-        for line in 'serve', 'serve --preset single', 'status', 'cluster events', 'alarm list', 'certificate list', 'cluster key list':
+        for line in (
+            'serve',
+            'serve --preset single',
+            'status',
+            'cluster events',
+            'alarm list',
+            'certificate list',
+            'cluster key list',
+        ):
             self.assert_refused(*line.split(), '--data-dir', self.data)
         self.assert_refused('alarm', 'list', '--data-dir', 'shop.data')  # Its name in `cluster list`.
         self.assert_refused('cluster', 'events', env={**os.environ, 'RIPARIUM_DATA_DIR': str(self.data)})
@@ -59,7 +71,9 @@ class OtherFormat(unittest.TestCase):
 
     def test_each_file_with_a_version_counts(self):
         self.create_cluster()
-        contents = {name: '{"version": 99}' for name in ('losses.json', 'security/keyring.json', 'aws/account.json')}
+        contents = {
+            name: '{"version": 99}' for name in ('losses.json', 'security/keyring.json', 'aws/account.json')
+        }
         contents['nodes.json'] = json.dumps({'version': FOLDER_VERSION, 'layout': {'version': 99}})
         contents['broker-1/meta.properties'] = 'version=99'
         contents['controller-101/__cluster_metadata-0/quorum-state'] = '{"data_version": 99}'
@@ -74,8 +88,12 @@ class OtherFormat(unittest.TestCase):
     def test_an_account_is_refused_for_its_own_version_or_that_of_a_cluster(self):
         account = self.folder / 'account'
         (account / 'clusters/shop.data').mkdir(parents=True)
-        for of_account, of_cluster, message in ((99, FOLDER_VERSION, NEWER), (ACCOUNT_VERSION - 1, FOLDER_VERSION, EARLIER),
-                                                (ACCOUNT_VERSION, 99, NEWER), (ACCOUNT_VERSION, FOLDER_VERSION - 1, EARLIER)):
+        for of_account, of_cluster, message in (
+            (99, FOLDER_VERSION, NEWER),
+            (ACCOUNT_VERSION - 1, FOLDER_VERSION, EARLIER),
+            (ACCOUNT_VERSION, 99, NEWER),
+            (ACCOUNT_VERSION, FOLDER_VERSION - 1, EARLIER),
+        ):
             (account / 'account.json').write_text(f'{{"version": {of_account}}}')
             (account / 'clusters/shop.data/nodes.json').write_text(f'{{"version": {of_cluster}}}')
             self.assert_refused('aws', 'serve', '--data-dir', account, message=message)

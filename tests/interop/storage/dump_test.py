@@ -1,7 +1,10 @@
-"""Checks that Apache Kafka's DumpLogSegments reads all of Riparium's segments and metadata records without errors.
+"""Checks that Apache Kafka's DumpLogSegments reads all of Riparium's segments and metadata records without
+errors.
 
-The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
+The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails
+instead.
 """
+
 import os
 import pathlib
 import re
@@ -12,12 +15,28 @@ from harness import apache_kafka, clients, segments
 from harness.server import Folder, Server
 from harness.waiting import until
 
-ERROR_PATTERN = re.compile(r'invalid|corrupt|mismatch|error|exception|could not|not readable|isvalid: false', re.I)
+ERROR_PATTERN = re.compile(
+    r'invalid|corrupt|mismatch|error|exception|could not|not readable|isvalid: false', re.I
+)
 
 
 def dump(path, *options):
-    done = subprocess.run(['java', '-Xmx512m', '-cp', f'{apache_kafka.JARS}/*', 'org.apache.kafka.tools.DumpLogSegments', '--files',
-                           str(path), *options], capture_output=True, text=True, timeout=120, check=False)
+    done = subprocess.run(
+        [
+            'java',
+            '-Xmx512m',
+            '-cp',
+            f'{apache_kafka.JARS}/*',
+            'org.apache.kafka.tools.DumpLogSegments',
+            '--files',
+            str(path),
+            *options,
+        ],
+        capture_output=True,
+        text=True,
+        timeout=120,
+        check=False,
+    )
     if done.returncode != 0:
         raise AssertionError(f'{path}: exit {done.returncode}: {done.stdout[-2000:]} {done.stderr[-2000:]}')
     return done.stdout, done.stderr
@@ -26,7 +45,9 @@ def dump(path, *options):
 class Dump(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        """Builds a data folder with every codec, several segments, a deleted topic, changed configs and an unclean shutdown."""
+        """Builds a data folder with every codec, several segments, a deleted topic, changed configs and an
+        unclean shutdown.
+        """
         folder = Folder()
         cls.addClassCleanup(folder.__exit__)
         cls.data_dir = pathlib.Path(folder.path)
@@ -34,7 +55,9 @@ class Dump(unittest.TestCase):
         cls.fill(running)
         running.kill()
         with Server('--preset', 'ha', '--data-dir', folder.path) as running:
-            clients.Confluent.produce(running, 'dump-zstd', [(b'after', b'restart', [])], enable_idempotence=True)
+            clients.Confluent.produce(
+                running, 'dump-zstd', [(b'after', b'restart', [])], enable_idempotence=True
+            )
 
     @classmethod
     def fill(cls, running):
@@ -53,20 +76,40 @@ class Dump(unittest.TestCase):
         cls.compact(running, client, records)
 
         client.delete_topics(['dump-deleted'])['dump-deleted'].result(60)
-        resource = clients.confluent_kafka.admin.ConfigResource('topic', 'dump-gzip', set_config={'retention.ms': '99'})
+        resource = clients.confluent_kafka.admin.ConfigResource(
+            'topic', 'dump-gzip', set_config={'retention.ms': '99'}
+        )
         client.alter_configs([resource])[resource].result(60)
 
     @classmethod
     def compact(cls, running, client, records):
         """Fills a compacted topic with tombstones in every codec and waits until it is compacted."""
         clients.enable_eager_compaction(running)
-        clients.create_topic(running, 'dump-compacted', 1, segment_bytes=1048576, cleanup_policy='compact', min_cleanable_dirty_ratio=0.01)
-        # All of this producer's records are overwritten below. Its batch is emptied but kept for its sequence number.
+        clients.create_topic(
+            running,
+            'dump-compacted',
+            1,
+            segment_bytes=1048576,
+            cleanup_policy='compact',
+            min_cleanable_dirty_ratio=0.01,
+        )
+        # All of this producer's records are overwritten below. Its batch is emptied but kept for its sequence
+        # number.
         clients.Confluent.produce(running, 'dump-compacted', records[:1], enable_idempotence=True)
         for codec in clients.CODECS:
-            clients.Confluent.produce(running, 'dump-compacted', records + [(b'gone ' + codec.encode(), None, [])], codec, enable_idempotence=True)
-            clients.Confluent.produce(running, 'dump-compacted', [(b'large', os.urandom(700_000), []) for _ in range(3)])
-        until(lambda: max(segments.sizes(cls.data_dir, 'dump-compacted')) <= 3_000_000, 'the topic is compacted')
+            clients.Confluent.produce(
+                running,
+                'dump-compacted',
+                records + [(b'gone ' + codec.encode(), None, [])],
+                codec,
+                enable_idempotence=True,
+            )
+            clients.Confluent.produce(
+                running, 'dump-compacted', [(b'large', os.urandom(700_000), []) for _ in range(3)]
+            )
+        until(
+            lambda: max(segments.sizes(cls.data_dir, 'dump-compacted')) <= 3_000_000, 'the topic is compacted'
+        )
 
     def check(self, path, *options):
         out, errors = dump(path, *options)
@@ -78,8 +121,12 @@ class Dump(unittest.TestCase):
         return out
 
     def test_every_record_of_every_segment_is_read(self):
-        files = [path for path in sorted(self.data_dir.glob('*/*/*.log')) if '__cluster_metadata' not in str(path)]
-        self.assertGreater(len([path for path in files if path.parent.name == 'dump-none-0']), 1, 'several segments')
+        files = [
+            path for path in sorted(self.data_dir.glob('*/*/*.log')) if '__cluster_metadata' not in str(path)
+        ]
+        self.assertGreater(
+            len([path for path in files if path.parent.name == 'dump-none-0']), 1, 'several segments'
+        )
         out = self.check(','.join(map(str, files)), '--deep-iteration', '--max-message-size', '20000000')
         found = len(re.findall(r'^\| offset: ', out, re.M))
         self.assertEqual(found, sum(batch.records for path in files for batch in segments.batches_of(path)))
@@ -98,8 +145,17 @@ class Dump(unittest.TestCase):
         for path in files:
             out = self.check(path, '--cluster-metadata-decoder')
             kinds = set(re.findall(r'"type":"(\w+)"', out))
-            self.assertLessEqual({'FEATURE_LEVEL_RECORD', 'REGISTER_BROKER_RECORD', 'TOPIC_RECORD', 'PARTITION_RECORD',
-                                  'REMOVE_TOPIC_RECORD', 'CONFIG_RECORD'}, kinds)
+            self.assertLessEqual(
+                {
+                    'FEATURE_LEVEL_RECORD',
+                    'REGISTER_BROKER_RECORD',
+                    'TOPIC_RECORD',
+                    'PARTITION_RECORD',
+                    'REMOVE_TOPIC_RECORD',
+                    'CONFIG_RECORD',
+                },
+                kinds,
+            )
             self.assertNotRegex(out, r'(?i)could not|unknown|exception')
 
         for path in sorted(self.data_dir.glob('*/__cluster_metadata-0/*.checkpoint')):

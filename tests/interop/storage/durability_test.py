@@ -1,4 +1,5 @@
 """Acknowledged records survive lost folders, oversized admin requests and concurrent offline operations."""
+
 import fcntl
 import pathlib
 import shutil
@@ -37,7 +38,9 @@ class Durability(unittest.TestCase):
         return ctl_output(str(self.data), *args, stdin=stdin)
 
     def run_and_fail(self, *args):
-        done = subprocess.run([CTL, *args, '--data-dir', self.data], capture_output=True, text=True, timeout=60, check=False)
+        done = subprocess.run(
+            [CTL, *args, '--data-dir', self.data], capture_output=True, text=True, timeout=60, check=False
+        )
         self.assertEqual(done.returncode, 1, done.stderr)
         return done.stderr
 
@@ -51,7 +54,9 @@ class Durability(unittest.TestCase):
         self.assertCountEqual(self.ctl('consume', 'orders').split(), self.records)
 
     def check_each_broker(self, end, min_isr):
-        """Each broker in turn gets a different kind of damage. Each of them is the preferred leader of one partition."""
+        """Each broker in turn gets a different kind of damage. Each of them is the preferred leader of one
+        partition.
+        """
         server = self.start()
         self.ctl('topic', 'create', f'orders:{PARTITIONS}:3', '--config', f'min.insync.replicas={min_isr}')
         self.produce()
@@ -93,25 +98,62 @@ class Durability(unittest.TestCase):
 
     def test_an_admin_request_that_exceeds_a_metadata_batch_is_rejected(self):
         def quotas(count, size):
-            operations = [encode_string(key) + struct.pack('>d?', 1e6, False) for key in (b'producer_byte_rate', b'consumer_byte_rate')]
-            return array([array([encode_string(b'client-id') + encode_string(b'%0*d' % (size, number))]) + array(operations)
-                          for number in range(count)]) + b'\0'
+            operations = [
+                encode_string(key) + struct.pack('>d?', 1e6, False)
+                for key in (b'producer_byte_rate', b'consumer_byte_rate')
+            ]
+            return (
+                array(
+                    [
+                        array([encode_string(b'client-id') + encode_string(b'%0*d' % (size, number))])
+                        + array(operations)
+                        for number in range(count)
+                    ]
+                )
+                + b'\0'
+            )
 
         def group_configs(count, size):
-            configs = [encode_string(key) + b'\0' + encode_string(b'50000') for key in (b'consumer.session.timeout.ms', b'share.session.timeout.ms')]
-            return array([b'\x20' + encode_string(b'%0*d' % (size, number)) + array(configs) for number in range(count)]) + b'\0'
+            configs = [
+                encode_string(key) + b'\0' + encode_string(b'50000')
+                for key in (b'consumer.session.timeout.ms', b'share.session.timeout.ms')
+            ]
+            return (
+                array(
+                    [
+                        b'\x20' + encode_string(b'%0*d' % (size, number)) + array(configs)
+                        for number in range(count)
+                    ]
+                )
+                + b'\0'
+            )
 
         server = self.start(preset='single')
         with RawConnection(server.bootstrap) as connection:
             for api, build in ('AlterClientQuotas', quotas), ('IncrementalAlterConfigs', group_configs):
-                for count, size, expected in (150, 30_000, RECORD_LIST_TOO_LARGE), (5_001, 5, POLICY_VIOLATION), (2, 5, 0):
+                for count, size, expected in (
+                    (150, 30_000, RECORD_LIST_TOO_LARGE),
+                    (5_001, 5, POLICY_VIOLATION),
+                    (2, 5, 0),
+                ):
                     response = connection.call(schema.MESSAGES[api + 'Request'].key, 0, build(count, size))
-                    codes = [value for name, value in schema.decode(api, 0, response) if name.endswith('error_code')]
+                    codes = [
+                        value
+                        for name, value in schema.decode(api, 0, response)
+                        if name.endswith('error_code')
+                    ]
                     self.assertEqual((len(codes), set(codes)), (count, {expected}), api)
 
     def test_a_cluster_and_offline_operations_exclude_each_other(self):
         key = ('--master-key', str(self.folder / 'master.key'))
-        operations = ('cluster', 'key', 're-encrypt', *key), ('cluster', 'decrypt', *key), ('cluster', 'export-kafka',)
+        operations = (
+            ('cluster', 'key', 're-encrypt', *key),
+            ('cluster', 'decrypt', *key),
+            (
+                'cluster',
+                'export-kafka',
+            ),
+        )
 
         server = self.start(*key, preset='single')
         for operation in operations:

@@ -1,8 +1,10 @@
-"""Tests `ripariumctl cluster export-kafka`: Apache Kafka starts on a stopped cluster's folders and serves every topic, config and record.
+"""Tests `ripariumctl cluster export-kafka`: Apache Kafka starts on a stopped cluster's folders and serves
+every topic, config and record.
 
-Groups resume from their offsets, and transactions stay committed, aborted or open. The test is skipped (exit code 77) if Java,
-Maven or the network is unavailable. In CI (CI=true), it fails instead.
+Groups resume from their offsets, and transactions stay committed, aborted or open. The test is skipped (exit
+code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
 """
+
 import json
 import pathlib
 import re
@@ -44,7 +46,9 @@ class ExportKafka(unittest.TestCase):
         self.topic(running, 'gone', 2)
 
         for partition in range(3):
-            clients.Confluent.produce(running, 'orders', self.records, 'zstd', partition, enable_idempotence=True)
+            clients.Confluent.produce(
+                running, 'orders', self.records, 'zstd', partition, enable_idempotence=True
+            )
         clients.Confluent.produce(running, 'compacted', self.records)
 
         if len(rows['brokers']) > 1:
@@ -53,12 +57,15 @@ class ExportKafka(unittest.TestCase):
 
         client = clients.admin(running)
         client.delete_topics(['gone'])['gone'].result(60)
-        resource = clients.confluent_kafka.admin.ConfigResource('topic', 'orders', set_config={
-            'retention.ms': '-1', 'max.message.bytes': '2000000'})
+        resource = clients.confluent_kafka.admin.ConfigResource(
+            'topic', 'orders', set_config={'retention.ms': '-1', 'max.message.bytes': '2000000'}
+        )
         client.alter_configs([resource])[resource].result(60)
 
         expected = pathlib.Path(self.folder, 'delete.json')
-        expected.write_text(json.dumps({'version': 1, 'partitions': [{'topic': 'orders', 'partition': 0, 'offset': 100}]}))
+        expected.write_text(
+            json.dumps({'version': 1, 'partitions': [{'topic': 'orders', 'partition': 0, 'offset': 100}]})
+        )
         apache_kafka.tool(running.bootstrap, 'DeleteRecordsCommand', '--offset-json-file', str(expected))
         clients.Confluent.produce(running, 'orders', self.records, 'lz4', 1, acks='all')
 
@@ -75,11 +82,24 @@ class ExportKafka(unittest.TestCase):
     def compact(self, running):
         """Fills a compacted topic and waits until every replica is compacted."""
         clients.enable_eager_compaction(running)
-        self.topic(running, 'table', 1, cleanup_policy='compact', segment_bytes=1 << 20, min_cleanable_dirty_ratio=0.01)
-        rows = [(b'key %d' % (number % 50), b'%d ' % number + b'x' * 1000, []) for number in range(6000)] + [(b'key 7', None, [])]
+        self.topic(
+            running,
+            'table',
+            1,
+            cleanup_policy='compact',
+            segment_bytes=1 << 20,
+            min_cleanable_dirty_ratio=0.01,
+        )
+        rows = [(b'key %d' % (number % 50), b'%d ' % number + b'x' * 1000, []) for number in range(6000)] + [
+            (b'key 7', None, [])
+        ]
         clients.Confluent.produce(running, 'table', rows)
         self.table = compaction.table((key, value) for key, value, _ in rows)
-        until(lambda: max(segments.sizes(pathlib.Path(self.folder), 'table')) <= 2_500_000, 'the table is compacted', TIMEOUT)
+        until(
+            lambda: max(segments.sizes(pathlib.Path(self.folder), 'table')) <= 2_500_000,
+            'the table is compacted',
+            TIMEOUT,
+        )
 
     def transact(self, running):
         """Commits one transaction with offsets, aborts one, and leaves one open."""
@@ -87,12 +107,17 @@ class ExportKafka(unittest.TestCase):
         writer = transactions.producer(running, 'clerk')
         reader = self.reader(running)
 
-        for value, offset, end in ((b'paid', 321, writer.commit_transaction), (b'taken back', 400, writer.abort_transaction),
-                                   (b'open', 450, writer.flush)):
+        for value, offset, end in (
+            (b'paid', 321, writer.commit_transaction),
+            (b'taken back', 400, writer.abort_transaction),
+            (b'open', 450, writer.flush),
+        ):
             writer.begin_transaction()
             writer.produce('ledger', value, partition=0)
             writer.flush(TIMEOUT)
-            writer.send_offsets_to_transaction([self.reads(2, offset)], reader.consumer_group_metadata(), TIMEOUT)
+            writer.send_offsets_to_transaction(
+                [self.reads(2, offset)], reader.consumer_group_metadata(), TIMEOUT
+            )
             end(TIMEOUT)
         reader.close()
 
@@ -100,17 +125,50 @@ class ExportKafka(unittest.TestCase):
     def first_assigned(bootstrap, count):
         """Consumes `count` records in a KIP-848 group and returns the first offset."""
         done = subprocess.run(
-            ['java', '-Xmx128m', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.JARS}/*', 'org.apache.kafka.tools.VerifiableConsumer',
-             '--bootstrap-server', bootstrap, '--topic', 'compacted', '--group-id', 'assigned', '--group-protocol', 'consumer',
-             '--max-messages', str(count)], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, timeout=TIMEOUT, check=True)
+            [
+                'java',
+                '-Xmx128m',
+                '-XX:TieredStopAtLevel=1',
+                '-cp',
+                f'{apache_kafka.JARS}/*',
+                'org.apache.kafka.tools.VerifiableConsumer',
+                '--bootstrap-server',
+                bootstrap,
+                '--topic',
+                'compacted',
+                '--group-id',
+                'assigned',
+                '--group-protocol',
+                'consumer',
+                '--max-messages',
+                str(count),
+            ],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            text=True,
+            timeout=TIMEOUT,
+            check=True,
+        )
         events = [json.loads(line) for line in done.stdout.splitlines()]
-        return min(part['minOffset'] for item in events if item['name'] == 'records_consumed' for part in item['partitions'])
+        return min(
+            part['minOffset']
+            for item in events
+            if item['name'] == 'records_consumed'
+            for part in item['partitions']
+        )
 
     @staticmethod
     def reader(running):
-        return clients.confluent_kafka.Consumer({
-            'bootstrap.servers': running.bootstrap, 'group.id': 'readers', 'auto.offset.reset': 'error',
-            'enable.auto.commit': False, 'isolation.level': 'read_committed', 'log_level': 0})
+        return clients.confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': running.bootstrap,
+                'group.id': 'readers',
+                'auto.offset.reset': 'error',
+                'enable.auto.commit': False,
+                'isolation.level': 'read_committed',
+                'log_level': 0,
+            }
+        )
 
     @staticmethod
     def reads(partition, offset=0):
@@ -143,8 +201,14 @@ class ExportKafka(unittest.TestCase):
     @staticmethod
     def rows(kafka):
         """Yields the keys and values of the compacted topic."""
-        consumer = clients.confluent_kafka.Consumer({
-            'bootstrap.servers': kafka.bootstrap, 'group.id': 'unused', 'enable.partition.eof': True, 'check.crcs': True})
+        consumer = clients.confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': kafka.bootstrap,
+                'group.id': 'unused',
+                'enable.partition.eof': True,
+                'check.crcs': True,
+            }
+        )
         consumer.assign([clients.confluent_kafka.TopicPartition('table', 0, 0)])
         while (message := consumer.poll(30)) is not None and not message.error():
             yield message.key(), message.value()
@@ -153,8 +217,13 @@ class ExportKafka(unittest.TestCase):
     def replicas_of(self, topic, partition):
         code, out, error = ctl(self.folder, 'status', '-o', 'json', '--partitions')
         self.assertEqual(code, 0, error)
-        return next(row['replicas'] for row in json.loads(out)['partition_details']
-                    if (row['topic'], row['partition']) == (topic, partition) and not row['adding'] and not row['removing'])
+        return next(
+            row['replicas']
+            for row in json.loads(out)['partition_details']
+            if (row['topic'], row['partition']) == (topic, partition)
+            and not row['adding']
+            and not row['removing']
+        )
 
     def topic_ids(self, bootstrap):
         """Returns {topic: topic ID} from Kafka's TopicCommand."""
@@ -188,9 +257,13 @@ class ExportKafka(unittest.TestCase):
 
         class Kafka:
             pass
+
         Kafka.bootstrap = bootstrap
 
-        self.assertEqual({name for name in seen.topics if not name.startswith('__')}, {'orders', 'compacted', 'table', 'ledger'})
+        self.assertEqual(
+            {name for name in seen.topics if not name.startswith('__')},
+            {'orders', 'compacted', 'table', 'ledger'},
+        )
         if len(rows['brokers']) > 1:
             self.assertEqual(list(seen.topics['compacted'].partitions[0].replicas), [3, 1])
 
@@ -207,7 +280,9 @@ class ExportKafka(unittest.TestCase):
         resource = confluent_admin.ConfigResource('topic', 'orders')
         client = clients.admin(Kafka)  # The client must stay referenced until the result arrives.
         configs = client.describe_configs([resource])[resource].result(30)
-        self.assertEqual((configs['retention.ms'].value, configs['max.message.bytes'].value), ('-1', '2000000'))
+        self.assertEqual(
+            (configs['retention.ms'].value, configs['max.message.bytes'].value), ('-1', '2000000')
+        )
 
         self.assertEqual(self.topic_ids(bootstrap), self.ids)
         self.assertEqual(compaction.table(self.rows(Kafka)), self.table)
@@ -226,40 +301,102 @@ class ExportKafka(unittest.TestCase):
             """Uses Java, because librdkafka before 2.6.1 repeats its SCRAM nonce, which Kafka 4 rejects."""
             config = files / client_name / 'client.properties'
             bootstrap = re.search('^bootstrap.servers=(.*)', config.read_text(), re.M)[1]
-            return apache_kafka.run(f'org.apache.kafka.tools.{tool}', '--bootstrap-server', bootstrap, '--command-config', str(config), *args, stdin='x\n')
+            return apache_kafka.run(
+                f'org.apache.kafka.tools.{tool}',
+                '--bootstrap-server',
+                bootstrap,
+                '--command-config',
+                str(config),
+                *args,
+                stdin='x\n',
+            )
 
         def outcome(client_name):
-            code, *output = java(client_name, 'ConsoleProducer', '--topic', 'orders', '--sync', '--max-block-ms', '15000')
+            code, *output = java(
+                client_name, 'ConsoleProducer', '--topic', 'orders', '--sync', '--max-block-ms', '15000'
+            )
             denial = re.search('AuthorizationException|invalid credentials', ''.join(output))
             return denial[0] if denial else 'written' if code == 0 else output
 
         def tokens():
-            return [re.search(r'tokens : (\d+)', java('alice', 'DelegationTokenCommand', '--describe', *whose)[1])[1]
-                    for whose in ([], ['--owner-principal', 'User:alice'])]
-        expected = {'alice': 'written', 'app': 'written', 'bob': 'AuthorizationException', 'anybody': 'AuthorizationException',
-                    'guess': 'invalid credentials'}
+            return [
+                re.search(
+                    r'tokens : (\d+)', java('alice', 'DelegationTokenCommand', '--describe', *whose)[1]
+                )[1]
+                for whose in ([], ['--owner-principal', 'User:alice'])
+            ]
+
+        expected = {
+            'alice': 'written',
+            'app': 'written',
+            'bob': 'AuthorizationException',
+            'anybody': 'AuthorizationException',
+            'guess': 'invalid credentials',
+        }
         master = ('--master-key', str(files / 'master.key'))
-        with Server('--preset', 'dev', '--data-dir', self.folder, '--listeners', 'tls,mtls,scram', *master,
-                    '--config', 'ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/', '--config', 'delegation.token.secret.key=test'):
+        with Server(
+            '--preset',
+            'dev',
+            '--data-dir',
+            self.folder,
+            '--listeners',
+            'tls,mtls,scram',
+            *master,
+            '--config',
+            'ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/',
+            '--config',
+            'delegation.token.secret.key=test',
+        ):
             ctl_output(self.folder, 'topic', 'create', 'orders:1')
             ctl_output(self.folder, 'certificate', 'issue', '--name', 'CN=app', '--out', files)
 
             def configure(client_name, *args, stdin=None):
                 ctl_output(self.folder, 'client', 'config', '--out', files / client_name, *args, stdin=stdin)
+
             for user in ('alice', 'bob'):
-                configure(user, '--user', user, '--password-stdin', stdin=ctl_output(self.folder, 'user', 'create', user))
+                configure(
+                    user,
+                    '--user',
+                    user,
+                    '--password-stdin',
+                    stdin=ctl_output(self.folder, 'user', 'create', user),
+                )
             configure('guess', '--user', 'alice')
             configure('app', '--certificate', files / 'app.pem')
             configure('anybody')
             for writer in ('alice', 'app'):
-                ctl_output(self.folder, 'acl', 'allow', '--principal', f'User:{writer}', '--operation', 'write', '--topic', 'orders')
-            ctl_output(self.folder, 'acl', 'allow', '--principal', 'User:alice', '--operation', 'describe',
-                       '--cluster')  # From now on, the nodes need permissions too.
+                ctl_output(
+                    self.folder,
+                    'acl',
+                    'allow',
+                    '--principal',
+                    f'User:{writer}',
+                    '--operation',
+                    'write',
+                    '--topic',
+                    'orders',
+                )
+            ctl_output(
+                self.folder,
+                'acl',
+                'allow',
+                '--principal',
+                'User:alice',
+                '--operation',
+                'describe',
+                '--cluster',
+            )  # From now on, the nodes need permissions too.
             java('alice', 'DelegationTokenCommand', '--create', '--max-life-time-period', '-1')
             self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
             ours = tokens()
-        apache = ApacheKafka([line for line in ctl_output(self.folder, 'cluster', 'export-kafka', *master, '--yes').split('\n')
-                              if line.endswith('.properties')], files)
+        apache = ApacheKafka(
+            [
+                line
+                for line in ctl_output(self.folder, 'cluster', 'export-kafka', *master, '--yes').split('\n')
+                if line.endswith('.properties')
+            ],
+            files,
+        )
         self.addCleanup(apache.stop)
         until_equal(lambda: self.assertIsNone(apache.exit_error()) or outcome('alice'), 'written', TIMEOUT)
         self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
@@ -272,10 +409,23 @@ class ExportKafka(unittest.TestCase):
             app.write()
             app.check()
             owners = app.owners()
-        apache = ApacheKafka([line for line in ctl_output(self.folder, 'cluster', 'export-kafka').split('\n') if line.endswith('.properties')],
-                             self.enterContext(Folder()))
+        apache = ApacheKafka(
+            [
+                line
+                for line in ctl_output(self.folder, 'cluster', 'export-kafka').split('\n')
+                if line.endswith('.properties')
+            ],
+            self.enterContext(Folder()),
+        )
         self.addCleanup(apache.stop)
-        until(lambda: self.assertIsNone(apache.exit_error()) or apache_kafka.is_listening(first_address(running.bootstrap)), 'Kafka listens', TIMEOUT)
+        until(
+            lambda: (
+                self.assertIsNone(apache.exit_error())
+                or apache_kafka.is_listening(first_address(running.bootstrap))
+            ),
+            'Kafka listens',
+            TIMEOUT,
+        )
 
         app.write()
         app.check()

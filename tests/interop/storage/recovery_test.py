@@ -1,4 +1,5 @@
 """Checks when data is synced, by what survives a power loss."""
+
 import pathlib
 import unittest
 
@@ -33,7 +34,11 @@ class Recovery(unittest.TestCase):
                 server.ctl('fault', 'power-loss', '--yes')
                 server.ctl('fault', 'heal')
 
-                kept = [topic for topic in ('ordinary', 'prompt') if str(attempt) in server.ctl('consume', topic).split()]
+                kept = [
+                    topic
+                    for topic in ('ordinary', 'prompt')
+                    if str(attempt) in server.ctl('consume', topic).split()
+                ]
                 if kept == ['prompt']:
                     break
 

@@ -1,6 +1,7 @@
-"""Checks that a cluster restarts with the same brokers, storage, configs and addresses, also after kill -9 and in any start
-order.
+"""Checks that a cluster restarts with the same brokers, storage, configs and addresses, also after kill -9
+and in any start order.
 """
+
 import json
 import os
 import pathlib
@@ -43,7 +44,9 @@ def await_partitions(folder, partitions):
     for _ in attempts(lambda: counts):
         rows = status(folder)
         counts = rows['partitions']
-        users = sum(topic['partitions'] for topic in rows['topics'] if not topic['internal'])  # A consumer creates an internal topic.
+        users = sum(
+            topic['partitions'] for topic in rows['topics'] if not topic['internal']
+        )  # A consumer creates an internal topic.
         if users == partitions and counts['offline'] + counts['under_replicated'] == 0:
             return
 
@@ -79,8 +82,10 @@ class Restart(unittest.TestCase):
 
     def check(self, running, data, before):
         rows = status(data)
-        self.assertEqual([(row['id'], row['az'], row['disk_size'] // GIB) for row in rows['brokers']],
-                         [(1, 'a', 10), (3, 'c', 10), (4, 'b', 20), (5, 'c', 30)])
+        self.assertEqual(
+            [(row['id'], row['az'], row['disk_size'] // GIB) for row in rows['brokers']],
+            [(1, 'a', 10), (3, 'c', 10), (4, 'b', 20), (5, 'c', 30)],
+        )
         self.assertEqual(addresses(data), before)
 
         await_partitions(data, 6)
@@ -115,7 +120,9 @@ class Restart(unittest.TestCase):
         document = self.document('shop', broker_config={'num.partitions': '4'})
         self.check_restart(self.path('shop.data'), str(document))
         written = json.loads(document.read_text())
-        self.assertEqual([[broker['id'] for broker in az['brokers']] for az in written['azs']], [[1], [4], [3, 5]])
+        self.assertEqual(
+            [[broker['id'] for broker in az['brokers']] for az in written['azs']], [[1], [4], [3, 5]]
+        )
         self.assertEqual(written['broker_config'], {'num.partitions': '4'})
 
     def test_a_folder_is_not_reshaped_by_another_preset_or_document(self):
@@ -125,8 +132,10 @@ class Restart(unittest.TestCase):
             before = [(row['id'], row['az'], row['address']) for row in status(data)['brokers']]
 
         kept = snapshot(data)
-        for arguments, remedy in ((['--preset', 'dev'], 'omit --preset'),
-                                  ([str(self.document('shop'))], 'its own data folder')):
+        for arguments, remedy in (
+            (['--preset', 'dev'], 'omit --preset'),
+            ([str(self.document('shop'))], 'its own data folder'),
+        ):
             error = refused(*arguments, '--data-dir', data)
             self.assertIn('holds the cluster ha, not', error)
             self.assertIn(remedy, error)
@@ -139,7 +148,9 @@ class Restart(unittest.TestCase):
 
         for arguments in ([], ['--preset', 'ha']):
             with Server(*arguments, '--data-dir', data) as running:
-                self.assertEqual([(row['id'], row['az'], row['address']) for row in status(data)['brokers']], before)
+                self.assertEqual(
+                    [(row['id'], row['az'], row['address']) for row in status(data)['brokers']], before
+                )
                 self.assertEqual(running.ready['cluster'], 'ha')
                 self.assertNotIn('found', running.ready)
 
@@ -152,7 +163,9 @@ class Restart(unittest.TestCase):
             self.assertEqual(ctl(data, 'broker', 'resize', '2', '--storage-gib', '40')[:2], (0, ''))
             self.assertEqual([row['disk_size'] // GIB for row in status(data)['brokers']], [10, 40, 10])
 
-        self.assertEqual(json.loads(document.read_text())['azs'][1]['brokers'], [{'id': 2, 'storage_gib': 40}])
+        self.assertEqual(
+            json.loads(document.read_text())['azs'][1]['brokers'], [{'id': 2, 'storage_gib': 40}]
+        )
         with Server(str(document)):
             self.assertEqual([row['disk_size'] // GIB for row in status(data)['brokers']], [10, 40, 10])
 
@@ -160,7 +173,11 @@ class Restart(unittest.TestCase):
         data = self.path('data')
         arguments = ['--preset', 'ha', '--data-dir', data]
 
-        for seen in ('nodes.json', 'broker-{}', 'broker-{}/meta.properties'):  # Kill after each file that the operation writes.
+        for seen in (
+            'nodes.json',
+            'broker-{}',
+            'broker-{}/meta.properties',
+        ):  # Kill after each file that the operation writes.
             running = Server(*arguments).start()
             try:
                 known = set(addresses(data))
@@ -168,8 +185,12 @@ class Restart(unittest.TestCase):
                 path = pathlib.Path(data, seen.format(new))
                 before = path.read_bytes() if path.is_file() else None
 
-                process = subprocess.Popen([CTL, '--data-dir', data, 'broker', 'create', 'b'], stderr=subprocess.DEVNULL)
-                while process.poll() is None and (not path.exists() or (before and path.read_bytes() == before)):
+                process = subprocess.Popen(
+                    [CTL, '--data-dir', data, 'broker', 'create', 'b'], stderr=subprocess.DEVNULL
+                )
+                while process.poll() is None and (
+                    not path.exists() or (before and path.read_bytes() == before)
+                ):
                     os.sched_yield()  # With a pause, the kill would miss the step under test.
             finally:
                 running.kill()
@@ -219,8 +240,13 @@ class Restart(unittest.TestCase):
             clients.Confluent.produce(running, 'orders', RECORDS, acks='all')
             before = addresses(data)
 
-        self.document('shop', azs=[HA[1], {'name': 'c', 'brokers': [{'id': 3, 'storage_gib': 50},
-                                                                   {'id': 8, 'storage_gib': 10}]}])
+        self.document(
+            'shop',
+            azs=[
+                HA[1],
+                {'name': 'c', 'brokers': [{'id': 3, 'storage_gib': 50}, {'id': 8, 'storage_gib': 10}]},
+            ],
+        )
         with Server(str(document)) as running:
             found = ' '.join(running.ready['found'])
             self.assertIn('Broker 1 is no longer in the cluster file', found)
@@ -236,8 +262,10 @@ class Restart(unittest.TestCase):
             events = ctl(data, 'cluster', 'events')[1]
             self.assertIn('"startup_finding_reported"', events)
 
-        self.assertEqual({broker['id'] for az in json.loads(document.read_text())['azs'] for broker in az['brokers']},
-                         {1, 2, 3, 8})
+        self.assertEqual(
+            {broker['id'] for az in json.loads(document.read_text())['azs'] for broker in az['brokers']},
+            {1, 2, 3, 8},
+        )
 
     def test_two_clusters_keep_their_addresses_whichever_starts_first(self):
         one, two = [str(self.document('one'))], ['--preset', 'ha', '--data-dir', self.path('two')]

@@ -1,4 +1,7 @@
-"""The same requests for tiered topics go to Riparium and to Apache Kafka with LocalTieredStorage. Offsets and errors must be equal."""
+"""The same requests for tiered topics go to Riparium and to Apache Kafka with LocalTieredStorage. Offsets and
+errors must be equal.
+"""
+
 import itertools
 import random
 import struct
@@ -12,7 +15,9 @@ from harness import apache_cluster, apache_kafka, server
 from harness.coordinators import await_coordinators
 from harness.differential.comparison import Broker, Comparison, values_of
 
-LATEST, EARLIEST, MAX_TIMESTAMP, EARLIEST_LOCAL, LATEST_TIERED, EARLIEST_PENDING_UPLOAD = SPECIAL_TIMESTAMPS = range(-1, -7, -1)
+LATEST, EARLIEST, MAX_TIMESTAMP, EARLIEST_LOCAL, LATEST_TIERED, EARLIEST_PENDING_UPLOAD = (
+    SPECIAL_TIMESTAMPS
+) = range(-1, -7, -1)
 # A batch has 5 records and 300 kB, so a segment has 3 batches and 15 records.
 BATCH = {'count': 5, 'value_bytes': 60_000}
 TIERED = {'remote.storage.enable': 'true', 'segment.bytes': 1 << 20, 'local.retention.bytes': 1}
@@ -23,7 +28,9 @@ TOPIC_RESOURCE, DELETE_CONFIG = 2, 1
 
 
 class FirstBatchBroker(Broker):
-    """A broker may choose how many batches it returns, so a Fetch response is reduced to its first batch and whether that was aborted."""
+    """A broker may choose how many batches it returns, so a Fetch response is reduced to its first batch and
+    whether that was aborted.
+    """
 
     def normalized(self, tree, name=''):
         if isinstance(tree, dict) and 'aborted_transactions' in tree:
@@ -31,8 +38,16 @@ class FirstBatchBroker(Broker):
             aborted = tree.pop('aborted_transactions') or []
             if tree['records']:
                 offset, size, epoch, attributes, producer = struct.unpack_from('>qii5xh20xq', tree['records'])
-                tree['first_batch'] = {'offset': offset, 'size': size, 'epoch': epoch, 'attributes': attributes,
-                                       'aborted': any(entry['producer_id'] == producer and entry['first_offset'] <= offset for entry in aborted)}
+                tree['first_batch'] = {
+                    'offset': offset,
+                    'size': size,
+                    'epoch': epoch,
+                    'attributes': attributes,
+                    'aborted': any(
+                        entry['producer_id'] == producer and entry['first_offset'] <= offset
+                        for entry in aborted
+                    ),
+                }
 
         if name == 'timestamp' and tree > YESTERDAY_MS + 24 * HOUR_MS:
             return 'the time of a transaction marker'
@@ -40,25 +55,56 @@ class FirstBatchBroker(Broker):
 
 
 def config_entries(configs):
-    return [{'name': key, 'config_operation': DELETE_CONFIG} if value is None else {'name': key, 'value': str(value)} for key, value in configs.items()]
+    return [
+        {'name': key, 'config_operation': DELETE_CONFIG}
+        if value is None
+        else {'name': key, 'value': str(value)}
+        for key, value in configs.items()
+    ]
 
 
 def fetch_request(topic, partition, offset, max_wait_ms=500):
-    return {'max_wait_ms': max_wait_ms, 'min_bytes': 1, 'topics': [
-        {**topic, 'partitions': [{'partition': partition, 'fetch_offset': offset, 'partition_max_bytes': 400_000}]}]}
+    return {
+        'max_wait_ms': max_wait_ms,
+        'min_bytes': 1,
+        'topics': [
+            {
+                **topic,
+                'partitions': [
+                    {'partition': partition, 'fetch_offset': offset, 'partition_max_bytes': 400_000}
+                ],
+            }
+        ],
+    }
 
 
 def decoded_metadata(broker, topic):
     """The topic's records in __remote_log_metadata, as Apache Kafka's classes decode them."""
-    partitions = len(broker.call('Metadata', 12, {'topics': [{'name': METADATA_TOPIC}]})['topics'][0]['partitions'])
+    partitions = len(
+        broker.call('Metadata', 12, {'topics': [{'name': METADATA_TOPIC}]})['topics'][0]['partitions']
+    )
 
     lines = []
     for partition in range(partitions):
-        batches = MemoryRecords(values_of(broker.call('Fetch', 12, fetch_request({'topic': METADATA_TOPIC}, partition, 0, 0)), 'records')[0] or b'')
-        lines += [f'{partition} {record.value.hex()}\n' for batch in iter(batches.next_batch, None) for record in batch]
+        batches = MemoryRecords(
+            values_of(
+                broker.call('Fetch', 12, fetch_request({'topic': METADATA_TOPIC}, partition, 0, 0)), 'records'
+            )[0]
+            or b''
+        )
+        lines += [
+            f'{partition} {record.value.hex()}\n'
+            for batch in iter(batches.next_batch, None)
+            for record in batch
+        ]
 
-    done = subprocess.run(apache_kafka.java(apache_kafka.PEERS / 'java-tiered/ReadRemoteLogMetadata.java', str(partitions)), input=''.join(lines),
-                          capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        apache_kafka.java(apache_kafka.PEERS / 'java-tiered/ReadRemoteLogMetadata.java', str(partitions)),
+        input=''.join(lines),
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert done.returncode == 0, done.stderr
     return [line for line in done.stdout.splitlines() if line.startswith(topic + ' ')]
 
@@ -80,59 +126,112 @@ class TieredDifferential(unittest.TestCase):
         self.topic, self.topic_id = self.both.prefix + 'tiered', None
 
     def creation(self, configs):
-        return [{'name': self.topic, 'num_partitions': 1, 'replication_factor': 1, 'configs': config_entries(configs)}]
+        return [
+            {
+                'name': self.topic,
+                'num_partitions': 1,
+                'replication_factor': 1,
+                'configs': config_entries(configs),
+            }
+        ]
 
     def alteration(self, configs):
-        return [{'resource_type': TOPIC_RESOURCE, 'resource_name': self.topic, 'configs': config_entries(configs)}]
+        return [
+            {'resource_type': TOPIC_RESOURCE, 'resource_name': self.topic, 'configs': config_entries(configs)}
+        ]
 
     def create(self, configs):
-        self.both.learn('CreateTopics', [broker.call('CreateTopics', 7, {'topics': self.creation(configs)}) for broker in self.both.brokers])
+        self.both.learn(
+            'CreateTopics',
+            [
+                broker.call('CreateTopics', 7, {'topics': self.creation(configs)})
+                for broker in self.both.brokers
+            ],
+        )
         self.await_offset(LATEST, 0)
-        self.topic_id, = self.both.brokers[0].originals
+        (self.topic_id,) = self.both.brokers[0].originals
 
     def alter(self, configs):
-        self.assertEqual(values_of(self.both.administer('IncrementalAlterConfigs', resources=self.alteration(configs)), 'error_code'), [0])
+        self.assertEqual(
+            values_of(
+                self.both.administer('IncrementalAlterConfigs', resources=self.alteration(configs)),
+                'error_code',
+            ),
+            [0],
+        )
 
     def produce(self, hours, transactional_id=None, **producer):
         """Writes one batch for each of `hours`, with a timestamp that many hours after YESTERDAY_MS."""
         for hour in hours:
             records = {**BATCH, 'timestamp': YESTERDAY_MS + hour * HOUR_MS, **producer}
-            response = self.both.write('Produce', 12, acks=-1, timeout_ms=30_000, transactional_id=transactional_id,
-                                       topic_data=[{'name': self.topic, 'partition_data': [{'records': records}]}])
+            response = self.both.write(
+                'Produce',
+                12,
+                acks=-1,
+                timeout_ms=30_000,
+                transactional_id=transactional_id,
+                topic_data=[{'name': self.topic, 'partition_data': [{'records': records}]}],
+            )
             self.assertEqual(values_of(response, 'error_code'), [0])
 
     def delete_records(self, offset):
-        self.both.write('DeleteRecords', timeout_ms=30_000, topics=[{'name': self.topic, 'partitions': [{'offset': offset}]}])
+        self.both.write(
+            'DeleteRecords',
+            timeout_ms=30_000,
+            topics=[{'name': self.topic, 'partitions': [{'offset': offset}]}],
+        )
 
     def offset_request(self, timestamp):
-        return {'replica_id': -1, 'timeout_ms': 30_000, 'topics': [{'name': self.topic, 'partitions': [{'timestamp': timestamp}]}]}
+        return {
+            'replica_id': -1,
+            'timeout_ms': 30_000,
+            'topics': [{'name': self.topic, 'partitions': [{'timestamp': timestamp}]}],
+        }
 
     def await_offset(self, timestamp, offset):
         for broker in self.both.brokers:
-            broker.poll('ListOffsets', 11, self.offset_request(timestamp), lambda response: values_of(response, 'offset') == [offset])
+            broker.poll(
+                'ListOffsets',
+                11,
+                self.offset_request(timestamp),
+                lambda response: values_of(response, 'offset') == [offset],
+            )
 
     def compare(self, api, version, **request):
         with self.subTest(api):
             self.both.read(api, version, **request)
 
     def compare_reads(self):
-        end, = values_of(self.both.read('ListOffsets', 11, **self.offset_request(LATEST)), 'offset')
+        (end,) = values_of(self.both.read('ListOffsets', 11, **self.offset_request(LATEST)), 'offset')
         times = [YESTERDAY_MS + hour * HOUR_MS + delta for hour in range(-1, 13) for delta in (0, 3)]
 
         for timestamp, version in itertools.product(SPECIAL_TIMESTAMPS, range(6, 11)):
             self.compare('ListOffsets', version, **self.offset_request(timestamp))
         for isolation_level in (0, 1):
             for timestamp in [*SPECIAL_TIMESTAMPS, *times]:
-                self.compare('ListOffsets', 11, isolation_level=isolation_level, **self.offset_request(timestamp))
+                self.compare(
+                    'ListOffsets', 11, isolation_level=isolation_level, **self.offset_request(timestamp)
+                )
             for offset in range(end + 2):
-                self.compare('Fetch', None, isolation_level=isolation_level,
-                             **fetch_request({'topic': self.topic, 'topic_id': self.topic_id}, 0, offset))
+                self.compare(
+                    'Fetch',
+                    None,
+                    isolation_level=isolation_level,
+                    **fetch_request({'topic': self.topic, 'topic_id': self.topic_id}, 0, offset),
+                )
 
-        self.compare('OffsetForLeaderEpoch', None, topics=[{'topic': self.topic, 'partitions': [{'leader_epoch': 0}]}])
+        self.compare(
+            'OffsetForLeaderEpoch', None, topics=[{'topic': self.topic, 'partitions': [{'leader_epoch': 0}]}]
+        )
 
     def compare_errors(self, api, version, request):
-        ours, theirs = ([values_of(broker.call(api, version, {**request, 'validate_only': True}), field) for field in ('error_code', 'error_message')]
-                        for broker in self.both.brokers)
+        ours, theirs = (
+            [
+                values_of(broker.call(api, version, {**request, 'validate_only': True}), field)
+                for field in ('error_code', 'error_message')
+            ]
+            for broker in self.both.brokers
+        )
         with self.subTest(api, request=request):
             self.assertEqual(ours, theirs)
 
@@ -182,9 +281,22 @@ class TieredDifferential(unittest.TestCase):
 
     def test_transactions(self):
         def begin(name, hour):
-            response = self.both.write('InitProducerId', 5, transactional_id=self.topic + name, transaction_timeout_ms=600_000)
-            self.produce([hour], self.topic + name, producer_id=response['producer_id'], epoch=0, sequence=0, transactional=True)
-            return {'transactional_id': self.topic + name, 'producer_id': response['producer_id'], 'producer_epoch': 0}
+            response = self.both.write(
+                'InitProducerId', 5, transactional_id=self.topic + name, transaction_timeout_ms=600_000
+            )
+            self.produce(
+                [hour],
+                self.topic + name,
+                producer_id=response['producer_id'],
+                epoch=0,
+                sequence=0,
+                transactional=True,
+            )
+            return {
+                'transactional_id': self.topic + name,
+                'producer_id': response['producer_id'],
+                'producer_epoch': 0,
+            }
 
         def end(transaction, committed, log_end):
             self.both.write('EndTxn', 5, **transaction, committed=committed)
@@ -226,16 +338,26 @@ class TieredDifferential(unittest.TestCase):
         self.assertEqual(ours, theirs)
 
     def test_config_errors(self):
-        choices = {'remote.storage.enable': ['true', 'true', 'false'], 'cleanup.policy': ['delete', 'compact', 'compact,delete', ''],
-                   'remote.log.copy.disable': ['true', 'false'], 'remote.log.delete.on.disable': ['true', 'false'],
-                   **{f'retention.{unit}': [-1, 0, 1000] for unit in ('ms', 'bytes')},
-                   **{f'local.retention.{unit}': [-2, -1, 0, 1000, 2000] for unit in ('ms', 'bytes')}}
+        choices = {
+            'remote.storage.enable': ['true', 'true', 'false'],
+            'cleanup.policy': ['delete', 'compact', 'compact,delete', ''],
+            'remote.log.copy.disable': ['true', 'false'],
+            'remote.log.delete.on.disable': ['true', 'false'],
+            **{f'retention.{unit}': [-1, 0, 1000] for unit in ('ms', 'bytes')},
+            **{f'local.retention.{unit}': [-2, -1, 0, 1000, 2000] for unit in ('ms', 'bytes')},
+        }
 
         def configs(*more):
-            return {key: self.both.draw.choice([*values, *more]) for key, values in choices.items() if self.both.draw.random() < 0.4}
+            return {
+                key: self.both.draw.choice([*values, *more])
+                for key, values in choices.items()
+                if self.both.draw.random() < 0.4
+            }
 
         for _ in range(300):
-            self.compare_errors('CreateTopics', 4, {'topics': self.creation({'remote.storage.enable': 'true', **configs()})})
+            self.compare_errors(
+                'CreateTopics', 4, {'topics': self.creation({'remote.storage.enable': 'true', **configs()})}
+            )
         self.create(TIERED)
         for _ in range(300):
             self.compare_errors('IncrementalAlterConfigs', 1, {'resources': self.alteration(configs(None))})

@@ -1,11 +1,22 @@
 """Tests tiered storage under faults of the store and of the brokers, and the removal of remote segments."""
+
 import pathlib
 import shutil
 import unittest
 
 from harness.fault_harness import Load, await_healthy
 from harness.server import Folder
-from harness.tiered_storage import await_offloaded, create_tiered_topic, files_matching, fill, local_starts, read, remote_segments, tiered_server, until
+from harness.tiered_storage import (
+    await_offloaded,
+    create_tiered_topic,
+    files_matching,
+    fill,
+    local_starts,
+    read,
+    remote_segments,
+    tiered_server,
+    until,
+)
 
 TOPIC = 'orders'
 
@@ -22,7 +33,15 @@ class TieredFaults(unittest.TestCase):
     def serve(self, *arguments, preset='ha'):
         self.data = self.enterContext(Folder())
         self.server = self.enterContext(
-            tiered_server('--data-dir', self.data, '--config', 'remote.log.manager.task.interval.ms=100', *arguments, preset=preset))
+            tiered_server(
+                '--data-dir',
+                self.data,
+                '--config',
+                'remote.log.manager.task.interval.ms=100',
+                *arguments,
+                preset=preset,
+            )
+        )
         self.ctl = self.server.ctl
 
     def objects(self):
@@ -35,9 +54,11 @@ class TieredFaults(unittest.TestCase):
         return 'remote_store_failing' in self.ctl('status', '-o', 'json')
 
     def start_load(self, **config):
-        """The leader rolls a segment as soon as the previous one is copied, so a fault usually interrupts a copy.
+        """The leader rolls a segment as soon as the previous one is copied, so a fault usually interrupts a
+        copy.
 
-        Followers need segment.ms, because retention does not roll a segment that ends above the high watermark.
+        Followers need segment.ms, because retention does not roll a segment that ends above the high
+        watermark.
         """
         create_tiered_topic(self.server, TOPIC, 3, local_retention_bytes=0, segment_ms=3000, **config)
         load = PacedLoad(self.server.bootstrap, TOPIC, 3)
@@ -60,7 +81,10 @@ class TieredFaults(unittest.TestCase):
         self.ctl('fault', 'remote-store', 'ok')
         load.audit(self, self.server)
         # A copy uploads its checksums last.
-        until(lambda: all(file.with_suffix('.checksums').exists() for file in self.objects()), 'interrupted copies are removed')
+        until(
+            lambda: all(file.with_suffix('.checksums').exists() for file in self.objects()),
+            'interrupted copies are removed',
+        )
 
     def test_producers_and_tail_consumers_continue_while_the_store_fails_or_hangs(self):
         self.serve()
@@ -86,7 +110,13 @@ class TieredFaults(unittest.TestCase):
     def test_no_record_is_lost_when_brokers_are_killed_frozen_or_isolated_during_copies(self):
         self.serve()
         load = self.start_load()
-        for fault in ('fault broker kill 1', 'fault broker freeze 2', 'fault az cut c', 'fault broker kill 2', 'fault broker kill 3'):
+        for fault in (
+            'fault broker kill 1',
+            'fault broker freeze 2',
+            'fault az cut c',
+            'fault broker kill 2',
+            'fault broker kill 3',
+        ):
             self.ctl(*fault.split())
             self.assertIsNotNone(load.await_each(), (fault, load.failed))
             self.ctl('fault', 'heal')
@@ -136,7 +166,10 @@ class TieredFaults(unittest.TestCase):
     def test_a_loss_of_metadata_is_reported_and_stops_copies_but_not_reads(self):
         self.serve(preset='single')
         create_tiered_topic(self.server, TOPIC)
-        until(lambda: '__remote_log_metadata' in self.ctl('topic', 'list', '--internal'), 'broker 1 has the only replicas of the metadata')
+        until(
+            lambda: '__remote_log_metadata' in self.ctl('topic', 'list', '--internal'),
+            'broker 1 has the only replicas of the metadata',
+        )
 
         self.ctl('broker', 'create', 'a')
         self.ctl('reassign', TOPIC, '0', '2')
@@ -151,7 +184,10 @@ class TieredFaults(unittest.TestCase):
         self.ctl('fault', 'broker', 'start', '1')
 
         records += fill(self.server, TOPIC, first=len(records))
-        until(lambda: 'lost committed records' in self.ctl('cluster', 'tiered-storage', 'describe'), 'the loss is reported')
+        until(
+            lambda: 'lost committed records' in self.ctl('cluster', 'tiered-storage', 'describe'),
+            'the loss is reported',
+        )
         self.assertTrue(read(self.server, TOPIC, len(records)) == records)
         self.assertEqual(set(self.objects()), objects)
 
@@ -165,7 +201,15 @@ class TieredFaults(unittest.TestCase):
         until(lambda: self.first_remote_offset() > 190, 'retention by size')
         self.assertTrue(read(self.server, TOPIC, 290, 310) == records[310:])
 
-        self.ctl('topic', 'alter', TOPIC, '-c', 'remote.storage.enable=false', '-c', 'remote.log.delete.on.disable=true')
+        self.ctl(
+            'topic',
+            'alter',
+            TOPIC,
+            '-c',
+            'remote.storage.enable=false',
+            '-c',
+            'remote.log.delete.on.disable=true',
+        )
         until(lambda: not self.objects(), 'disabling')
 
         self.ctl('topic', 'alter', TOPIC, '-c', 'remote.storage.enable=true')
@@ -180,7 +224,14 @@ class TieredFaults(unittest.TestCase):
         self.serve('--listeners', 'scram,iam', '--inter-broker', 'tls')
         self.ctl('acl', 'deny', '--principal', 'User:*', '--operation', 'all', '--topic', '*', '--cluster')
         for broker in (1, 2, 3):
-            self.ctl('quota', 'set', '--client-id', f'broker-{broker}', 'producer_byte_rate=1', 'consumer_byte_rate=1')
+            self.ctl(
+                'quota',
+                'set',
+                '--client-id',
+                f'broker-{broker}',
+                'producer_byte_rate=1',
+                'consumer_byte_rate=1',
+            )
         create_tiered_topic(self.server, TOPIC, local_retention_ms=1)
         self.ctl('produce', TOPIC, stdin='one\ntwo\n')
         await_offloaded(self.server, TOPIC, 2)

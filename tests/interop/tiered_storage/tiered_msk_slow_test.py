@@ -1,4 +1,5 @@
 """Tiered storage through the MSK API: AWS's tutorial, UpdateStorage, strict mode, export and replication."""
+
 import base64
 import json
 import pathlib
@@ -8,7 +9,15 @@ import unittest
 from harness import aws
 from harness.raw_client import ctl_output
 from harness.server import Folder
-from harness.tiered_storage import SEGMENT_BYTES, await_offloaded, fill, local_starts, read, remote_segments, until
+from harness.tiered_storage import (
+    SEGMENT_BYTES,
+    await_offloaded,
+    fill,
+    local_starts,
+    read,
+    remote_segments,
+    until,
+)
 
 TIERED = {'remote.storage.enable': 'true', 'segment.bytes': SEGMENT_BYTES, 'local.retention.bytes': 1}
 DISABLED = {'remote.storage.enable': 'false', 'remote.log.msk.disable.policy': 'Delete'}
@@ -25,18 +34,30 @@ class TieredMskTest(unittest.TestCase):
     def cluster(self, name, **request):
         """Returns the ARN, and the members of a Server that the helpers use."""
         arn = self.account.create(name, Provisioned=aws.provisioned(**aws.PLAIN, **request))
-        return types.SimpleNamespace(arn=arn, bootstrap=self.account.brokers(arn), ready={'data_dir': self.account.data_dir(name)})
+        return types.SimpleNamespace(
+            arn=arn, bootstrap=self.account.brokers(arn), ready={'data_dir': self.account.data_dir(name)}
+        )
 
     def create(self, cluster, topic, configs, replicas=2):
-        self.account.kafka.create_topic(ClusterArn=cluster.arn, TopicName=topic, PartitionCount=1, ReplicationFactor=replicas,
-                                        Configs=encoded(configs))
+        self.account.kafka.create_topic(
+            ClusterArn=cluster.arn,
+            TopicName=topic,
+            PartitionCount=1,
+            ReplicationFactor=replicas,
+            Configs=encoded(configs),
+        )
 
     def alter(self, cluster, topic, configs):
         self.account.kafka.update_topic(ClusterArn=cluster.arn, TopicName=topic, Configs=encoded(configs))
 
     def configs(self, arn, topic):
-        until(lambda: self.account.kafka.list_topics(ClusterArn=arn, TopicNameFilter=topic)['Topics'], f'{topic} exists')
-        return json.loads(base64.b64decode(self.account.kafka.describe_topic(ClusterArn=arn, TopicName=topic)['Configs']))
+        until(
+            lambda: self.account.kafka.list_topics(ClusterArn=arn, TopicNameFilter=topic)['Topics'],
+            f'{topic} exists',
+        )
+        return json.loads(
+            base64.b64decode(self.account.kafka.describe_topic(ClusterArn=arn, TopicName=topic)['Configs'])
+        )
 
     def storage_mode(self, arn):
         return self.account.active(arn)['Provisioned']['StorageMode']
@@ -48,14 +69,22 @@ class TieredMskTest(unittest.TestCase):
         await_offloaded(cluster, 'orders')
         # The new follower needs a ListOffsets version that clients of 2.8 are not offered.
         ctl_output(cluster.ready['data_dir'], 'reassign', 'orders', '0', '1,2')
-        until(lambda: len(starts := local_starts(cluster, 'orders')) == 2 and min(starts) >= 250, 'the follower has only the local part')
+        until(
+            lambda: len(starts := local_starts(cluster, 'orders')) == 2 and min(starts) >= 250,
+            'the follower has only the local part',
+        )
         self.assertTrue(read(cluster, 'orders', len(records)) == records)
 
-        self.assertIn('disable.policy=Delete', aws.expect_error(self.alter, cluster, 'orders', {'remote.storage.enable': 'false'})[2])
+        self.assertIn(
+            'disable.policy=Delete',
+            aws.expect_error(self.alter, cluster, 'orders', {'remote.storage.enable': 'false'})[2],
+        )
         self.assertTrue(remote_segments(cluster, 'orders'))
         self.alter(cluster, 'orders', DISABLED)
         until(lambda: not remote_segments(cluster, 'orders'), 'the remote segments are deleted')
-        until(lambda: self.configs(cluster.arn, 'orders').items() >= DISABLED.items(), 'the policy is described')
+        until(
+            lambda: self.configs(cluster.arn, 'orders').items() >= DISABLED.items(), 'the policy is described'
+        )
         self.assertIn('cannot enable it again', aws.expect_error(self.alter, cluster, 'orders', TIERED)[2])
 
     def test_the_tutorial_works_with_kafka_3_6(self):
@@ -71,7 +100,10 @@ class TieredMskTest(unittest.TestCase):
         self.assertIn('disabled in the broker', aws.expect_error(self.alter, cluster, 'orders', TIERED)[2])
 
         update = lambda mode: self.account.kafka.update_storage(
-            ClusterArn=cluster.arn, CurrentVersion=self.account.active(cluster.arn)['CurrentVersion'], StorageMode=mode)
+            ClusterArn=cluster.arn,
+            CurrentVersion=self.account.active(cluster.arn)['CurrentVersion'],
+            StorageMode=mode,
+        )
         update('TIERED')
         self.assertEqual(self.storage_mode(cluster.arn), 'TIERED')
         self.assertEqual(self.configs(cluster.arn, 'orders')['unclean.leader.election.enable'], 'false')
@@ -88,15 +120,28 @@ class TieredMskTest(unittest.TestCase):
         self.assertIn('48 MiB', aws.expect_error(self.create, cluster, 'small', TIERED)[2])
         self.create(cluster, 'tutorial', {'remote.storage.enable': 'true', 'local.retention.ms': 100000})
         self.assertEqual(self.configs(cluster.arn, 'tutorial')['segment.bytes'], '134217728')
-        self.assertIn('3 days', aws.expect_error(self.alter, cluster, 'tutorial', {'retention.ms': 200000})[2])
+        self.assertIn(
+            '3 days', aws.expect_error(self.alter, cluster, 'tutorial', {'retention.ms': 200000})[2]
+        )
         self.account.call_raw('PutSettings', strict=False)
         self.create(cluster, 'small', TIERED)
 
     def test_express_and_serverless_have_no_tiered_storage(self):
-        express = aws.provisioned(3, StorageMode='TIERED', BrokerNodeGroupInfo={'InstanceType': 'express.m7g.large', 'ClientSubnets': aws.SUBNETS})
-        self.assertIn('Standard brokers', aws.expect_error(self.account.create, 'express', Provisioned=express)[2])
+        express = aws.provisioned(
+            3,
+            StorageMode='TIERED',
+            BrokerNodeGroupInfo={'InstanceType': 'express.m7g.large', 'ClientSubnets': aws.SUBNETS},
+        )
+        self.assertIn(
+            'Standard brokers', aws.expect_error(self.account.create, 'express', Provisioned=express)[2]
+        )
         arn = self.account.create('serverless', Serverless=aws.SERVERLESS)
-        self.assertIn('serverless', aws.expect_error(self.account.kafka.update_storage, ClusterArn=arn, CurrentVersion='1', StorageMode='TIERED')[2])
+        self.assertIn(
+            'serverless',
+            aws.expect_error(
+                self.account.kafka.update_storage, ClusterArn=arn, CurrentVersion='1', StorageMode='TIERED'
+            )[2],
+        )
 
     def test_tiering_that_is_enabled_outside_the_api_is_described_and_exported(self):
         cluster = self.cluster('original')
@@ -116,7 +161,9 @@ class TieredMskTest(unittest.TestCase):
 
     def test_delete_cluster_empties_the_remote_store(self):
         cluster, store = self.cluster('shop'), pathlib.Path(self.account.folder, 'segments')
-        ctl_output(cluster.ready['data_dir'], 'cluster', 'tiered-storage', 'enable', '--remote-store', str(store))
+        ctl_output(
+            cluster.ready['data_dir'], 'cluster', 'tiered-storage', 'enable', '--remote-store', str(store)
+        )
 
         self.create(cluster, 'orders', TIERED)
         fill(cluster, 'orders')
@@ -129,24 +176,48 @@ class TieredMskTest(unittest.TestCase):
         self.assertFalse(pathlib.Path(cluster.ready['data_dir']).exists())
 
     def test_a_replicator_copies_remote_records_and_never_turns_tiering_off(self):
-        source, tiered, local = self.cluster('source', StorageMode='TIERED'), self.cluster('tiered', StorageMode='TIERED'), self.cluster('local')
+        source, tiered, local = (
+            self.cluster('source', StorageMode='TIERED'),
+            self.cluster('tiered', StorageMode='TIERED'),
+            self.cluster('local'),
+        )
         self.create(source, 'orders', TIERED)
         records = fill(source, 'orders')
         await_offloaded(source, 'orders')
 
         for target, enabled in (tiered, 'true'), (local, 'false'):
             self.account.kafka.create_replicator(
-                ReplicatorName=f'tiered-{enabled}', ServiceExecutionRoleArn=self.account.service_role(),
-                KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': end.arn}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for end in (source, target)],
-                ReplicationInfoList=[{'SourceKafkaClusterArn': source.arn, 'TargetKafkaClusterArn': target.arn, 'TargetCompressionType': 'NONE',
-                                      'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'},
-                                                           'TopicNameConfiguration': {'Type': 'IDENTICAL'}},
-                                      'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*']}}])
+                ReplicatorName=f'tiered-{enabled}',
+                ServiceExecutionRoleArn=self.account.service_role(),
+                KafkaClusters=[
+                    {'AmazonMskCluster': {'MskClusterArn': end.arn}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}}
+                    for end in (source, target)
+                ],
+                ReplicationInfoList=[
+                    {
+                        'SourceKafkaClusterArn': source.arn,
+                        'TargetKafkaClusterArn': target.arn,
+                        'TargetCompressionType': 'NONE',
+                        'TopicReplication': {
+                            'TopicsToReplicate': ['.*'],
+                            'StartingPosition': {'Type': 'EARLIEST'},
+                            'TopicNameConfiguration': {'Type': 'IDENTICAL'},
+                        },
+                        'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*']},
+                    }
+                ],
+            )
             self.assertEqual(self.configs(target.arn, 'orders')['remote.storage.enable'], enabled)
-            self.assertTrue([record[:2] for record in read(target, 'orders', len(records))] == [record[:2] for record in records])
+            self.assertTrue(
+                [record[:2] for record in read(target, 'orders', len(records))]
+                == [record[:2] for record in records]
+            )
 
         self.alter(source, 'orders', {**DISABLED, 'retention.ms': -1})
-        configs = until(lambda: (now := self.configs(tiered.arn, 'orders'))['retention.ms'] == '-1' and now, 'the configs are copied')
+        configs = until(
+            lambda: (now := self.configs(tiered.arn, 'orders'))['retention.ms'] == '-1' and now,
+            'the configs are copied',
+        )
         self.assertEqual(configs['remote.storage.enable'], 'true')
 
 

@@ -1,4 +1,7 @@
-"""Replication of tiered topics: followers restart from the remote tier, and the remote part survives every crash."""
+"""Replication of tiered topics: followers restart from the remote tier, and the remote part survives every
+crash.
+"""
+
 import pathlib
 import struct
 import time
@@ -20,7 +23,10 @@ class TieredReplicationTest(unittest.TestCase):
     def setUp(self):
         self.folder = self.enterContext(Folder())
         self.server = self.enterContext(
-            tiered_server('--data-dir', self.folder, '--config', 'auto.leader.rebalance.enable=false', preset='ha'))
+            tiered_server(
+                '--data-dir', self.folder, '--config', 'auto.leader.rebalance.enable=false', preset='ha'
+            )
+        )
 
     def create(self, replicas, **config):
         create_tiered_topic(self.server, TOPIC, min_insync_replicas=1, **config)
@@ -35,7 +41,10 @@ class TieredReplicationTest(unittest.TestCase):
         return partition, leader and f'{leader.host}:{leader.port}'
 
     def await_isr(self, *brokers):
-        until(lambda: (now := self.metadata()[0]) and now.leader in brokers and set(now.isrs) == set(brokers), f'the ISR is {brokers}')
+        until(
+            lambda: (now := self.metadata()[0]) and now.leader in brokers and set(now.isrs) == set(brokers),
+            f'the ISR is {brokers}',
+        )
 
     def assign(self, *brokers):
         self.server.ctl('reassign', TOPIC, '0', ','.join(map(str, brokers)))
@@ -43,6 +52,7 @@ class TieredReplicationTest(unittest.TestCase):
 
     def ask_leader(self, call):
         """Repeats `call`, which returns (error code, value), while leadership is moving."""
+
         def attempt():
             address = self.metadata()[1]
             if not address:
@@ -50,26 +60,57 @@ class TieredReplicationTest(unittest.TestCase):
             with RawConnection(address) as connection:
                 result = call(connection)
             return result if result[0] not in (3, 5, 6, 9, 78) else None
+
         return until(attempt, 'the leader answers')
 
     def offset(self, timestamp):
-        return self.ask_leader(lambda leader: leader.response_fields(
-            'ListOffsets', 9, ('error_code', 'offset'), replica_id=-1, name=TOPIC, timestamp=timestamp, current_leader_epoch=-1))[1]
+        return self.ask_leader(
+            lambda leader: leader.response_fields(
+                'ListOffsets',
+                9,
+                ('error_code', 'offset'),
+                replica_id=-1,
+                name=TOPIC,
+                timestamp=timestamp,
+                current_leader_epoch=-1,
+            )
+        )[1]
 
     def epoch_end(self, epoch):
-        return self.ask_leader(lambda leader: leader.response_fields(
-            'OffsetForLeaderEpoch', 3, ('error_code', 'end_offset'), topic=TOPIC, leader_epoch=epoch, current_leader_epoch=-1))[1]
+        return self.ask_leader(
+            lambda leader: leader.response_fields(
+                'OffsetForLeaderEpoch',
+                3,
+                ('error_code', 'end_offset'),
+                topic=TOPIC,
+                leader_epoch=epoch,
+                current_leader_epoch=-1,
+            )
+        )[1]
 
     def produce_sequence(self, sequence):
         """Sends one record of a fixed producer. Returns the error code and the offset."""
         builder = DefaultRecordBatchBuilder(2, 0, False, 777777, 0, sequence, 1000)
         builder.append(0, int(time.time() * 1000), b'once', b'', [])
         batch = bytes(builder.build())
-        body = struct.pack('>hhii', -1, -1, 30000, 1) + encode_string(TOPIC.encode()) + struct.pack('>iii', 1, 0, len(batch)) + batch
-        return self.ask_leader(lambda leader: struct.unpack_from('>hq', leader.call(0, 3, body), 14 + len(TOPIC)))
+        body = (
+            struct.pack('>hhii', -1, -1, 30000, 1)
+            + encode_string(TOPIC.encode())
+            + struct.pack('>iii', 1, 0, len(batch))
+            + batch
+        )
+        return self.ask_leader(
+            lambda leader: struct.unpack_from('>hq', leader.call(0, 3, body), 14 + len(TOPIC))
+        )
 
     def local_start(self, broker):
-        return min((int(file.stem) for file in pathlib.Path(self.folder, f'broker-{broker}', f'{TOPIC}-0').glob('*.log')), default=0)
+        return min(
+            (
+                int(file.stem)
+                for file in pathlib.Path(self.folder, f'broker-{broker}', f'{TOPIC}-0').glob('*.log')
+            ),
+            default=0,
+        )
 
     def await_local_start(self, broker, offset):
         until(lambda: self.local_start(broker) >= offset, f'broker {broker} has offloaded up to {offset}')
@@ -80,7 +121,9 @@ class TieredReplicationTest(unittest.TestCase):
 
     def assert_holds(self, records, start=0):
         self.assertEqual(self.offset(EARLIEST), start)
-        self.assertTrue(read(self.server, TOPIC, len(records) - start, start) == records[start:], 'the records differ')
+        self.assertTrue(
+            read(self.server, TOPIC, len(records) - start, start) == records[start:], 'the records differ'
+        )
 
     def test_a_new_broker_copies_only_the_local_tier_and_serves_everything_as_leader(self):
         self.create([1])
@@ -105,8 +148,16 @@ class TieredReplicationTest(unittest.TestCase):
 
     def test_a_transaction_that_began_in_the_remote_tier_is_aborted_on_a_new_leader(self):
         self.create([1])
-        aborting, committing = (confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': name,
-                                                          'transaction.timeout.ms': 600000}) for name in 'ab')
+        aborting, committing = (
+            confluent_kafka.Producer(
+                {
+                    'bootstrap.servers': self.server.bootstrap,
+                    'transactional.id': name,
+                    'transaction.timeout.ms': 600000,
+                }
+            )
+            for name in 'ab'
+        )
 
         def begin(producer, key):
             producer.init_transactions(60)
@@ -121,8 +172,14 @@ class TieredReplicationTest(unittest.TestCase):
         self.await_local_start(1, 245)
         self.assign(2)
         committing.commit_transaction(60)
-        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': 'unused',
-                                             'enable.auto.commit': False, 'isolation.level': 'read_committed'})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'group.id': 'unused',
+                'enable.auto.commit': False,
+                'isolation.level': 'read_committed',
+            }
+        )
         self.addCleanup(consumer.close)
         consumer.assign([confluent_kafka.TopicPartition(TOPIC, 0, 0)])
         self.assertEqual([message.key() for message in consumer.consume(len(keys), 60)], keys)
@@ -160,7 +217,9 @@ class TieredReplicationTest(unittest.TestCase):
         self.assert_holds(records)
 
     def diverge(self, new_records):
-        """Elects broker 2 uncleanly after broker 1 has offloaded records that only it had. Returns the surviving records."""
+        """Elects broker 2 uncleanly after broker 1 has offloaded records that only it had. Returns the
+        surviving records.
+        """
         self.create([1, 2], unclean_leader_election_enable='true')
         records = fill(self.server, TOPIC, 150)
 
@@ -189,10 +248,24 @@ class TieredReplicationTest(unittest.TestCase):
         self.create([1, 2, 3], remote_storage_enable='false')
         self.assertEqual(self.produce_sequence(0), (0, 0))
         records = [(b'once', b'', [])] + fill(self.server, TOPIC)
-        self.server.ctl('topic', 'alter', TOPIC, '--config', 'remote.storage.enable=true', '--config', 'local.retention.ms=1')
+        self.server.ctl(
+            'topic',
+            'alter',
+            TOPIC,
+            '--config',
+            'remote.storage.enable=true',
+            '--config',
+            'local.retention.ms=1',
+        )
 
-        for crash, restart in ((lambda: self.server.ctl('fault', 'power-loss', '--yes'), lambda: self.server.ctl('fault', 'heal')),
-                               (self.server.kill, self.server.start), (self.server.stop, self.server.start)):
+        for crash, restart in (
+            (
+                lambda: self.server.ctl('fault', 'power-loss', '--yes'),
+                lambda: self.server.ctl('fault', 'heal'),
+            ),
+            (self.server.kill, self.server.start),
+            (self.server.stop, self.server.start),
+        ):
             await_offloaded(self.server, TOPIC, len(records))
             crash()
             restart()
@@ -208,13 +281,27 @@ class TieredReplicationTest(unittest.TestCase):
         records = fill(self.server, TOPIC)
         self.await_local_start(1, 245)
 
-        self.assertEqual(self.ask_leader(lambda leader: leader.response_fields(
-            'DeleteRecords', 1, 'error_code', name=TOPIC, offset=123, timeout_ms=30000)), [0])
+        self.assertEqual(
+            self.ask_leader(
+                lambda leader: leader.response_fields(
+                    'DeleteRecords', 1, 'error_code', name=TOPIC, offset=123, timeout_ms=30000
+                )
+            ),
+            [0],
+        )
         self.assign(2)
         self.assert_holds(records, 123)
 
         self.server.ctl('fault', 'broker', 'stop', '2')
-        self.server.ctl('topic', 'alter', TOPIC, '--config', 'remote.storage.enable=false', '--config', 'remote.log.delete.on.disable=true')
+        self.server.ctl(
+            'topic',
+            'alter',
+            TOPIC,
+            '--config',
+            'remote.storage.enable=false',
+            '--config',
+            'remote.log.delete.on.disable=true',
+        )
         self.server.ctl('fault', 'broker', 'start', '2')
         self.await_isr(2)
         self.assert_holds(records, self.local_start(2))

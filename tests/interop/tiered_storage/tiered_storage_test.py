@@ -1,4 +1,5 @@
 """Tiered storage with a real client: offloading, a failing store, and a store that stays with its cluster."""
+
 import json
 import pathlib
 import shutil
@@ -6,13 +7,24 @@ import subprocess
 import unittest
 
 from harness.server import CTL, Folder, Server
-from harness.tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, remote_segments, tiered_server, until
+from harness.tiered_storage import (
+    await_offloaded,
+    create_tiered_topic,
+    fill,
+    local_starts,
+    read,
+    remote_segments,
+    tiered_server,
+    until,
+)
 
 FAST = ('--config', 'remote.log.manager.task.interval.ms=50')
 
 
 def run(*arguments):
-    return subprocess.run([CTL, *map(str, arguments)], capture_output=True, text=True, timeout=120, check=False)
+    return subprocess.run(
+        [CTL, *map(str, arguments)], capture_output=True, text=True, timeout=120, check=False
+    )
 
 
 def tiers(server):
@@ -40,14 +52,22 @@ class TieredStorage(unittest.TestCase):
         with Server('--preset', 'dev', '--data-dir', self.data, *FAST) as server:
             server.ctl('cluster', 'tiered-storage', 'enable')
             records = offload(server)
-            until(lambda: run('topic', 'segments', 'events', '--segment', 0, '-d', self.data).returncode == 0, 'remote batches are listed')
-            described = json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0]['partition_details'][0]
+            until(
+                lambda: run('topic', 'segments', 'events', '--segment', 0, '-d', self.data).returncode == 0,
+                'remote batches are listed',
+            )
+            described = json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0][
+                'partition_details'
+            ][0]
             self.assertEqual(described['first_offset'], 0)
             self.assertGreaterEqual(described['first_local_offset'], 250)
 
             server.ctl('fault', 'remote-store', 'unavailable')
             records += fill(server, 'events', first=350)
-            until(lambda: any(it.get('partition_names') == ['events-0'] for it in tiers(server)['problems']), 'the failing copy is shown')
+            until(
+                lambda: any(it.get('partition_names') == ['events-0'] for it in tiers(server)['problems']),
+                'the failing copy is shown',
+            )
             self.assertIn('The remote store is unavailable', server.ctl('status'))
             self.assertEqual(read(server, 'events', 350, offset=350), records[350:])
             self.assertLessEqual(max(local_starts(server, 'events')), 350)
@@ -62,7 +82,12 @@ class TieredStorage(unittest.TestCase):
             self.assert_refused('outside the range', *delete_records, '701', '-d', self.data)
             for offset, first in ('150', 150), ('end', 700):
                 server.ctl(*delete_records, offset)
-                self.assertEqual(json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0]['partition_details'][0]['first_offset'], first)
+                self.assertEqual(
+                    json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0][
+                        'partition_details'
+                    ][0]['first_offset'],
+                    first,
+                )
             fill(server, 'events', first=700)
             await_offloaded(server, 'events', 900)
             server.ctl('topic', 'delete', 'events')
@@ -81,7 +106,9 @@ class TieredStorage(unittest.TestCase):
         self.assert_refused('left behind', 'serve', document, '--remote-store', other)
         shutil.copytree(self.store, other, ignore=shutil.ignore_patterns('*.log'))
         self.assert_refused('left behind', 'serve', document, '--remote-store', other)
-        self.assert_refused('cannot be false', 'serve', document, '--config', 'remote.log.storage.system.enable=false')
+        self.assert_refused(
+            'cannot be false', 'serve', document, '--config', 'remote.log.storage.system.enable=false'
+        )
         for mistake in ('s3:/bucket', '~/store'):
             self.assert_refused('must be s3://', 'serve', document, '--remote-store', mistake)
 
@@ -101,6 +128,7 @@ class TieredStorage(unittest.TestCase):
             for source, target in (self.data, away), (spare, self.data), (away, spare):
                 source.rename(target)
             run('approval', 'grant', self.data, '--yes')
+
         with tiered_server('--remote-store', self.store, '--data-dir', self.data, *FAST) as server:
             records = offload(server)
         shutil.copytree(self.data, spare)
@@ -109,7 +137,9 @@ class TieredStorage(unittest.TestCase):
         swap_data_folders()
         self.assert_refused('outdated backup', 'serve', '-d', self.data)
         self.assert_refused('outdated backup', 'serve', '-d', self.data, '--master-key', self.folder / 'key')
-        self.assertEqual(run('cluster', 'tiered-storage', 'take-over', '-d', self.data, '--yes').returncode, 0)
+        self.assertEqual(
+            run('cluster', 'tiered-storage', 'take-over', '-d', self.data, '--yes').returncode, 0
+        )
 
         # Now the other folder is fenced. It starts only because the store is unreachable.
         swap_data_folders()
@@ -117,7 +147,9 @@ class TieredStorage(unittest.TestCase):
         with Server('--data-dir', self.data) as server:
             away.rename(self.store)
             server.ctl('topic', 'delete-records', 'events', '-p', '0', '--offset', 'end')
-            until(lambda: 'outdated backup' in str(tiers(server)['problems']), 'the refused deletion is shown')
+            until(
+                lambda: 'outdated backup' in str(tiers(server)['problems']), 'the refused deletion is shown'
+            )
 
         swap_data_folders()
         (self.data / 'broker-1/events-0/remote-tier-checkpoint').unlink()

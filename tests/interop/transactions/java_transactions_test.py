@@ -1,8 +1,10 @@
-"""Tests the Java transactional producer, which bumps its epoch with each transaction (KIP-890): a copy with random aborts and a
-killed broker, and kafka-transactions.
+"""Tests the Java transactional producer, which bumps its epoch with each transaction (KIP-890): a copy with
+random aborts and a killed broker, and kafka-transactions.
 
-The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
+The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails
+instead.
 """
+
 import json
 import subprocess
 import unittest
@@ -17,10 +19,29 @@ TIMEOUT = 120
 def copier(server, source, target):
     return subprocess.Popen(
         apache_kafka.java(
-            'org.apache.kafka.tools.TransactionalMessageCopier', '--broker-list', server.bootstrap, '--input-topic', source,
-            '--input-partition', '0', '--output-topic', target, '--transactional-id', f'copy-{source}', '--consumer-group',
-            f'copies-of-{source}', '--transaction-size', '20', '--enable-random-aborts', '--use-group-metadata'),
-        stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, preexec_fn=die_with_parent)
+            'org.apache.kafka.tools.TransactionalMessageCopier',
+            '--broker-list',
+            server.bootstrap,
+            '--input-topic',
+            source,
+            '--input-partition',
+            '0',
+            '--output-topic',
+            target,
+            '--transactional-id',
+            f'copy-{source}',
+            '--consumer-group',
+            f'copies-of-{source}',
+            '--transaction-size',
+            '20',
+            '--enable-random-aborts',
+            '--use-group-metadata',
+        ),
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+        preexec_fn=die_with_parent,
+    )
 
 
 class JavaTransactions(unittest.TestCase):
@@ -35,7 +56,9 @@ class JavaTransactions(unittest.TestCase):
         total = 5000
         fault_harness.create(self.server, 'java-input', 1, 3)
         fault_harness.create(self.server, 'java-output', 1, 3)
-        clients.Confluent.produce(self.server, 'java-input', [(None, b'%d' % number, []) for number in range(total)])
+        clients.Confluent.produce(
+            self.server, 'java-input', [(None, b'%d' % number, []) for number in range(total)]
+        )
 
         copy = copier(self.server, 'java-input', 'java-output')
         killed = None
@@ -56,10 +79,20 @@ class JavaTransactions(unittest.TestCase):
         values = read(self.server, 'java-output', 0, total)
         self.assertEqual([int(value) for value in values], list(range(total)))
 
-        described = dict(zip(*(line.split() for line in self.transactions(
-            'describe', '--transactional-id', 'copy-java-input').splitlines()[:2])))
+        described = dict(
+            zip(
+                *(
+                    line.split()
+                    for line in self.transactions(
+                        'describe', '--transactional-id', 'copy-java-input'
+                    ).splitlines()[:2]
+                )
+            )
+        )
         self.assertIn('Complete', described['TransactionState'])
-        self.assertGreater(int(described['ProducerEpoch']), total // 20, 'each transaction has an epoch of its own')
+        self.assertGreater(
+            int(described['ProducerEpoch']), total // 20, 'each transaction has an epoch of its own'
+        )
 
     def test_the_tool_for_transactions_lists_and_describes(self):
         fault_harness.create(self.server, 'listed', 1, 3)
@@ -68,8 +101,12 @@ class JavaTransactions(unittest.TestCase):
         writer.produce('listed', b'1', partition=0)
         writer.flush(TIMEOUT)
         self.assertRegex(self.transactions('list'), r'seen-by-java\s+\d+\s+\d+\s+Ongoing')
-        self.assertRegex(self.transactions('describe', '--transactional-id', 'seen-by-java'), 'Ongoing.*listed-0')
-        self.assertRegex(self.transactions('describe-producers', '--topic', 'listed', '--partition', '0'), r'\d+\s+0\s')
+        self.assertRegex(
+            self.transactions('describe', '--transactional-id', 'seen-by-java'), 'Ongoing.*listed-0'
+        )
+        self.assertRegex(
+            self.transactions('describe-producers', '--topic', 'listed', '--partition', '0'), r'\d+\s+0\s'
+        )
         writer.commit_transaction(TIMEOUT)
 
 

@@ -1,8 +1,9 @@
-"""Tests librdkafka's transactional producer: committed records are read, aborted ones are not, and a transactional copy of a
-topic is exact while brokers are killed.
+"""Tests librdkafka's transactional producer: committed records are read, aborted ones are not, and a
+transactional copy of a topic is exact while brokers are killed.
 
 COPY_RUNS sets the number of topics to copy. COPY_SEED seeds the broker kills and is printed.
 """
+
 import os
 import random
 import threading
@@ -37,12 +38,21 @@ class Copy(threading.Thread):
             try:
                 self.copy(deadline)
             except confluent_kafka.KafkaException as error:
-                self.failed = str(error)  # The next producer fences this one and resumes from its last commit.
+                self.failed = str(
+                    error
+                )  # The next producer fences this one and resumes from its last commit.
 
     def copy(self, deadline):
-        consumer = confluent_kafka.Consumer({
-            'bootstrap.servers': self.server.bootstrap, 'group.id': f'copy-{self.source}', 'auto.offset.reset': 'earliest',
-            'enable.auto.commit': False, 'isolation.level': 'read_committed', 'log_level': 0})
+        consumer = confluent_kafka.Consumer(
+            {
+                'bootstrap.servers': self.server.bootstrap,
+                'group.id': f'copy-{self.source}',
+                'auto.offset.reset': 'earliest',
+                'enable.auto.commit': False,
+                'isolation.level': 'read_committed',
+                'log_level': 0,
+            }
+        )
 
         try:
             parts = [confluent_kafka.TopicPartition(self.source, number) for number in range(PARTITIONS)]
@@ -69,7 +79,9 @@ class Copy(threading.Thread):
         ends = {message.partition(): message.offset() + 1 for message in messages}
         writer.send_offsets_to_transaction(
             [confluent_kafka.TopicPartition(self.source, part, offset) for part, offset in ends.items()],
-            consumer.consumer_group_metadata(), TIMEOUT)
+            consumer.consumer_group_metadata(),
+            TIMEOUT,
+        )
         writer.commit_transaction(TIMEOUT)
 
         with self.progress:
@@ -128,7 +140,10 @@ class Transactions(unittest.TestCase):
             with self.subTest(run=run):
                 started = time.monotonic()
                 starts = self.copy_while_brokers_are_killed(f'input-{run}', f'output-{run}', rng)
-                print(f'copy {run + 1} of {RUNS}: exact, {starts} starts, {time.monotonic() - started:.0f} s', flush=True)
+                print(
+                    f'copy {run + 1} of {RUNS}: exact, {starts} starts, {time.monotonic() - started:.0f} s',
+                    flush=True,
+                )
 
     def copy_while_brokers_are_killed(self, source, target, rng):
         each = 3000
@@ -151,7 +166,9 @@ class Transactions(unittest.TestCase):
 
         for partition in range(PARTITIONS):
             values = read(self.server, target, partition, each)
-            self.assertEqual([int(value) for value in values], list(range(each)), f'{copy.starts} starts, {copy.failed}')
+            self.assertEqual(
+                [int(value) for value in values], list(range(each)), f'{copy.starts} starts, {copy.failed}'
+            )
         return copy.starts
 
 

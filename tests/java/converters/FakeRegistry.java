@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.storage.Converter;
 
-/** A schema registry on loopback that stores texts unchecked. A schema's ID is also its version. The SQL tests link to this file. */
+/**
+ * A schema registry on loopback that stores texts unchecked. A schema's ID is also its version. The SQL tests
+ * link to this file.
+ */
 public final class FakeRegistry implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     public final List<ObjectNode> schemas = new CopyOnWriteArrayList<>();
@@ -37,11 +40,15 @@ public final class FakeRegistry implements AutoCloseable {
             requests.incrementAndGet();
             authorization = exchange.getRequestHeaders().getFirst("Authorization");
 
-            Optional<?> body = respond(exchange.getRequestURI().getPath().split("/"), JSON.readTree(exchange.getRequestBody()));
+            Optional<?> body = respond(exchange.getRequestURI().getPath().split("/"),
+                    JSON.readTree(exchange.getRequestBody()));
             exchange.sendResponseHeaders(
-                    outages.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? outageStatus : body.isPresent() ? 200 : 404, 0);
+                    outages.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? outageStatus
+                            : body.isPresent() ? 200 : 404,
+                    0);
             JSON.writeValue(exchange.getResponseBody(),
-                    body.isPresent() ? body.get() : Map.of("error_code", 40403, "message", "Schema not found"));
+                    body.isPresent() ? body.get()
+                            : Map.of("error_code", 40403, "message", "Schema not found"));
         });
 
         server.start();
@@ -53,8 +60,10 @@ public final class FakeRegistry implements AutoCloseable {
 
     /** Configures a value converter for this registry, with more settings as KEY=VALUE. */
     Converter configure(Converter converter, String... settings) {
-        Map<String, String> config = new HashMap<>(Map.of("schema.registry.url", url(), "retries.wait.ms", "0"));
-        Stream.of(settings).map(setting -> setting.split("=", 2)).forEach(pair -> config.put(pair[0], pair[1]));
+        Map<String, String> config =
+                new HashMap<>(Map.of("schema.registry.url", url(), "retries.wait.ms", "0"));
+        Stream.of(settings).map(setting -> setting.split("=", 2))
+                .forEach(pair -> config.put(pair[0], pair[1]));
         converter.configure(config, false);
         return converter;
     }
@@ -63,9 +72,11 @@ public final class FakeRegistry implements AutoCloseable {
     public int add(String subject, String type, String text, String... references) {
         int id = schemas.size() + 1;
         ObjectNode schema =
-                JSON.createObjectNode().put("id", id).put("version", id).put("subject", subject).put("schemaType", type);
+                JSON.createObjectNode().put("id", id).put("version", id).put("subject", subject)
+                        .put("schemaType", type);
         Stream.of(references)
-                .forEach(name -> schema.withArrayProperty("references").addObject().put("name", name).put("subject", name));
+                .forEach(name -> schema.withArrayProperty("references").addObject().put("name", name)
+                        .put("subject", name));
         schemas.add(schema.put("schema", text.replace('\'', '"')));
         return id;
     }

@@ -43,23 +43,32 @@ class HandWrittenSchemasTest {
     @Test
     void avroIsFittedToTheLatestSchemaByFieldName() {
         registry.add("State", "AVRO", "{'type':'enum','name':'State','symbols':['NEW','PAID']}");
-        int id = registry.add("t-value", "AVRO", "{'type':'record','name':'Order','fields':[{'name':'state','type':'State'},"
-                + "{'name':'id','type':['null','long']},{'name':'note','type':'string','default':'x'}]}", "State");
+        int id = registry.add("t-value", "AVRO",
+                "{'type':'record','name':'Order','fields':[{'name':'state','type':'State'},"
+                        + "{'name':'id','type':['null','long']},{'name':'note','type':'string',"
+                        + "'default':'x'}]}",
+                "State");
         Schema schema =
-                SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).field("state", Schema.OPTIONAL_STRING_SCHEMA).build();
+                SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA)
+                        .field("state", Schema.OPTIONAL_STRING_SCHEMA).build();
         Converter converter = registry.configure(new AvroConverter(), USE_LATEST);
 
         assertArrayEquals(hex(id, "02020e0278"),
                 converter.fromConnectData("t", schema, new Struct(schema).put("id", 7).put("state", "PAID")));
-        assertThrows(DataException.class, () -> converter.fromConnectData("t", schema, new Struct(schema).put("id", 7)));
+        assertThrows(DataException.class,
+                () -> converter.fromConnectData("t", schema, new Struct(schema).put("id", 7)));
     }
 
     @Test
     void aDecimalIsNotWrittenUnderAnotherScale() {
-        int id = registry.add("other", "AVRO", "{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}");
-        Converter converter = registry.configure(new AvroConverter(), "auto.register.schemas=false", "use.schema.id=" + id);
-        assertArrayEquals(hex(id, "0f"), converter.fromConnectData("t", Decimal.schema(2), new BigDecimal("0.15")));
-        assertThrows(DataException.class, () -> converter.fromConnectData("t", Decimal.schema(1), new BigDecimal("1.5")));
+        int id = registry.add("other", "AVRO",
+                "{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}");
+        Converter converter =
+                registry.configure(new AvroConverter(), "auto.register.schemas=false", "use.schema.id=" + id);
+        assertArrayEquals(hex(id, "0f"),
+                converter.fromConnectData("t", Decimal.schema(2), new BigDecimal("0.15")));
+        assertThrows(DataException.class,
+                () -> converter.fromConnectData("t", Decimal.schema(1), new BigDecimal("1.5")));
     }
 
     @Test
@@ -69,7 +78,8 @@ class HandWrittenSchemasTest {
                 "{'type':'map','values':'int'}",
                 "{'type':'record','name':'R','fields':[{'name':'r','type':'R'}]}")) {
             assertThrows(DataException.class,
-                    () -> converter.toConnectData("t", hex(registry.add("s", "AVRO", schema), "808080800f0000")));
+                    () -> converter.toConnectData("t",
+                            hex(registry.add("s", "AVRO", schema), "808080800f0000")));
         }
     }
 
@@ -78,12 +88,14 @@ class HandWrittenSchemasTest {
         registry.add("count.json", "JSON", "{'type':'integer','minimum':0}");
         int id = registry.add("t-value", "JSON",
                 "{'$schema':'https://json-schema.org/draft/2020-12/schema','required':['n'],'properties':{"
-                        + "'n':{'$ref':'count.json'},'next':{'$ref':'#'},'any':{'type':['string','number']},'state':{'enum':['a',null]}}}",
+                        + "'n':{'$ref':'count.json'},'next':{'$ref':'#'},'any':{'type':['string','number']},"
+                        + "'state':{'enum':['a',null]}}}",
                 "count.json");
 
         Converter converter = registry.configure(new JsonSchemaConverter());
         assertEquals("Struct{n=-1,next={\"n\":2},any=\"x\",state=a}",
-                converter.toConnectData("t", json(id, "{'n':-1,'next':{'n':2},'any':'x','state':'a'}")).value().toString());
+                converter.toConnectData("t", json(id, "{'n':-1,'next':{'n':2},'any':'x','state':'a'}"))
+                        .value().toString());
         for (String bad : List.of("{}", "{'n':'1'}", "{'n':1.5}", "{'n':1e999999999}", "{'n':1} 2")) {
             assertThrows(DataException.class, () -> converter.toConnectData("t", json(id, bad)));
         }
@@ -103,47 +115,54 @@ class HandWrittenSchemasTest {
 
     @Test
     void protobufIndexesSelectARecursiveMessage() throws IOException {
-        FileDescriptorProto file = TextFormat.parse("""
-                syntax: "proto3" dependency: "google/protobuf/wrappers.proto"
-                message_type { name: "First" }
-                message_type {
-                  name: "Node"
-                  field { name: "id" number: 1 type: TYPE_UINT32 }
-                  field { name: "next" number: 2 type: TYPE_MESSAGE type_name: ".Node" }
-                  field { name: "note" number: 3 type: TYPE_MESSAGE type_name: ".google.protobuf.StringValue" }
-                }""", FileDescriptorProto.class);
+        FileDescriptorProto file = TextFormat.parse(
+                """
+                        syntax: "proto3" dependency: "google/protobuf/wrappers.proto"
+                        message_type { name: "First" }
+                        message_type {
+                          name: "Node"
+                          field { name: "id" number: 1 type: TYPE_UINT32 }
+                          field { name: "next" number: 2 type: TYPE_MESSAGE type_name: ".Node" }
+                          field { name: "note" number: 3 type: TYPE_MESSAGE type_name: ".google.protobuf.StringValue" }
+                        }""",
+                FileDescriptorProto.class);
 
         int id = registry.add("t-value", "PROTOBUF", Base64.getEncoder().encodeToString(file.toByteArray()));
         byte[] record = hex(id, "0202" + "08ffffffff0f" + "120412020801" + "1a030a0178");
         Converter converter = registry.configure(new ProtobufConverter(), USE_LATEST);
 
         SchemaAndValue read = converter.toConnectData("t", record);
-        assertEquals("Struct{id=4294967295,next=Struct{id=0,next=Struct{id=1}},note=x}", read.value().toString());
+        assertEquals("Struct{id=4294967295,next=Struct{id=0,next=Struct{id=1}},note=x}",
+                read.value().toString());
         assertArrayEquals(record, converter.fromConnectData("t", read.schema(), read.value()));
 
-        assertTrue(assertThrows(DataException.class, () -> registry.configure(new AvroConverter()).toConnectData("t", record))
+        assertTrue(assertThrows(DataException.class,
+                () -> registry.configure(new AvroConverter()).toConnectData("t", record))
                 .getCause().getMessage().contains("Use the converter for PROTOBUF"));
     }
 
     @Test
     void protobufIndexesNeverSelectAMapEntry() throws IOException {
-        FileDescriptorProto file = TextFormat.parse("""
-                syntax: "proto3"
-                message_type {
-                  name: "Loan"
-                  field { name: "notes" number: 1 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: ".Loan.NotesEntry" }
-                  nested_type {
-                    name: "NotesEntry" options { map_entry: true }
-                    field { name: "key" number: 1 type: TYPE_STRING }
-                    field { name: "value" number: 2 type: TYPE_STRING }
-                  }
-                  nested_type { name: "Granted" field { name: "by" number: 1 type: TYPE_STRING } }
-                }""", FileDescriptorProto.class);
+        FileDescriptorProto file = TextFormat.parse(
+                """
+                        syntax: "proto3"
+                        message_type {
+                          name: "Loan"
+                          field { name: "notes" number: 1 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: ".Loan.NotesEntry" }
+                          nested_type {
+                            name: "NotesEntry" options { map_entry: true }
+                            field { name: "key" number: 1 type: TYPE_STRING }
+                            field { name: "value" number: 2 type: TYPE_STRING }
+                          }
+                          nested_type { name: "Granted" field { name: "by" number: 1 type: TYPE_STRING } }
+                        }""",
+                FileDescriptorProto.class);
 
         int id = registry.add("t-value", "PROTOBUF", Base64.getEncoder().encodeToString(file.toByteArray()));
         Converter converter = registry.configure(new ProtobufConverter());
         for (String indexes : new String[]{"040002", "040000"}) { // With and without the entry.
-            assertEquals("Struct{by=x}", converter.toConnectData("t", hex(id, indexes + "0a0178")).value().toString());
+            assertEquals("Struct{by=x}",
+                    converter.toConnectData("t", hex(id, indexes + "0a0178")).value().toString());
         }
     }
 }

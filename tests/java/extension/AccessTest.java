@@ -31,15 +31,18 @@ class AccessTest {
 
     @Test
     void aHelpersDaemonIsThatHelperEvenWithANewEnvironment() throws IOException {
-        for (var helper : Map.of(101, PeerKind.CONNECT_WORKER, 102, PeerKind.SQL_SERVER, 103, PeerKind.OTHER).entrySet()) {
+        for (var helper : Map.of(101, PeerKind.CONNECT_WORKER, 102, PeerKind.SQL_SERVER, 103, PeerKind.OTHER)
+                .entrySet()) {
             try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
                 server.setSoTimeout(60_000);
-                new ProcessBuilder("prlimit", "--locks=" + helper.getKey() + ":", "setsid", "--fork", "env", "-i", "bash", "-c",
+                new ProcessBuilder("prlimit", "--locks=" + helper.getKey() + ":", "setsid", "--fork", "env",
+                        "-i", "bash", "-c",
                         "exec 3</dev/tcp/127.0.0.1/" + server.getLocalPort() + "; read -u 3").start();
 
                 try (Socket accepted = server.accept()) {
-                    assertEquals(helper.getValue(), PeerKind.of((InetSocketAddress) accepted.getRemoteSocketAddress(),
-                            (InetSocketAddress) accepted.getLocalSocketAddress()));
+                    assertEquals(helper.getValue(),
+                            PeerKind.of((InetSocketAddress) accepted.getRemoteSocketAddress(),
+                                    (InetSocketAddress) accepted.getLocalSocketAddress()));
                 }
             }
         }

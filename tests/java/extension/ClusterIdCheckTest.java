@@ -32,7 +32,8 @@ class ClusterIdCheckTest {
     void anotherIdOrNoneIsRefused() {
         for (var environment : List.of(LOCAL, EXTERNAL)) {
             for (String id : new String[]{"other", null}) {
-                var error = assertThrows(AuthenticationException.class, () -> isChecked(environment, "b:9092", id));
+                var error = assertThrows(AuthenticationException.class,
+                        () -> isChecked(environment, "b:9092", id));
                 assertTrue(error.getMessage().contains("not named (INCONSISTENT_CLUSTER_ID)"));
             }
         }
@@ -43,8 +44,12 @@ class ClusterIdCheckTest {
         assertFalse(isChecked(LOCAL, "east:9092", "other"));
     }
 
-    /** Connects to a broker that reports this ID. Returns whether the channel was ready only after the response. */
-    private static boolean isChecked(Map<String, String> environment, String bootstrap, String reportedId) throws IOException {
+    /**
+     * Connects to a broker that reports this ID. Returns whether the channel was ready only after the
+     * response.
+     */
+    private static boolean isChecked(Map<String, String> environment, String bootstrap, String reportedId)
+            throws IOException {
         Map<String, ?> settings = Map.of("bootstrap.servers", List.of(bootstrap));
         try (var builder = ClusterIdCheck.addTo(new PlaintextChannelBuilder(null), settings, environment);
                 var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

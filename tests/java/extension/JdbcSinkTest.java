@@ -21,11 +21,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class JdbcSinkTest implements WorkerEnvironment {
-    private static final String TRANSFORM = "transforms.ripariumJdbc.", DRIVER = "hibernate.agroal.jdbcProperties";
+    private static final String TRANSFORM = "transforms.ripariumJdbc.",
+            DRIVER = "hibernate.agroal.jdbcProperties";
     private static final Struct ROW = new Struct(SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA)
-            .field("a", Schema.INT32_SCHEMA).field("b", Schema.INT32_SCHEMA).build()).put("id", 1).put("a", 2).put("b", 3);
+            .field("a", Schema.INT32_SCHEMA).field("b", Schema.INT32_SCHEMA).build()).put("id", 1).put("a", 2)
+            .put("b", 3);
 
-    /** {@code target} contains {@code byDefault} without the key, and {@code result} with {@code accepted}. Null skips a check. */
+    /**
+     * {@code target} contains {@code byDefault} without the key, and {@code result} with {@code accepted}.
+     * Null skips a check.
+     */
     record Row(String key, String accepted, String refused, String target, String byDefault, String result) {
         Row(String key, String accepted, String refused) {
             this(key, accepted, refused, null, null, null);
@@ -45,9 +50,11 @@ class JdbcSinkTest implements WorkerEnvironment {
                 new Row("insert.mode", "UPSERT", "merge"),
                 new Row("batch.size", "9", null, "batch.size", "3000", "9"),
                 new Row("delete.enabled", "true", "yes", TRANSFORM + "delete.enabled", "false", "true"),
-                new Row("replace.null.with.default", "false", "no", TRANSFORM + "replace.null.with.default", "true", "false"),
+                new Row("replace.null.with.default", "false", "no", TRANSFORM + "replace.null.with.default",
+                        "true", "false"),
                 new Row("table.name.format", "t", null, "collection.name.format", "${topic}", "t"),
-                new Row("table.types", "PARTITIONED TABLE, view", "ALIAS", DRIVER, "types=TABLE", "TABLE, view"),
+                new Row("table.types", "PARTITIONED TABLE, view", "ALIAS", DRIVER, "types=TABLE",
+                        "TABLE, view"),
                 new Row("pk.mode", "kafka", "record_header", "primary.key.mode", "none", "kafka"),
                 new Row("pk.fields", "a, b", null, "primary.key.fields", "", "a,b"),
                 new Row("fields.whitelist", "a,b", null, TRANSFORM + "fields.whitelist", "", "a,b"),
@@ -57,8 +64,10 @@ class JdbcSinkTest implements WorkerEnvironment {
                 new Row("timestamp.fields.list", "", "at"),
                 new Row("timestamp.precision.mode", "nanoseconds", "seconds"),
                 new Row("string.output.value.column.name", null, "text"),
-                new Row("auto.create", "true", "yes", DRIVER, "create=false", "create=true;auto.evolve=false"),
-                new Row("auto.evolve", "true", "yes", DRIVER, "evolve=false", "create=false;auto.evolve=true"),
+                new Row("auto.create", "true", "yes", DRIVER, "create=false",
+                        "create=true;auto.evolve=false"),
+                new Row("auto.evolve", "true", "yes", DRIVER, "evolve=false",
+                        "create=false;auto.evolve=true"),
                 new Row("quote.sql.identifiers", "NEVER", "false", "quote.identifiers", "true", "false"),
                 new Row("mssql.use.merge.holdlock", "true", "false"),
                 new Row("max.retries", "2", null, "flush.max.retries", "10", "2"),
@@ -69,7 +78,8 @@ class JdbcSinkTest implements WorkerEnvironment {
 
     @Override
     public Optional<PluginInfo> plugin(String name) {
-        return Optional.of(new PluginInfo(name, 3, false)).filter(plugin -> name.equals(JdbcSinkTranslation.DEBEZIUM));
+        return Optional.of(new PluginInfo(name, 3, false))
+                .filter(plugin -> name.equals(JdbcSinkTranslation.DEBEZIUM));
     }
 
     @Override
@@ -84,7 +94,8 @@ class JdbcSinkTest implements WorkerEnvironment {
 
     private Translation translate(String... settings) {
         Map<String, String> config = new HashMap<>(Map.of("connector.class", JdbcSinkTranslation.CONFLUENT));
-        Stream.of(settings).map(setting -> setting.split("=", 2)).forEach(pair -> config.put(pair[0], pair[1]));
+        Stream.of(settings).map(setting -> setting.split("=", 2))
+                .forEach(pair -> config.put(pair[0], pair[1]));
         Translation translation = new Translator(TranslationRules.load(), this).translate(config);
         assertEquals(config, Translation.undo(translation.config(), translation.config()));
         return translation;
@@ -96,7 +107,8 @@ class JdbcSinkTest implements WorkerEnvironment {
         translation.keysUnder(TRANSFORM).forEach(name -> config.put(name, translation.get(TRANSFORM + name)));
         try (JdbcSinkTransform<SinkRecord> transform = new JdbcSinkTransform<>()) {
             transform.configure(config);
-            return transform.apply(new SinkRecord("t", 0, key instanceof Struct struct ? struct.schema() : Schema.STRING_SCHEMA,
+            return transform.apply(new SinkRecord("t", 0,
+                    key instanceof Struct struct ? struct.schema() : Schema.STRING_SCHEMA,
                     key, value == null ? null : value.schema(), value, 0));
         }
     }
@@ -104,9 +116,11 @@ class JdbcSinkTest implements WorkerEnvironment {
     @ParameterizedTest
     @MethodSource("rows")
     void aKeyIsTranslatedOrRefusedByName(Row row) {
-        if (row.accepted() != null) assertEquals(Map.of(), translate(row.key() + "=" + row.accepted()).errors());
+        if (row.accepted() != null)
+            assertEquals(Map.of(), translate(row.key() + "=" + row.accepted()).errors());
         if (row.refused() != null) {
-            assertTrue(translate(row.key() + "=" + row.refused()).errors().get(row.key()).contains(row.key()));
+            assertTrue(
+                    translate(row.key() + "=" + row.refused()).errors().get(row.key()).contains(row.key()));
         }
 
         if (row.target() != null) {
@@ -122,7 +136,8 @@ class JdbcSinkTest implements WorkerEnvironment {
 
     @Test
     void aPasswordIsNeitherCopiedNorQuoted() {
-        Translation translation = translate("connection.url=jdbc:postgresql:shop?password=hunter2", "connection.pwd=hunter2");
+        Translation translation =
+                translate("connection.url=jdbc:postgresql:shop?password=hunter2", "connection.pwd=hunter2");
         Map<String, String> rest = translation.config();
         rest.keySet().removeAll(Set.of("connection.url", "connection.pwd"));
         assertFalse((rest + " " + translation.errors()).contains("hunter2"));
@@ -140,9 +155,11 @@ class JdbcSinkTest implements WorkerEnvironment {
     void theRedshiftSinkConnectsWithPostgreSqlsDriver() {
         String redshift = "connector.class=" + JdbcSinkTranslation.REDSHIFT;
         assertEquals("jdbc:postgresql://h:5439/d",
-                translate(redshift, "aws.redshift.domain=h", "aws.redshift.database=d").get("connection.url"));
+                translate(redshift, "aws.redshift.domain=h", "aws.redshift.database=d")
+                        .get("connection.url"));
         assertEquals(Set.of("aws.redshift.database", "aws.redshift.role", "insert.mode"),
-                translate(redshift, "aws.redshift.domain=h", "aws.redshift.role=r", "insert.mode=upsert").errors().keySet());
+                translate(redshift, "aws.redshift.domain=h", "aws.redshift.role=r", "insert.mode=upsert")
+                        .errors().keySet());
     }
 
     @Test
@@ -154,20 +171,24 @@ class JdbcSinkTest implements WorkerEnvironment {
     void theListOfFieldsDoesNotApplyToThePrimaryKey() {
         assertEquals("", translate("fields.whitelist=a").get("field.include.list"));
         assertEquals("Struct{id=1,a=2}",
-                transform("k", ROW, "fields.whitelist=a", "pk.mode=record_value", "pk.fields=id").value().toString());
+                transform("k", ROW, "fields.whitelist=a", "pk.mode=record_value", "pk.fields=id").value()
+                        .toString());
         assertEquals(ROW, transform(ROW, ROW, "fields.whitelist=a", "pk.mode=record_key").key());
     }
 
     @Test
     void aPrimitiveKeyNeedsOneColumn() {
-        assertEquals("Struct{code=k}", transform("k", ROW, "pk.mode=record_key", "pk.fields=code").key().toString());
+        assertEquals("Struct{code=k}",
+                transform("k", ROW, "pk.mode=record_key", "pk.fields=code").key().toString());
         assertThrows(DataException.class, () -> transform("k", ROW, "pk.mode=record_key"));
     }
 
     @Test
     void aMissingKeyFieldAndAnUnexpectedTombstoneAreErrors() {
-        assertThrows(DataException.class, () -> transform(ROW, ROW, "pk.mode=record_key", "pk.fields=id,other"));
-        assertThrows(DataException.class, () -> transform("k", ROW, "pk.mode=record_value", "pk.fields=other"));
+        assertThrows(DataException.class,
+                () -> transform(ROW, ROW, "pk.mode=record_key", "pk.fields=id,other"));
+        assertThrows(DataException.class,
+                () -> transform("k", ROW, "pk.mode=record_value", "pk.fields=other"));
         assertThrows(DataException.class, () -> transform("k", null));
     }
 }

@@ -17,9 +17,11 @@ class PreviewTest {
             Map.of("key.converter", "StringConverter", "value.converter", "JsonConverter",
                     "value.converter.schemas.enable", "false");
     private static final Map<String, String> TRANSFORMS = Map.of("transforms", "drop,route",
-            "transforms.drop.type", "Filter", "transforms.drop.predicate", "kept", "transforms.drop.negate", "true",
+            "transforms.drop.type", "Filter", "transforms.drop.predicate", "kept", "transforms.drop.negate",
+            "true",
             "predicates.kept.type", "HasHeaderKey", "predicates.kept.name", "keep",
-            "transforms.route.type", "RegexRouter", "transforms.route.regex", "(.*)", "transforms.route.replacement", "$1-out");
+            "transforms.route.type", "RegexRouter", "transforms.route.regex", "(.*)",
+            "transforms.route.replacement", "$1-out");
 
     private static List<Preview.Stage> run(Map<String, String> config, String header) {
         try (PreviewPlugins plugins = new PreviewPlugins(PLUGINS, WORKER, config)) {
@@ -31,8 +33,10 @@ class PreviewTest {
 
     @Test
     void predicatesDecideWhichRecordsATransformSees() {
-        assertEquals(new Preview.Stage("route", "t-out", "\"k\"", "{\"a\":[1]}", false, null), run(TRANSFORMS, "keep").get(2));
-        assertEquals(List.of(false, true), run(TRANSFORMS, "other").stream().map(Preview.Stage::dropped).toList());
+        assertEquals(new Preview.Stage("route", "t-out", "\"k\"", "{\"a\":[1]}", false, null),
+                run(TRANSFORMS, "keep").get(2));
+        assertEquals(List.of(false, true),
+                run(TRANSFORMS, "other").stream().map(Preview.Stage::dropped).toList());
     }
 
     @Test
@@ -43,7 +47,8 @@ class PreviewTest {
 
     @Test
     void aMissingClassIsNamedWithItsKey() {
-        assertTrue(assertThrows(ConnectException.class, () -> run(Map.of("transforms", "x", "transforms.x.type", "Nope"), "h"))
+        assertTrue(assertThrows(ConnectException.class,
+                () -> run(Map.of("transforms", "x", "transforms.x.type", "Nope"), "h"))
                 .getMessage().startsWith("transforms.x.type: the class Nope"));
     }
 }

@@ -38,7 +38,8 @@ class TaskProgressTest {
     void logEventsAreAttributedByContextOrThread() {
         Optional<ConnectorTaskId> task = Optional.of(new ConnectorTaskId("a-1", 2));
         assertEquals(task, TaskErrorAppender.task("[a-1|task-2|offsets] ", "pool-1"));
-        assertEquals(task, TaskErrorAppender.task(null, "kafka-producer-network-thread | connector-producer-a-1-2"));
+        assertEquals(task,
+                TaskErrorAppender.task(null, "kafka-producer-network-thread | connector-producer-a-1-2"));
         assertEquals(Optional.empty(), TaskErrorAppender.task("[a-1|worker] ", "main"));
     }
 }

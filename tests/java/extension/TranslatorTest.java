@@ -18,13 +18,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TranslatorTest implements WorkerEnvironment {
     private static final String MYSQL = "io.debezium.connector.mysql.MySqlConnector",
             S3 = "io.confluent.connect.s3.S3SinkConnector";
-    private static final String UNWRAP = "io.debezium.transforms.ExtractNewRecordState", HISTORY = "schema.history.internal.";
+    private static final String UNWRAP = "io.debezium.transforms.ExtractNewRecordState",
+            HISTORY = "schema.history.internal.";
     private final Map<String, Integer> installed = new HashMap<>(Map.of(MYSQL, 3, UNWRAP, 3));
     private boolean autoCreation = true, strict;
 
     @Override
     public Optional<PluginInfo> plugin(String name) {
-        return Optional.ofNullable(installed.get(name)).map(version -> new PluginInfo(name, version, name.equals(MYSQL)));
+        return Optional.ofNullable(installed.get(name))
+                .map(version -> new PluginInfo(name, version, name.equals(MYSQL)));
     }
 
     @Override
@@ -45,13 +47,16 @@ class TranslatorTest implements WorkerEnvironment {
 
     private static Map<String, String> config(String connector, String... settings) {
         Map<String, String> config = new HashMap<>(Map.of("connector.class", connector));
-        Stream.of(settings).map(setting -> setting.split("=", 2)).forEach(pair -> config.put(pair[0], pair[1]));
+        Stream.of(settings).map(setting -> setting.split("=", 2))
+                .forEach(pair -> config.put(pair[0], pair[1]));
         return config;
     }
 
     private Translation translate(String connector, String... settings) {
-        Translation translation = new Translator(TranslationRules.load(), this).translate(config(connector, settings));
-        assertEquals(config(connector, settings), Translation.undo(translation.config(), translation.config()));
+        Translation translation =
+                new Translator(TranslationRules.load(), this).translate(config(connector, settings));
+        assertEquals(config(connector, settings),
+                Translation.undo(translation.config(), translation.config()));
         return translation;
     }
 
@@ -64,15 +69,17 @@ class TranslatorTest implements WorkerEnvironment {
 
     @Test
     void oldKeysAreAddedUnderTheirNewNamesUnlessThoseAreSet() {
-        Translation translation = translate(MYSQL, "database.server.name=old", "topic.prefix=new", "table.whitelist=a.b",
-                "database.history.producer.ssl.key.password=secret", "snapshot.mode=schema_only",
-                "database.history=io.debezium.relational.history.FileDatabaseHistory");
+        Translation translation =
+                translate(MYSQL, "database.server.name=old", "topic.prefix=new", "table.whitelist=a.b",
+                        "database.history.producer.ssl.key.password=secret", "snapshot.mode=schema_only",
+                        "database.history=io.debezium.relational.history.FileDatabaseHistory");
 
         assertEquals("new", translation.get("topic.prefix"));
         assertEquals("a.b", translation.get("table.include.list"));
         assertEquals("secret", translation.get(HISTORY + "producer.ssl.key.password"));
         assertEquals("no_data", translation.get("snapshot.mode"));
-        assertEquals("io.debezium.storage.file.history.FileSchemaHistory", translation.get("schema.history.internal"));
+        assertEquals("io.debezium.storage.file.history.FileSchemaHistory",
+                translation.get("schema.history.internal"));
         assertEquals(List.of(), translation.keysUnder(HISTORY + "kafka."));
         assertFalse(translation.notices().toString().contains("secret"));
     }
@@ -80,13 +87,15 @@ class TranslatorTest implements WorkerEnvironment {
     @Test
     void aRealDebezium1IsLeftAlone() {
         installed.put(MYSQL, 1);
-        assertEquals(List.of(), translate(MYSQL, "database.server.name=a", "snapshot.mode=schema_only").notices());
+        assertEquals(List.of(),
+                translate(MYSQL, "database.server.name=a", "snapshot.mode=schema_only").notices());
     }
 
     @Test
     void transformsAreTranslatedToo() {
         Translation translation =
-                translate(S3, "transforms=a, u", "transforms.u.type=" + UNWRAP, "transforms.u.delete.handling.mode=rewrite");
+                translate(S3, "transforms=a, u", "transforms.u.type=" + UNWRAP,
+                        "transforms.u.delete.handling.mode=rewrite");
         assertEquals("rewrite", translation.get("transforms.u.delete.tombstone.handling.mode"));
     }
 
@@ -94,30 +103,38 @@ class TranslatorTest implements WorkerEnvironment {
     void theWorkersCredentialsGoOnlyToItsOwnListener() {
         String servers = HISTORY + "kafka.bootstrap.servers", login = HISTORY + "consumer.sasl.jaas.config";
         assertEquals("${reference}", translate(MYSQL, "topic.prefix=a").get(login));
-        assertEquals("${reference}", translate(MYSQL, "topic.prefix=a", servers + "=127.5.2.1:9098").get(login));
+        assertEquals("${reference}",
+                translate(MYSQL, "topic.prefix=a", servers + "=127.5.2.1:9098").get(login));
         assertEquals("", translate(MYSQL, "topic.prefix=a", servers + "=other:9098").get(login));
-        assertEquals("", translate(MYSQL, "topic.prefix=a", HISTORY + "consumer.security.protocol=SSL").get(login));
+        assertEquals("",
+                translate(MYSQL, "topic.prefix=a", HISTORY + "consumer.security.protocol=SSL").get(login));
         assertEquals("${riparium:bootstrap.servers}",
                 translate(MYSQL, "topic.prefix=a", servers + "=127.5.2.1:9096,other:1").get(servers));
     }
 
     @Test
     void theHistoryClientOfDebezium1GetsTheWorkersLoginUnlessItHasItsOwn() {
-        String[] settings = {"database.history.kafka.topic=a", "database.history.producer.security.protocol=SSL"};
+        String[] settings =
+                {"database.history.kafka.topic=a", "database.history.producer.security.protocol=SSL"};
         assertEquals(List.of(), translate(MYSQL, settings).keysUnder("database.history.consumer."));
         installed.put(MYSQL, 1);
-        assertEquals("${reference}", translate(MYSQL, settings).get("database.history.consumer.sasl.jaas.config"));
-        assertEquals(List.of("security.protocol"), translate(MYSQL, settings).keysUnder("database.history.producer."));
+        assertEquals("${reference}",
+                translate(MYSQL, settings).get("database.history.consumer.sasl.jaas.config"));
+        assertEquals(List.of("security.protocol"),
+                translate(MYSQL, settings).keysUnder("database.history.producer."));
     }
 
     @Test
     void anEditedCopyKeepsItsEditsAndLosesStaleAdditions() {
         Map<String, String> stored =
-                translate(MYSQL, "database.server.name=a", "table.whitelist=x", "snapshot.mode=schema_only").config();
+                translate(MYSQL, "database.server.name=a", "table.whitelist=x", "snapshot.mode=schema_only")
+                        .config();
         Map<String, String> edited = new HashMap<>(stored);
-        edited.putAll(Map.of("database.server.name", "b", "table.include.list", "y", "snapshot.mode", "initial"));
+        edited.putAll(
+                Map.of("database.server.name", "b", "table.include.list", "y", "snapshot.mode", "initial"));
         assertEquals(
-                config(MYSQL, "database.server.name=b", "table.whitelist=x", "table.include.list=y", "snapshot.mode=initial"),
+                config(MYSQL, "database.server.name=b", "table.whitelist=x", "table.include.list=y",
+                        "snapshot.mode=initial"),
                 Translation.undo(edited, stored));
     }
 
@@ -138,8 +155,10 @@ class TranslatorTest implements WorkerEnvironment {
         Map.of(config(S3), "io.riparium.connect.s3.S3SinkConnector runs instead",
                 config(MYSQL, "database.server.name=a", "tasks.max=2"), "translated to topic.prefix",
                 config(MYSQL), "Added topic.creation.default.partitions",
-                config("io.riparium.connect.s3.S3SinkConnector"), "own plugins").forEach((original, repair) -> {
-                    Translation translation = new Translator(TranslationRules.load(), this).translate(original);
+                config("io.riparium.connect.s3.S3SinkConnector"), "own plugins")
+                .forEach((original, repair) -> {
+                    Translation translation =
+                            new Translator(TranslationRules.load(), this).translate(original);
                     Map<String, String> stored = translation.config();
                     String notice = stored.remove(Translation.NOTICES);
 
@@ -159,13 +178,16 @@ class TranslatorTest implements WorkerEnvironment {
         String mirror = "org.apache.kafka.connect.mirror.MirrorSourceConnector";
         installed.putAll(Map.of(replace, 4, mirror, 4));
 
-        Translation translation = translate(mirror, "topics.blacklist=private", "transforms=t", "transforms.t.type=" + replace,
-                "transforms.t.blacklist=card", "transforms.t.whitelist=id");
+        Translation translation =
+                translate(mirror, "topics.blacklist=private", "transforms=t", "transforms.t.type=" + replace,
+                        "transforms.t.blacklist=card", "transforms.t.whitelist=id");
 
         assertEquals(List.of("private", "card", "id"),
-                Stream.of("topics.exclude", "transforms.t.exclude", "transforms.t.include").map(translation::get).toList());
+                Stream.of("topics.exclude", "transforms.t.exclude", "transforms.t.include")
+                        .map(translation::get).toList());
         assertEquals(!isStrict, translation.has("key.converter"));
-        assertFalse(translation.notices().stream().anyMatch(notice -> notice.matches("Strict mode.*blacklist.*")));
+        assertFalse(translation.notices().stream()
+                .anyMatch(notice -> notice.matches("Strict mode.*blacklist.*")));
     }
 
     @Test

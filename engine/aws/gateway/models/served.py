@@ -1,15 +1,18 @@
-"""The AWS operations that the gateway serves, and where its validation differs from botocore's. Input of generate.py.
+"""The AWS operations that the gateway serves, and where its validation differs from botocore's. Input of
+generate.py.
 
-OPERATIONS maps each operation to the members that its handler implements, or to ALL. Other members are left out of the model.
-A request may still carry them, and the user then gets a note that they have no effect. A member that is only stored, or that
-must be refused, needs a row in ../services/unsupported_parameters.cpp.
+OPERATIONS maps each operation to the members that its handler implements, or to ALL. Other members are left
+out of the model. A request may still carry them, and the user then gets a note that they have no effect. A
+member that is only stored, or that must be refused, needs a row in ../services/unsupported_parameters.cpp.
 
-OVERRIDES changes the members whose path ends with the key. A path is the operation's name followed by wire names, and `[]` stands
-for the items of a list. `only` keeps just the named members of a structure, and `add` adds members. None removes a constraint.
+OVERRIDES changes the members whose path ends with the key. A path is the operation's name followed by wire
+names, and `[]` stands for the items of a list. `only` keeps just the named members of a structure, and `add`
+adds members. None removes a constraint.
 
-RESPONSE_MEMBERS keeps just the named members of a response's structure, which saves compile time. `name:type` gives a member another
-type than botocore's, or adds it.
+RESPONSE_MEMBERS keeps just the named members of a response's structure, which saves compile time. `name:type`
+gives a member another type than botocore's, or adds it.
 """
+
 ALL = None
 
 
@@ -19,53 +22,102 @@ def each(names, value=ALL):
 
 REQUIRED = {'required': True}
 
-MAPPING_SETTINGS = ('FunctionName Enabled BatchSize MaximumBatchingWindowInSeconds FilterCriteria DestinationConfig MaximumRetryAttempts '
-                    'MaximumRecordAgeInSeconds BisectBatchOnFunctionError FunctionResponseTypes SourceAccessConfigurations KMSKeyArn '
-                    'AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig ProvisionedPollerConfig MetricsConfig LoggingConfig')
+MAPPING_SETTINGS = (
+    'FunctionName Enabled BatchSize MaximumBatchingWindowInSeconds FilterCriteria DestinationConfig '
+    'MaximumRetryAttempts '
+    'MaximumRecordAgeInSeconds BisectBatchOnFunctionError FunctionResponseTypes SourceAccessConfigurations '
+    'KMSKeyArn '
+    'AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig ProvisionedPollerConfig '
+    'MetricsConfig LoggingConfig'
+)
 
 # The names in botocore, where they differ from the name in a SigV4 credential scope.
 BOTOCORE_NAMES = {'monitoring': 'cloudwatch'}
 
 OPERATIONS = {
     'kafka': {
-        **each('CreateCluster CreateClusterV2 DeleteCluster DescribeCluster DescribeClusterV2 ListClusters ListClustersV2 '
-               'GetBootstrapBrokers ListNodes ListKafkaVersions GetCompatibleKafkaVersions ListTagsForResource TagResource UntagResource'),
-        **each('UpdateBrokerCount UpdateBrokerStorage UpdateStorage UpdateClusterConfiguration UpdateClusterKafkaVersion '
-               'UpdateMonitoring UpdateSecurity UpdateConnectivity UpdateRebalancing RebootBroker DescribeClusterOperation '
-               'DescribeClusterOperationV2 ListClusterOperations ListClusterOperationsV2'),
+        **each(
+            'CreateCluster CreateClusterV2 DeleteCluster DescribeCluster DescribeClusterV2 ListClusters '
+            'ListClustersV2 '
+            'GetBootstrapBrokers ListNodes ListKafkaVersions GetCompatibleKafkaVersions ListTagsForResource '
+            'TagResource UntagResource'
+        ),
+        **each(
+            'UpdateBrokerCount UpdateBrokerStorage UpdateStorage UpdateClusterConfiguration '
+            'UpdateClusterKafkaVersion '
+            'UpdateMonitoring UpdateSecurity UpdateConnectivity UpdateRebalancing RebootBroker '
+            'DescribeClusterOperation '
+            'DescribeClusterOperationV2 ListClusterOperations ListClusterOperationsV2'
+        ),
         'UpdateBrokerType': 'clusterArn currentVersion targetInstanceType',
-        **each('CreateConfiguration UpdateConfiguration DeleteConfiguration DescribeConfiguration DescribeConfigurationRevision '
-               'ListConfigurationRevisions ListConfigurations'),
+        **each(
+            'CreateConfiguration UpdateConfiguration DeleteConfiguration DescribeConfiguration '
+            'DescribeConfigurationRevision '
+            'ListConfigurationRevisions ListConfigurations'
+        ),
         **each('CreateTopic UpdateTopic DeleteTopic DescribeTopic DescribeTopicPartitions ListTopics'),
-        **each('BatchAssociateScramSecret BatchDisassociateScramSecret ListScramSecrets PutClusterPolicy GetClusterPolicy '
-               'DeleteClusterPolicy CreateVpcConnection DescribeVpcConnection DeleteVpcConnection ListVpcConnections '
-               'ListClientVpcConnections RejectClientVpcConnection'),
+        **each(
+            'BatchAssociateScramSecret BatchDisassociateScramSecret ListScramSecrets PutClusterPolicy '
+            'GetClusterPolicy '
+            'DeleteClusterPolicy CreateVpcConnection DescribeVpcConnection DeleteVpcConnection '
+            'ListVpcConnections '
+            'ListClientVpcConnections RejectClientVpcConnection'
+        ),
         **each('CreateReplicator DescribeReplicator ListReplicators DeleteReplicator'),
-        'UpdateReplicationInfo': 'replicatorArn currentVersion sourceKafkaClusterArn targetKafkaClusterArn consumerGroupReplication '
-                                 'topicReplication logDelivery',
+        'UpdateReplicationInfo': 'replicatorArn currentVersion sourceKafkaClusterArn targetKafkaClusterArn '
+        'consumerGroupReplication '
+        'topicReplication logDelivery',
     },
     'kafkaconnect': {
-        **each('CreateCustomPlugin DescribeCustomPlugin ListCustomPlugins DeleteCustomPlugin CreateWorkerConfiguration '
-               'DescribeWorkerConfiguration ListWorkerConfigurations DeleteWorkerConfiguration ListTagsForResource TagResource UntagResource'),
-        **each('CreateConnector DescribeConnector ListConnectors UpdateConnector DeleteConnector PauseConnector ResumeConnector '
-               'RestartConnector DescribeConnectorOperation ListConnectorOperations'),
+        **each(
+            'CreateCustomPlugin DescribeCustomPlugin ListCustomPlugins DeleteCustomPlugin '
+            'CreateWorkerConfiguration '
+            'DescribeWorkerConfiguration ListWorkerConfigurations DeleteWorkerConfiguration '
+            'ListTagsForResource TagResource UntagResource'
+        ),
+        **each(
+            'CreateConnector DescribeConnector ListConnectors UpdateConnector DeleteConnector '
+            'PauseConnector ResumeConnector '
+            'RestartConnector DescribeConnectorOperation ListConnectorOperations'
+        ),
     },
     'iam': {
-        **each('CreateUser GetUser UpdateUser DeleteUser TagUser UntagUser PutUserPolicy GetUserPolicy DeleteUserPolicy CreateAccessKey '
-               'UpdateAccessKey DeleteAccessKey DeleteLoginProfile CreateRole GetRole UpdateRole UpdateRoleDescription DeleteRole TagRole '
-               'UntagRole UpdateAssumeRolePolicy PutRolePolicy GetRolePolicy DeleteRolePolicy'),
-        **each('CreatePolicy GetPolicy DeletePolicy TagPolicy UntagPolicy CreatePolicyVersion GetPolicyVersion SetDefaultPolicyVersion '
-               'DeletePolicyVersion AttachUserPolicy AttachRolePolicy DetachUserPolicy DetachRolePolicy PutUserPermissionsBoundary '
-               'PutRolePermissionsBoundary DeleteUserPermissionsBoundary DeleteRolePermissionsBoundary'),
-        **each('CreateInstanceProfile GetInstanceProfile DeleteInstanceProfile AddRoleToInstanceProfile RemoveRoleFromInstanceProfile '
-               'TagInstanceProfile UntagInstanceProfile'),
-        **each('CreateGroup DeleteGroup AddUserToGroup RemoveUserFromGroup PutGroupPolicy GetGroupPolicy DeleteGroupPolicy '
-               'AttachGroupPolicy DetachGroupPolicy CreateServiceLinkedRole DeleteServiceLinkedRole GetServiceLinkedRoleDeletionStatus'),
+        **each(
+            'CreateUser GetUser UpdateUser DeleteUser TagUser UntagUser PutUserPolicy GetUserPolicy '
+            'DeleteUserPolicy CreateAccessKey '
+            'UpdateAccessKey DeleteAccessKey DeleteLoginProfile CreateRole GetRole UpdateRole '
+            'UpdateRoleDescription DeleteRole TagRole '
+            'UntagRole UpdateAssumeRolePolicy PutRolePolicy GetRolePolicy DeleteRolePolicy'
+        ),
+        **each(
+            'CreatePolicy GetPolicy DeletePolicy TagPolicy UntagPolicy CreatePolicyVersion GetPolicyVersion '
+            'SetDefaultPolicyVersion '
+            'DeletePolicyVersion AttachUserPolicy AttachRolePolicy DetachUserPolicy DetachRolePolicy '
+            'PutUserPermissionsBoundary '
+            'PutRolePermissionsBoundary DeleteUserPermissionsBoundary DeleteRolePermissionsBoundary'
+        ),
+        **each(
+            'CreateInstanceProfile GetInstanceProfile DeleteInstanceProfile AddRoleToInstanceProfile '
+            'RemoveRoleFromInstanceProfile '
+            'TagInstanceProfile UntagInstanceProfile'
+        ),
+        **each(
+            'CreateGroup DeleteGroup AddUserToGroup RemoveUserFromGroup PutGroupPolicy GetGroupPolicy '
+            'DeleteGroupPolicy '
+            'AttachGroupPolicy DetachGroupPolicy CreateServiceLinkedRole DeleteServiceLinkedRole '
+            'GetServiceLinkedRoleDeletionStatus'
+        ),
         **each('GetGroup ListGroupPolicies ListAttachedGroupPolicies', 'GroupName'),
         **each('ListUsers ListGroups ListRoles ListInstanceProfiles', 'PathPrefix'),
-        **each('ListUserPolicies ListAccessKeys ListAttachedUserPolicies ListUserTags ListGroupsForUser ListMFADevices ListSSHPublicKeys '
-               'ListSigningCertificates ListServiceSpecificCredentials', 'UserName'),
-        **each('ListRolePolicies ListAttachedRolePolicies ListRoleTags ListInstanceProfilesForRole', 'RoleName'),
+        **each(
+            'ListUserPolicies ListAccessKeys ListAttachedUserPolicies ListUserTags ListGroupsForUser '
+            'ListMFADevices ListSSHPublicKeys '
+            'ListSigningCertificates ListServiceSpecificCredentials',
+            'UserName',
+        ),
+        **each(
+            'ListRolePolicies ListAttachedRolePolicies ListRoleTags ListInstanceProfilesForRole', 'RoleName'
+        ),
         **each('ListPolicyTags ListPolicyVersions', 'PolicyArn'),
         'ListInstanceProfileTags': 'InstanceProfileName',
         'ListVirtualMFADevices': 'AssignmentStatus',
@@ -74,8 +126,12 @@ OPERATIONS = {
         'SimulatePrincipalPolicy': 'PolicySourceArn ActionNames ResourceArns ResourcePolicy',
     },
     'lambda': {
-        **each('GetEventSourceMapping ListEventSourceMappings DeleteEventSourceMapping ListTags TagResource UntagResource'),
-        'CreateEventSourceMapping': 'EventSourceArn SelfManagedEventSource Topics StartingPosition StartingPositionTimestamp Tags ' + MAPPING_SETTINGS,
+        **each(
+            'GetEventSourceMapping ListEventSourceMappings DeleteEventSourceMapping ListTags TagResource '
+            'UntagResource'
+        ),
+        'CreateEventSourceMapping': 'EventSourceArn SelfManagedEventSource Topics StartingPosition '
+        'StartingPositionTimestamp Tags ' + MAPPING_SETTINGS,
         'UpdateEventSourceMapping': 'UUID ' + MAPPING_SETTINGS,
     },
     'sts': {
@@ -84,8 +140,11 @@ OPERATIONS = {
         'GetSessionToken': 'DurationSeconds',
     },
     'secretsmanager': {
-        **each('GetSecretValue DescribeSecret DeleteSecret RestoreSecret UpdateSecretVersionStage TagResource UntagResource '
-               'GetRandomPassword'),
+        **each(
+            'GetSecretValue DescribeSecret DeleteSecret RestoreSecret UpdateSecretVersionStage TagResource '
+            'UntagResource '
+            'GetRandomPassword'
+        ),
         **each('GetResourcePolicy DeleteResourcePolicy', 'SecretId'),
         'PutResourcePolicy': 'SecretId ResourcePolicy BlockPublicPolicy',
         'ListSecretVersionIds': 'SecretId IncludeDeprecated',
@@ -95,59 +154,98 @@ OPERATIONS = {
         'ListSecrets': 'MaxResults NextToken IncludePlannedDeletion Filters',
     },
     'kms': {
-        **each('UpdateKeyDescription EnableKey DisableKey ScheduleKeyDeletion CancelKeyDeletion GetKeyPolicy PutKeyPolicy '
-               'EnableKeyRotation DisableKeyRotation GetKeyRotationStatus TagResource UntagResource CreateAlias UpdateAlias DeleteAlias'),
+        **each(
+            'UpdateKeyDescription EnableKey DisableKey ScheduleKeyDeletion CancelKeyDeletion GetKeyPolicy '
+            'PutKeyPolicy '
+            'EnableKeyRotation DisableKeyRotation GetKeyRotationStatus TagResource UntagResource '
+            'CreateAlias UpdateAlias DeleteAlias'
+        ),
         **each('DescribeKey ListResourceTags ListAliases', 'KeyId'),
-        'CreateKey': 'Description Policy BypassPolicyLockoutSafetyCheck KeyUsage KeySpec CustomerMasterKeySpec Origin MultiRegion Tags',
+        'CreateKey': 'Description Policy BypassPolicyLockoutSafetyCheck KeyUsage KeySpec '
+        'CustomerMasterKeySpec Origin MultiRegion Tags',
         'ListKeys': '',
     },
     'acm-pca': {
-        **each('DescribeCertificateAuthority UpdateCertificateAuthority DeleteCertificateAuthority RestoreCertificateAuthority '
-               'GetCertificateAuthorityCsr ImportCertificateAuthorityCertificate GetCertificateAuthorityCertificate GetCertificate '
-               'RevokeCertificate TagCertificateAuthority UntagCertificateAuthority'),
-        'CreateCertificateAuthority': 'CertificateAuthorityConfiguration RevocationConfiguration CertificateAuthorityType '
-                                      'KeyStorageSecurityStandard UsageMode Tags',
+        **each(
+            'DescribeCertificateAuthority UpdateCertificateAuthority DeleteCertificateAuthority '
+            'RestoreCertificateAuthority '
+            'GetCertificateAuthorityCsr ImportCertificateAuthorityCertificate '
+            'GetCertificateAuthorityCertificate GetCertificate '
+            'RevokeCertificate TagCertificateAuthority UntagCertificateAuthority'
+        ),
+        'CreateCertificateAuthority': 'CertificateAuthorityConfiguration RevocationConfiguration '
+        'CertificateAuthorityType '
+        'KeyStorageSecurityStandard UsageMode Tags',
         'ListCertificateAuthorities': 'MaxResults NextToken',
         'ListTags': 'CertificateAuthorityArn',
         'IssueCertificate': 'CertificateAuthorityArn Csr Validity TemplateArn',
     },
-    'firehose': each('CreateDeliveryStream DescribeDeliveryStream ListDeliveryStreams UpdateDestination DeleteDeliveryStream PutRecord '
-                     'PutRecordBatch TagDeliveryStream UntagDeliveryStream ListTagsForDeliveryStream StartDeliveryStreamEncryption '
-                     'StopDeliveryStreamEncryption'),
-    'glue': each('CreateRegistry GetRegistry UpdateRegistry DeleteRegistry ListRegistries CreateSchema GetSchema UpdateSchema DeleteSchema '
-                 'ListSchemas RegisterSchemaVersion GetSchemaVersion GetSchemaByDefinition ListSchemaVersions DeleteSchemaVersions '
-                 'GetSchemaVersionsDiff CheckSchemaVersionValidity PutSchemaVersionMetadata RemoveSchemaVersionMetadata '
-                 'QuerySchemaVersionMetadata GetTags TagResource UntagResource'),
-    'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': 'VpcId Filter'},
+    'firehose': each(
+        'CreateDeliveryStream DescribeDeliveryStream ListDeliveryStreams UpdateDestination '
+        'DeleteDeliveryStream PutRecord '
+        'PutRecordBatch TagDeliveryStream UntagDeliveryStream ListTagsForDeliveryStream '
+        'StartDeliveryStreamEncryption '
+        'StopDeliveryStreamEncryption'
+    ),
+    'glue': each(
+        'CreateRegistry GetRegistry UpdateRegistry DeleteRegistry ListRegistries CreateSchema GetSchema '
+        'UpdateSchema DeleteSchema '
+        'ListSchemas RegisterSchemaVersion GetSchemaVersion GetSchemaByDefinition ListSchemaVersions '
+        'DeleteSchemaVersions '
+        'GetSchemaVersionsDiff CheckSchemaVersionValidity PutSchemaVersionMetadata '
+        'RemoveSchemaVersionMetadata '
+        'QuerySchemaVersionMetadata GetTags TagResource UntagResource'
+    ),
+    'ec2': {
+        'DescribeSubnets': 'SubnetId Filter',
+        'DescribeSecurityGroups': 'GroupId Filter',
+        'DescribeVpcs': 'VpcId Filter',
+    },
     'logs': {
-        **each('CreateLogGroup DeleteLogGroup PutRetentionPolicy DeleteRetentionPolicy PutLogGroupDeletionProtection TagResource '
-               'UntagResource ListTagsForResource TagLogGroup UntagLogGroup ListTagsLogGroup CreateLogStream DeleteLogStream'),
+        **each(
+            'CreateLogGroup DeleteLogGroup PutRetentionPolicy DeleteRetentionPolicy '
+            'PutLogGroupDeletionProtection TagResource '
+            'UntagResource ListTagsForResource TagLogGroup UntagLogGroup ListTagsLogGroup CreateLogStream '
+            'DeleteLogStream'
+        ),
         'AssociateKmsKey': 'logGroupName kmsKeyId',
         'DisassociateKmsKey': 'logGroupName',
         'DescribeLogGroups': 'logGroupNamePrefix logGroupNamePattern logGroupIdentifiers limit nextToken',
         'DescribeLogStreams': 'logGroupName logStreamNamePrefix orderBy descending limit nextToken',
         'PutLogEvents': 'logGroupName logStreamName logEvents',
         'GetLogEvents': 'logGroupName logStreamName startTime endTime startFromHead limit nextToken',
-        'FilterLogEvents': 'logGroupName logStreamNames logStreamNamePrefix startTime endTime filterPattern limit nextToken',
+        'FilterLogEvents': 'logGroupName logStreamNames logStreamNamePrefix startTime endTime filterPattern '
+        'limit nextToken',
     },
     'monitoring': {
         'GetMetricStatistics': 'Namespace MetricName Dimensions StartTime EndTime Period Statistics',
         'GetMetricData': 'MetricDataQueries StartTime EndTime ScanBy',
         'PutMetricData': 'Namespace MetricData',
         'ListMetrics': 'Namespace MetricName Dimensions NextToken',
-        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions InsufficientDataActions Namespace MetricName '
-                          'Dimensions Period Unit Statistic ExtendedStatistic EvaluateLowSampleCountPercentile EvaluationPeriods '
-                          'DatapointsToAlarm Threshold ThresholdMetricId ComparisonOperator TreatMissingData Metrics Tags',
-        'DescribeAlarms': 'AlarmNames AlarmNamePrefix AlarmTypes StateValue ActionPrefix MaxRecords NextToken',
+        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions '
+        'InsufficientDataActions Namespace MetricName '
+        'Dimensions Period Unit Statistic ExtendedStatistic EvaluateLowSampleCountPercentile '
+        'EvaluationPeriods '
+        'DatapointsToAlarm Threshold ThresholdMetricId ComparisonOperator TreatMissingData Metrics Tags',
+        'DescribeAlarms': 'AlarmNames AlarmNamePrefix AlarmTypes StateValue ActionPrefix MaxRecords '
+        'NextToken',
         'SetAlarmState': 'AlarmName StateValue StateReason',
-        **each('DeleteAlarms EnableAlarmActions DisableAlarmActions PutDashboard GetDashboard ListDashboards DeleteDashboards '
-               'ListTagsForResource TagResource UntagResource'),
+        **each(
+            'DeleteAlarms EnableAlarmActions DisableAlarmActions PutDashboard GetDashboard ListDashboards '
+            'DeleteDashboards '
+            'ListTagsForResource TagResource UntagResource'
+        ),
     },
     'application-autoscaling': {
-        **each('RegisterScalableTarget DeregisterScalableTarget DeleteScalingPolicy TagResource UntagResource ListTagsForResource'),
-        'PutScalingPolicy': 'ServiceNamespace ResourceId ScalableDimension PolicyName PolicyType TargetTrackingScalingPolicyConfiguration',
+        **each(
+            'RegisterScalableTarget DeregisterScalableTarget DeleteScalingPolicy TagResource UntagResource '
+            'ListTagsForResource'
+        ),
+        'PutScalingPolicy': 'ServiceNamespace ResourceId ScalableDimension PolicyName PolicyType '
+        'TargetTrackingScalingPolicyConfiguration',
         'DescribeScalableTargets': 'ServiceNamespace ResourceIds ScalableDimension MaxResults NextToken',
-        'DescribeScalingPolicies': 'ServiceNamespace ResourceId ScalableDimension PolicyNames MaxResults NextToken',
+        'DescribeScalingPolicies': 'ServiceNamespace ResourceId ScalableDimension PolicyNames MaxResults '
+        'NextToken',
     },
 }
 
@@ -166,13 +264,21 @@ OVERRIDES = {
         'replicationFactor': {'max': 30},
         'UpdateRebalancing.rebalancing.status': REQUIRED,
         # The subnets decide the AZs.
-        'brokerNodeGroupInfo': {'only': 'brokerAZDistribution clientSubnets instanceType securityGroups storageInfo connectivityInfo'},
+        'brokerNodeGroupInfo': {
+            'only': 'brokerAZDistribution clientSubnets instanceType securityGroups storageInfo '
+            'connectivityInfo'
+        },
         # A replicator copies between clusters of this account only.
         'kafkaClusters[]': {'only': 'amazonMskCluster vpcConfig'},
-        'replicationInfoList[]': {'only': 'sourceKafkaClusterArn targetKafkaClusterArn targetCompressionType consumerGroupReplication '
-                                          'topicReplication'},
-        'replicationInfoList[].consumerGroupReplication': {'only': 'consumerGroupsToExclude consumerGroupsToReplicate '
-                                                                   'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
+        'replicationInfoList[]': {
+            'only': 'sourceKafkaClusterArn targetKafkaClusterArn targetCompressionType '
+            'consumerGroupReplication '
+            'topicReplication'
+        },
+        'replicationInfoList[].consumerGroupReplication': {
+            'only': 'consumerGroupsToExclude consumerGroupsToReplicate '
+            'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'
+        },
     },
     # botocore has no limits here, and these values are stored.
     'kafkaconnect': {
@@ -187,11 +293,16 @@ OVERRIDES = {
         'SchemaValidationConfigs': {'max': 2},
         # botocore's pattern needs two characters, but Kafka allows one.
         'Topics[]': {'pattern': '[a-zA-Z0-9_.-]+'},
-        **each('Filters[].Pattern SourceAccessConfigurations[].Type SourceAccessConfigurations[].URI', REQUIRED),
+        **each(
+            'Filters[].Pattern SourceAccessConfigurations[].Type SourceAccessConfigurations[].URI', REQUIRED
+        ),
     },
     # On AWS the user defaults to the caller.
-    'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName UpdateAccessKey.UserName DeleteAccessKey.UserName',
-                REQUIRED),
+    'iam': each(
+        'GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName UpdateAccessKey.UserName '
+        'DeleteAccessKey.UserName',
+        REQUIRED,
+    ),
     'sts': {
         # AWS's minimum is 900 seconds. Shorter sessions let users test expiry.
         'DurationSeconds': {'min': 1},
@@ -207,14 +318,20 @@ OVERRIDES = {
         'Filters[].Values': REQUIRED,
     },
     'firehose': {
-        # The handlers reject these sources and destinations, and format conversion, so their members do not matter.
-        **{name + 'Destination' + suffix: {'only': ''} for suffix in ('Configuration', 'Update') for name in
-           'Redshift Elasticsearch Amazonopensearchservice AmazonOpenSearchServerless Splunk HttpEndpoint Snowflake Iceberg'.split()},
+        # The handlers reject these sources and destinations, and format conversion, so their members do not
+        # matter.
+        **{
+            name + 'Destination' + suffix: {'only': ''}
+            for suffix in ('Configuration', 'Update')
+            for name in 'Redshift Elasticsearch Amazonopensearchservice AmazonOpenSearchServerless Splunk '
+            'HttpEndpoint Snowflake Iceberg'.split()
+        },
         **each('KinesisStreamSourceConfiguration DatabaseSourceConfiguration', {'only': ''}),
         'DataFormatConversionConfiguration': {'only': 'Enabled'},
         # The root may leave roles out. The handlers require them of other callers.
         **each('RoleARN AuthenticationConfiguration', {'required': None}),
-        # botocore's pattern also allows a backslash. The other one does not match the names of all time zones.
+        # botocore's pattern also allows a backslash. The other one does not match the names of all time
+        # zones.
         'TopicName': {'pattern': '[a-zA-Z0-9._-]+'},
         'CustomTimeZone': {'pattern': '[a-zA-Z0-9/_+-]*'},
     },
@@ -257,57 +374,81 @@ OVERRIDES = {
     },
     # Only target tracking of MSK's broker storage is emulated.
     'application-autoscaling': {
-        **each('RegisterScalableTarget.ServiceNamespace DeregisterScalableTarget.ServiceNamespace PutScalingPolicy.ServiceNamespace '
-               'DeleteScalingPolicy.ServiceNamespace', {'enum': ['kafka']}),
+        **each(
+            'RegisterScalableTarget.ServiceNamespace DeregisterScalableTarget.ServiceNamespace '
+            'PutScalingPolicy.ServiceNamespace '
+            'DeleteScalingPolicy.ServiceNamespace',
+            {'enum': ['kafka']},
+        ),
         # botocore has no minimum here, and an empty page would never end.
         'MaxResults': {'min': 1},
         'ScalableDimension': {'enum': ['kafka:broker-storage:VolumeSize']},
         **each('MinCapacity MaxCapacity', {'min': 1, 'max': 16384}),
         'PolicyType': {**REQUIRED, 'enum': ['TargetTrackingScaling']},
-        'TargetTrackingScalingPolicyConfiguration': {**REQUIRED, 'only': 'TargetValue DisableScaleIn PredefinedMetricSpecification '
-                                                                         'ScaleInCooldown ScaleOutCooldown'},
+        'TargetTrackingScalingPolicyConfiguration': {
+            **REQUIRED,
+            'only': 'TargetValue DisableScaleIn PredefinedMetricSpecification '
+            'ScaleInCooldown ScaleOutCooldown',
+        },
         'PredefinedMetricSpecification': {**REQUIRED, 'only': 'PredefinedMetricType'},
         'PredefinedMetricType': {'enum': ['KafkaBrokerStorageUtilization']},
     },
 }
 
 RESPONSE_MEMBERS = {
-    'application-autoscaling': {'DescribeScalableTargetsResponse': 'ScalableTargets:[document] NextToken',
-                                'DescribeScalingPoliciesResponse': 'ScalingPolicies:[document] NextToken',
-                                'PutScalingPolicyResponse': 'PolicyARN'},
-    'ec2': {'SecurityGroup': 'groupId groupName vpcId ownerId groupDescription',
-            'Subnet': 'subnetId vpcId availabilityZone availabilityZoneId state defaultForAz ownerId',
-            'Vpc': 'vpcId isDefault state cidrBlock'},
-    'iam': {'EvaluationResult': 'EvalActionName EvalResourceName EvalDecision MatchedStatements',
-            'GetServiceLinkedRoleDeletionStatusResponse': 'Status',
-            'ListMFADevicesResponse': 'MFADevices:[document] IsTruncated',
-            'ListSSHPublicKeysResponse': 'SSHPublicKeys:[document] IsTruncated',
-            'ListServiceSpecificCredentialsResponse': 'ServiceSpecificCredentials:[document] IsTruncated',
-            'ListSigningCertificatesResponse': 'Certificates:[document] IsTruncated',
-            'ListVirtualMFADevicesResponse': 'VirtualMFADevices:[document] IsTruncated',
-            'Statement': 'SourcePolicyId',
-            'UpdateRoleResponse': 'Role:Role'},
+    'application-autoscaling': {
+        'DescribeScalableTargetsResponse': 'ScalableTargets:[document] NextToken',
+        'DescribeScalingPoliciesResponse': 'ScalingPolicies:[document] NextToken',
+        'PutScalingPolicyResponse': 'PolicyARN',
+    },
+    'ec2': {
+        'SecurityGroup': 'groupId groupName vpcId ownerId groupDescription',
+        'Subnet': 'subnetId vpcId availabilityZone availabilityZoneId state defaultForAz ownerId',
+        'Vpc': 'vpcId isDefault state cidrBlock',
+    },
+    'iam': {
+        'EvaluationResult': 'EvalActionName EvalResourceName EvalDecision MatchedStatements',
+        'GetServiceLinkedRoleDeletionStatusResponse': 'Status',
+        'ListMFADevicesResponse': 'MFADevices:[document] IsTruncated',
+        'ListSSHPublicKeysResponse': 'SSHPublicKeys:[document] IsTruncated',
+        'ListServiceSpecificCredentialsResponse': 'ServiceSpecificCredentials:[document] IsTruncated',
+        'ListSigningCertificatesResponse': 'Certificates:[document] IsTruncated',
+        'ListVirtualMFADevicesResponse': 'VirtualMFADevices:[document] IsTruncated',
+        'Statement': 'SourcePolicyId',
+        'UpdateRoleResponse': 'Role:Role',
+    },
     'monitoring': {'DescribeAlarmsOutput': 'MetricAlarms:[document] NextToken'},
-    'secretsmanager': {'CreateSecretResponse': 'ARN Name VersionId',
-                       'DescribeSecretResponse': 'ARN Name Description KmsKeyId Tags CreatedDate VersionIdsToStages DeletedDate',
-                       'SecretListEntry': 'ARN Name Description KmsKeyId Tags CreatedDate SecretVersionsToStages DeletedDate'},
-
+    'secretsmanager': {
+        'CreateSecretResponse': 'ARN Name VersionId',
+        'DescribeSecretResponse': 'ARN Name Description KmsKeyId Tags CreatedDate VersionIdsToStages '
+        'DeletedDate',
+        'SecretListEntry': 'ARN Name Description KmsKeyId Tags CreatedDate SecretVersionsToStages '
+        'DeletedDate',
+    },
     'kafka': {
-        'BrokerNodeInfo': 'attachedENIId brokerId:long clientSubnet clientVpcIpAddress currentBrokerSoftwareInfo endpoints',
-        'ClusterOperationInfo': 'creationTime errorInfo operationArn operationState operationSteps operationType',
-        'ClusterOperationV2': 'clusterArn clusterType startTime endTime errorInfo operationArn operationState operationType provisioned',
-        'ClusterOperationV2Provisioned': 'operationSteps sourceClusterInfo:document targetClusterInfo:document',
+        'BrokerNodeInfo': 'attachedENIId brokerId:long clientSubnet clientVpcIpAddress '
+        'currentBrokerSoftwareInfo endpoints',
+        'ClusterOperationInfo': 'creationTime errorInfo operationArn operationState operationSteps '
+        'operationType',
+        'ClusterOperationV2': 'clusterArn clusterType startTime endTime errorInfo operationArn '
+        'operationState operationType provisioned',
+        'ClusterOperationV2Provisioned': 'operationSteps sourceClusterInfo:document '
+        'targetClusterInfo:document',
         'KafkaClusterDescription': 'amazonMskCluster kafkaClusterAlias vpcConfig',
         'KafkaClusterSummary': 'amazonMskCluster kafkaClusterAlias',
-        'NodeInfo': 'addedToClusterTime brokerNodeInfo controllerNodeInfo instanceType nodeARN nodeType'},
-
-    'firehose': {'DestinationDescription': 'DestinationId S3DestinationDescription ExtendedS3DestinationDescription',
-                 'DataFormatConversionConfiguration': 'Enabled',
-                 'SourceDescription': 'DirectPutSourceDescription:DirectPutSourceConfiguration MSKSourceDescription'},
-    'lambda': {'EventSourceMappingConfiguration': '''
+        'NodeInfo': 'addedToClusterTime brokerNodeInfo controllerNodeInfo instanceType nodeARN nodeType',
+    },
+    'firehose': {
+        'DestinationDescription': 'DestinationId S3DestinationDescription ExtendedS3DestinationDescription',
+        'DataFormatConversionConfiguration': 'Enabled',
+        'SourceDescription': 'DirectPutSourceDescription:DirectPutSourceConfiguration MSKSourceDescription',
+    },
+    'lambda': {
+        'EventSourceMappingConfiguration': """
         EventSourceArn SelfManagedEventSource Topics StartingPosition BatchSize MaximumBatchingWindowInSeconds MaximumRetryAttempts
         MaximumRecordAgeInSeconds BisectBatchOnFunctionError FilterCriteria FunctionResponseTypes SourceAccessConfigurations
         DestinationConfig KMSKeyArn ProvisionedPollerConfig MetricsConfig LoggingConfig UUID EventSourceMappingArn FunctionArn State
         StateTransitionReason LastModified LastProcessingResult AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig
-        StartingPositionTimestamp'''},
+        StartingPositionTimestamp"""
+    },
 }

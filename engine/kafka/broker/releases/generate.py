@@ -4,6 +4,7 @@
 Usage: generate.py kafka-clients-2.2.1.jar ... kafka-clients-4.2.0.jar
 Give one jar for each minor release. Maven Central has them as org.apache.kafka:kafka-clients.
 """
+
 import json
 import pathlib
 import re
@@ -24,7 +25,8 @@ def requests(jar):
 def max_versions(jar, listener):
     highest = {}
     for request in requests(jar):
-        # Specifications name their listeners since Kafka 2.8. Kafka 2.7 had the quorum's APIs but did not serve them.
+        # Specifications name their listeners since Kafka 2.8. Kafka 2.7 had the quorum's APIs but did not
+        # serve them.
         listeners = request.get('listeners', [] if 52 <= request['apiKey'] <= 55 else [listener])
         if request['validVersions'] == 'none' or listener not in listeners:
             continue
@@ -46,7 +48,7 @@ def rows(jars):
             yield f'{{{release}, true,  "{max_versions(jar, "broker")}"}},\n'
 
 
-pathlib.Path(__file__).with_name('api_history.cpp').write_text(f'''\
+pathlib.Path(__file__).with_name('api_history.cpp').write_text(f"""\
 // Written by generate.py from Apache Kafka's message specifications. Do not edit.
 #include "kafka/broker/releases/api_history.h"
 
@@ -54,8 +56,8 @@ namespace broker {{
 
 // clang-format off
 constexpr ReleaseApis release_apis[] = {{
-// API key:   {"".join(f"{key:<10}" for key in range(0, 100, 10)).rstrip()}
-{"".join(rows(sys.argv[1:]))}}};
+// API key:   {''.join(f'{key:<10}' for key in range(0, 100, 10)).rstrip()}
+{''.join(rows(sys.argv[1:]))}}};
 // clang-format on
 
 std::span<const ReleaseApis> api_history() {{
@@ -63,4 +65,4 @@ std::span<const ReleaseApis> api_history() {{
 }}
 
 }} // namespace broker
-''')
+""")

@@ -1,4 +1,5 @@
 """The handler of function_runtimes_test.py. The event names what it does."""
+
 import logging
 import os
 import subprocess

@@ -1,7 +1,9 @@
 """Sends each request to Riparium and to Apache Kafka, and compares the responses.
 
-Brokers invent topic ids, producer ids and member ids. A scenario sees an alias instead, which is the same for both brokers.
+Brokers invent topic ids, producer ids and member ids. A scenario sees an alias instead, which is the same for
+both brokers.
 """
+
 import contextlib
 import dataclasses
 import itertools
@@ -14,13 +16,26 @@ from harness.waiting import attempts, retries
 from .protocol import CLOSED, Connection, record_batch
 
 # Free text, clocks, addresses and sizes legitimately differ.
-IGNORED = {'throttle_time_ms', 'error_message', 'acknowledge_error_message', 'batch_index_error_message', 'host', 'port', 'rack', 'client_host',
-           'cluster_id', 'last_timestamp', 'transaction_start_time_ms', 'records', 'documentation'}
+IGNORED = {
+    'throttle_time_ms',
+    'error_message',
+    'acknowledge_error_message',
+    'batch_index_error_message',
+    'host',
+    'port',
+    'rack',
+    'client_host',
+    'cluster_id',
+    'last_timestamp',
+    'transaction_start_time_ms',
+    'records',
+    'documentation',
+}
 ALIASED = {'topic_id', 'producer_id', 'member_id', 'leader'}
 # COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, CONCURRENT_TRANSACTIONS
 TRANSIENT = {14, 15, 16, 51}
 SETTLE_SECONDS = 3
-FIRST_PRODUCER_ALIAS = 10 ** 12
+FIRST_PRODUCER_ALIAS = 10**12
 unique = itertools.count(1)
 
 
@@ -29,16 +44,28 @@ def values_of(tree, suffix):
     if isinstance(tree, list):
         return [value for item in tree for value in values_of(item, suffix)]
     if isinstance(tree, dict):
-        return [value for name, item in tree.items() for value in ([item] if name.endswith(suffix) else values_of(item, suffix))]
+        return [
+            value
+            for name, item in tree.items()
+            for value in ([item] if name.endswith(suffix) else values_of(item, suffix))
+        ]
     return []
 
 
 def differing(ours, theirs, path=''):
     """(path, our value, Kafka's value) of every field that differs."""
     if isinstance(ours, dict) and isinstance(theirs, dict) and ours.keys() == theirs.keys():
-        return [found for name in ours for found in differing(ours[name], theirs[name], f'{path}.{name}'.lstrip('.'))]
+        return [
+            found
+            for name in ours
+            for found in differing(ours[name], theirs[name], f'{path}.{name}'.lstrip('.'))
+        ]
     if isinstance(ours, list) and isinstance(theirs, list) and len(ours) == len(theirs):
-        return [found for our_item, their_item in zip(ours, theirs) for found in differing(our_item, their_item, path)]
+        return [
+            found
+            for our_item, their_item in zip(ours, theirs)
+            for found in differing(our_item, their_item, path)
+        ]
     return [] if ours == theirs else [(path, ours, theirs)]
 
 
@@ -56,7 +83,8 @@ class Difference(Exception):
 
     def __str__(self):
         return f'{self.api} v{self.version} {self.request}\n' + '\n'.join(
-            f'    {path}: Riparium {ours}, Kafka {theirs}' for path, ours, theirs in self.fields[:6])
+            f'    {path}: Riparium {ours}, Kafka {theirs}' for path, ours, theirs in self.fields[:6]
+        )
 
 
 class Broker:
@@ -80,7 +108,9 @@ class Broker:
         return self.originals.get(tree, tree) if name.endswith((*ALIASED, 'producer_id_filters')) else tree
 
     def normalized(self, tree, name=''):
-        """With aliases, without IGNORED fields, and with lists sorted: Kafka's order is often that of a hash table."""
+        """With aliases, without IGNORED fields, and with lists sorted: Kafka's order is often that of a hash
+        table.
+        """
         if isinstance(tree, dict):
             return {key: self.normalized(value, key) for key, value in tree.items() if key not in IGNORED}
         if isinstance(tree, list):
@@ -91,7 +121,11 @@ class Broker:
 
     @staticmethod
     def sort_key(item):
-        return repr(sorted(item.items(), key=lambda field: field[0].endswith('error_code')) if isinstance(item, dict) else item)
+        return repr(
+            sorted(item.items(), key=lambda field: field[0].endswith('error_code'))
+            if isinstance(item, dict)
+            else item
+        )
 
     def call(self, api, version, request):
         """The raw response, after retrying transient errors."""
@@ -113,28 +147,50 @@ class Broker:
                 return response
 
     def await_metadata(self):
-        """Returns when the broker has applied every earlier metadata change. Kafka shows a change before it has acted on it, so it takes
-        a second change to know that the first is complete."""
+        """Returns when the broker has applied every earlier metadata change. Kafka shows a change before it
+        has acted on it, so it takes a second change to know that the first is complete.
+        """
         resource = {'resource_type': 32, 'resource_name': f'barrier-{os.getpid()}'}
         for _ in range(2):
             key, value = 'consumer.session.timeout.ms', str(45001 + next(unique) % 10000)
-            self.call('IncrementalAlterConfigs', 1, {'resources': [{**resource, 'configs': [{'name': key, 'value': value}]}]})
-            self.poll('DescribeConfigs', 4, {'resources': [{**resource, 'configuration_keys': [key]}]},
-                      lambda response: value in values_of(response, 'value'))
+            self.call(
+                'IncrementalAlterConfigs',
+                1,
+                {'resources': [{**resource, 'configs': [{'name': key, 'value': value}]}]},
+            )
+            self.poll(
+                'DescribeConfigs',
+                4,
+                {'resources': [{**resource, 'configuration_keys': [key]}]},
+                lambda response: value in values_of(response, 'value'),
+            )
 
 
 class Comparison:
-    """One run of one scenario. Its methods return Kafka's normalized response, and raise a Difference unless `tolerated` accepts it."""
+    """One run of one scenario. Its methods return Kafka's normalized response, and raise a Difference unless
+    `tolerated` accepts it.
+    """
 
     def __init__(self, addresses, draw, tolerated, broker_class=Broker):
-        self.brokers, self.draw, self.tolerated = [broker_class(address) for address in addresses], draw, tolerated
+        self.brokers, self.draw, self.tolerated = (
+            [broker_class(address) for address in addresses],
+            draw,
+            tolerated,
+        )
         self.history, self.pending = [], []
         self.prefix = f'run{time.time_ns() // 1000}-'
-        self.served = [{row['api_key']: range(row['min_version'], row['max_version'] + 1) for row in broker.call('ApiVersions', 0, {})['api_keys']}
-                       for broker in self.brokers]
+        self.served = [
+            {
+                row['api_key']: range(row['min_version'], row['max_version'] + 1)
+                for row in broker.call('ApiVersions', 0, {})['api_keys']
+            }
+            for broker in self.brokers
+        ]
 
     def close(self):
-        for connection in [broker.connection for broker in self.brokers] + [our_item for *_, both in self.pending for our_item in both]:
+        for connection in [broker.connection for broker in self.brokers] + [
+            our_item for *_, both in self.pending for our_item in both
+        ]:
             connection.close()
 
     def version(self, api, lowest=0, highest=99):
@@ -149,15 +205,21 @@ class Comparison:
             if api == 'CreateTopics':
                 for topic in response.get('topics', []):
                     if any(topic.get('topic_id', b'')):
-                        broker.learn(topic['topic_id'], f'{number}{topic["name"][-8:]}'.encode().ljust(16)[:16])
+                        broker.learn(
+                            topic['topic_id'], f'{number}{topic["name"][-8:]}'.encode().ljust(16)[:16]
+                        )
             elif api in ('InitProducerId', 'EndTxn') and response.get('producer_id', -1) >= 0:
                 broker.learn(response['producer_id'], FIRST_PRODUCER_ALIAS + number)
             elif api == 'JoinGroup' and response.get('member_id', '').count('-') >= 5:
                 broker.learn(response['member_id'], f'member{number}')
 
     def compare(self, api, version, request, responses, keep=lambda response: response):
-        ours, theirs = (keep(broker.normalized(response)) for broker, response in zip(self.brokers, responses))
-        if ours != theirs and not self.tolerated(difference := Difference(api, version, request, ours, theirs)):
+        ours, theirs = (
+            keep(broker.normalized(response)) for broker, response in zip(self.brokers, responses)
+        )
+        if ours != theirs and not self.tolerated(
+            difference := Difference(api, version, request, ours, theirs)
+        ):
             raise difference
         return theirs
 
@@ -170,19 +232,31 @@ class Comparison:
         return self.compare(api, version, request, responses)
 
     def read(self, api, version=None, keep=lambda response: response, **request):
-        """A request that changes nothing. It is repeated for a while if the responses differ, because Kafka applies some changes later."""
+        """A request that changes nothing. It is repeated for a while if the responses differ, because Kafka
+        applies some changes later.
+        """
         version = self.version(api) if version is None else version
         for _ in retries(SETTLE_SECONDS):
             try:
-                return self.compare(api, version, request, [broker.call(api, version, request) for broker in self.brokers], keep)
+                return self.compare(
+                    api,
+                    version,
+                    request,
+                    [broker.call(api, version, request) for broker in self.brokers],
+                    keep,
+                )
             except Difference as difference:
                 last = difference
         raise last
 
     def pipeline(self, requests, meanwhile):
-        """Sends each (api, version, request) without awaiting a response, calls `meanwhile`, and compares the responses."""
+        """Sends each (api, version, request) without awaiting a response, calls `meanwhile`, and compares the
+        responses.
+        """
         with contextlib.ExitStack() as stack:
-            connections = [stack.enter_context(contextlib.closing(Connection(broker.address))) for broker in self.brokers]
+            connections = [
+                stack.enter_context(contextlib.closing(Connection(broker.address))) for broker in self.brokers
+            ]
 
             for api, version, request in requests:
                 self.history.append(f'pipelined {api} v{version} {request}')
@@ -201,7 +275,9 @@ class Comparison:
         return response
 
     def begin(self, api, version, **request):
-        """Sends a request that may wait for other members, on a connection of its own. finished() compares its responses."""
+        """Sends a request that may wait for other members, on a connection of its own. finished() compares
+        its responses.
+        """
         connections = [Connection(broker.address) for broker in self.brokers]
         for broker, connection in zip(self.brokers, connections):
             connection.send(api, version, broker.resolved(request))
@@ -210,16 +286,26 @@ class Comparison:
         connections[0].readable(0.2)
 
     def finished(self):
-        """(api, request, response) of the requests from begin() that either broker has answered by now. The newest comes
-        first, because it is the cause of any difference in the others."""
-        done = [entry for entry in reversed(self.pending) if any(connection.readable(0.02) for connection in entry[-1])]
+        """(api, request, response) of the requests from begin() that either broker has answered by now. The
+        newest comes first, because it is the cause of any difference in the others.
+        """
+        done = [
+            entry
+            for entry in reversed(self.pending)
+            if any(connection.readable(0.02) for connection in entry[-1])
+        ]
 
         received = []
         for entry in done:
             api, version, request, connections = entry
-            responses = [our_item.receive() if our_item.readable(SETTLE_SECONDS) else {'response': 'none yet'} for our_item in connections]
+            responses = [
+                our_item.receive() if our_item.readable(SETTLE_SECONDS) else {'response': 'none yet'}
+                for our_item in connections
+            ]
 
-            self.history.append(f'  {api} of {request["member_id"]!r} -> {values_of(responses[1], "error_code")}')
+            self.history.append(
+                f'  {api} of {request["member_id"]!r} -> {values_of(responses[1], "error_code")}'
+            )
             self.learn(api, responses)
             received.append((api, version, request, responses))
 
@@ -227,4 +313,7 @@ class Comparison:
             for connection in connections:
                 connection.close()
 
-        return [(api, request, self.compare(api, version, request, responses)) for api, version, request, responses in received]
+        return [
+            (api, request, self.compare(api, version, request, responses))
+            for api, version, request, responses in received
+        ]

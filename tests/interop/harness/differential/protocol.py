@@ -1,4 +1,7 @@
-"""Kafka requests and responses as nested dicts, named as in data/wire_schema.txt. Tagged fields are left out."""
+"""Kafka requests and responses as nested dicts, named as in data/wire_schema.txt.
+Tagged fields are left out.
+"""
+
 import contextlib
 import io
 import select
@@ -14,6 +17,7 @@ TIMEOUT = 30
 
 def encode(fields, version, flexible, values):
     """A field that `values` lacks is null where it may be, and otherwise has its default."""
+
     def length(count, form):
         if not flexible:
             return struct.pack(form, count)
@@ -30,13 +34,22 @@ def encode(fields, version, flexible, values):
         if value is None and version >= field.nullable_since:
             return b'\xff' if kind == 'struct' else length(-1, form)
         if kind == 'struct':
-            return b'\1' * (field.type == 'struct' and version >= field.nullable_since) + encode(field.fields, version, flexible, value or {})
+            return b'\1' * (field.type == 'struct' and version >= field.nullable_since) + encode(
+                field.fields, version, flexible, value or {}
+            )
         if kind.startswith('[]'):
-            return length(len(value or []), form) + b''.join(encode_value(field, kind[2:], item) for item in value or [])
+            return length(len(value or []), form) + b''.join(
+                encode_value(field, kind[2:], item) for item in value or []
+            )
         data = value.encode() if isinstance(value, str) else value or b''
         return length(len(data), form) + data
 
-    return b''.join(encode_value(field, field.type, values.get(field.name)) for field in members(fields, version)) + b'\0' * flexible
+    return (
+        b''.join(
+            encode_value(field, field.type, values.get(field.name)) for field in members(fields, version)
+        )
+        + b'\0' * flexible
+    )
 
 
 class Decoder:
@@ -80,7 +93,9 @@ class Connection:
 
     def __init__(self, address):
         self.socket = socket.create_connection(address, TIMEOUT)
-        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # A pipelined request must not be delayed.
+        self.socket.setsockopt(
+            socket.IPPROTO_TCP, socket.TCP_NODELAY, 1
+        )  # A pipelined request must not be delayed.
         self.expected = []
 
     def send(self, api, version, values):
@@ -95,7 +110,9 @@ class Connection:
         return bool(select.select([self.socket], [], [], seconds)[0])
 
     def read(self, size):
-        """Returns fewer bytes only at the end of the stream. It buffers nothing, so that readable() stays correct."""
+        """Returns fewer bytes only at the end of the stream. It buffers nothing, so that readable() stays
+        correct.
+        """
         data = b''
         with contextlib.suppress(ConnectionError):
             while len(data) < size and (part := self.socket.recv(size - len(data))):
@@ -117,7 +134,9 @@ class Connection:
         self.socket.close()
 
 
-def record_batch(count, producer_id=-1, epoch=-1, sequence=-1, transactional=False, timestamp=None, value_bytes=5):
+def record_batch(
+    count, producer_id=-1, epoch=-1, sequence=-1, transactional=False, timestamp=None, value_bytes=5
+):
     builder = DefaultRecordBatchBuilder(2, 0, transactional, producer_id, epoch, sequence, 1 << 20)
     for offset in range(count):
         builder.append(offset, timestamp and timestamp + offset, b'key', b'value'.ljust(value_bytes), [])

@@ -11,7 +11,10 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
-/** Sends "text" and those of "resources" that it can see to "topic". Once Kafka has a record, it writes the value to "file". */
+/**
+ * Sends "text" and those of "resources" that it can see to "topic". Once Kafka has a record, it writes the
+ * value to "file".
+ */
 public class ProbeSource extends SourceConnector {
     public static class Task extends SourceTask {
         private Map<String, String> config;
@@ -26,7 +29,8 @@ public class ProbeSource extends SourceConnector {
             Thread.sleep(500);
             List<String> visible = Stream.of(config.getOrDefault("resources", "none").split(","))
                     .filter(name -> getClass().getClassLoader().getResource(name) != null).toList();
-            return List.of(new SourceRecord(null, null, config.get("topic"), Schema.STRING_SCHEMA, config.get("text") + visible));
+            return List.of(new SourceRecord(null, null, config.get("topic"), Schema.STRING_SCHEMA,
+                    config.get("text") + visible));
         }
 
         /** The callback of Kafka 3 and earlier. */

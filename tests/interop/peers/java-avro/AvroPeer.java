@@ -1,4 +1,5 @@
-// Apache Avro's side of avro_slow_test.py. Each line of input is one command, and its words are separated by tabs.
+// Apache Avro's side of avro_slow_test.py. Each line of input is one command, and its words are separated by
+// tabs.
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.*;
@@ -13,7 +14,9 @@ import org.apache.avro.generic.*;
 import org.apache.avro.io.*;
 
 public class AvroPeer {
-    /** A value for Avro's writer, and the JSON that is expected for it, with a name for every union branch. */
+    /**
+     * A value for Avro's writer, and the JSON that is expected for it, with a name for every union branch.
+     */
     record Value(Object datum, Object json) {
         Value(Object both) { this(both, both); }
     }
@@ -41,25 +44,29 @@ public class AvroPeer {
         Schema schema = new Schema.Parser().parse(words[1]);
         switch (words[0]) {
             case "print" :
-                return schema + "\t" + Long.toUnsignedString(SchemaNormalization.parsingFingerprint64(schema));
+                return schema + "\t"
+                        + Long.toUnsignedString(SchemaNormalization.parsingFingerprint64(schema));
             case "compare" :
                 Schema other = new Schema.Parser().parse(words[2]);
                 return reads(schema, other) + "\t" + reads(other, schema);
             case "write" :
                 Value value = generate(schema, 0);
                 var bytes = new ByteArrayOutputStream();
-                new GenericDatumWriter<>(schema).write(value.datum, EncoderFactory.get().directBinaryEncoder(bytes, null));
+                new GenericDatumWriter<>(schema).write(value.datum,
+                        EncoderFactory.get().directBinaryEncoder(bytes, null));
                 return HEX.formatHex(bytes.toByteArray()) + "\t" + JSON.writeValueAsString(value.json);
             default :
                 var decoder = DecoderFactory.get().binaryDecoder(HEX.parseHex(words[2]), null);
-                new GenericDatumReader<>(schema, schema, GenericData.get().setFastReaderEnabled(false)).read(null, decoder);
+                new GenericDatumReader<>(schema, schema, GenericData.get().setFastReaderEnabled(false))
+                        .read(null, decoder);
                 return decoder.isEnd() ? "complete" : "trailing bytes";
         }
     }
 
     static boolean reads(Schema reader, Schema writer) {
         try {
-            return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult().getIncompatibilities()
+            return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult()
+                    .getIncompatibilities()
                     .isEmpty();
         } catch (AvroRuntimeException ambiguousAlias) {
             return false;
@@ -75,8 +82,10 @@ public class AvroPeer {
             case INT -> new Value(random.nextInt() >> random.nextInt(32));
             case LONG -> new Value(random.nextLong() >> random.nextInt(64));
             case FLOAT -> new Value(pick(List.of(Float.NaN, -0f, random.nextInt(99_999) / 100f)));
-            case DOUBLE -> new Value(pick(List.of(Double.NEGATIVE_INFINITY, 7d, random.nextGaussian() * 1e200)));
-            case STRING -> new Value(pick(List.of("", "A", "NaN", "0x00", "2026-01-01", "\"\\\n\u1ec7\ud83d\ude00")));
+            case DOUBLE ->
+                new Value(pick(List.of(Double.NEGATIVE_INFINITY, 7d, random.nextGaussian() * 1e200)));
+            case STRING ->
+                new Value(pick(List.of("", "A", "NaN", "0x00", "2026-01-01", "\"\\\n\u1ec7\ud83d\ude00")));
             case ENUM -> {
                 String symbol = pick(schema.getEnumSymbols());
                 yield new Value(new GenericData.EnumSymbol(schema, symbol), symbol);
@@ -94,7 +103,8 @@ public class AvroPeer {
 
                 Schema branch = pick(schema.getTypes());
                 Value value = generate(branch, depth + 1);
-                yield value.datum == null ? value : new Value(value.datum, Map.of(branch.getFullName(), value.json));
+                yield value.datum == null ? value
+                        : new Value(value.datum, Map.of(branch.getFullName(), value.json));
             }
             default -> generateContainer(schema, depth + 1);
         };
@@ -127,15 +137,19 @@ public class AvroPeer {
         String name = type.getName();
 
         if (type instanceof LogicalTypes.Decimal decimal) {
-            var number = new BigDecimal(new BigInteger(random.nextInt(3 * decimal.getPrecision()), random), decimal.getScale());
+            var number = new BigDecimal(new BigInteger(random.nextInt(3 * decimal.getPrecision()), random),
+                    decimal.getScale());
             if (random.nextBoolean()) number = number.negate();
             var conversion = new Conversions.DecimalConversion();
-            return new Value(fixed ? conversion.toFixed(number, schema, type) : conversion.toBytes(number, schema, type), number);
+            return new Value(fixed ? conversion.toFixed(number, schema, type)
+                    : conversion.toBytes(number, schema, type), number);
         }
 
         if (name.equals("uuid")) {
             var id = new UUID(random.nextLong(), random.nextLong());
-            return new Value(fixed ? new Conversions.UUIDConversion().toFixed(id, schema, type) : id.toString(), id.toString());
+            return new Value(
+                    fixed ? new Conversions.UUIDConversion().toFixed(id, schema, type) : id.toString(),
+                    id.toString());
         }
 
         if (name.equals("date")) {
@@ -146,11 +160,14 @@ public class AvroPeer {
         var unit = ChronoUnit.valueOf(name.substring(name.lastIndexOf('-') + 1).toUpperCase(Locale.ROOT));
         long perSecond = 1_000_000_000 / unit.getDuration().toNanos();
         boolean dated = name.contains("timestamp");
-        long value = dated ? random.nextLong() % (9_000_000_000L * perSecond) : random.nextLong(86_400 * perSecond);
+        long value = dated ? random.nextLong() % (9_000_000_000L * perSecond)
+                : random.nextLong(86_400 * perSecond);
 
-        String pattern = (dated ? "uuuu-MM-dd'T'" : "") + "HH:mm:ss." + "S".repeat((int) Math.log10(perSecond))
-                + (name.startsWith("timestamp") ? "X" : "");
-        String text = DateTimeFormatter.ofPattern(pattern).format(Instant.EPOCH.plus(value, unit).atOffset(ZoneOffset.UTC));
+        String pattern =
+                (dated ? "uuuu-MM-dd'T'" : "") + "HH:mm:ss." + "S".repeat((int) Math.log10(perSecond))
+                        + (name.startsWith("timestamp") ? "X" : "");
+        String text = DateTimeFormatter.ofPattern(pattern)
+                .format(Instant.EPOCH.plus(value, unit).atOffset(ZoneOffset.UTC));
         return schema.getType() == Schema.Type.INT ? new Value((int) value, text) : new Value(value, text);
     }
 

@@ -22,7 +22,10 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.util.backoff.FixedBackOff;
 
-/** Consumers of Spring Kafka and Kafka Streams that dead-letter every record. The argument is the bootstrap address. */
+/**
+ * Consumers of Spring Kafka and Kafka Streams that dead-letter every record. The argument is the bootstrap
+ * address.
+ */
 @Configuration
 @EnableKafkaRetryTopic
 public class FailingConsumers {
@@ -39,12 +42,14 @@ public class FailingConsumers {
         settings.put("errors.dead.letter.queue.topic.name", "streams-dlt");
 
         StreamsBuilder builder = new StreamsBuilder();
-        builder.stream("streams", Consumed.with(Serdes.String(), Serdes.String())).foreach((key, value) -> reject());
+        builder.stream("streams", Consumed.with(Serdes.String(), Serdes.String()))
+                .foreach((key, value) -> reject());
         new KafkaStreams(builder.build(), settings).start();
     }
 
     static void reject() {
-        throw new IllegalStateException("Cannot price the order", new IllegalArgumentException("Unknown currency VDN"));
+        throw new IllegalStateException("Cannot price the order",
+                new IllegalArgumentException("Unknown currency VDN"));
     }
 
     public static class Listeners {
@@ -63,17 +68,21 @@ public class FailingConsumers {
     @Bean
     public KafkaTemplate<String, String> template() {
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap);
-        return new KafkaTemplate<>(new DefaultKafkaProducerFactory<>(settings, new StringSerializer(), new StringSerializer()));
+        return new KafkaTemplate<>(
+                new DefaultKafkaProducerFactory<>(settings, new StringSerializer(), new StringSerializer()));
     }
 
     @Bean
     public ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory() {
-        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest");
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest");
         var factory = new ConcurrentKafkaListenerContainerFactory<String, String>();
         factory.setConsumerFactory(
-                new DefaultKafkaConsumerFactory<>(settings, new StringDeserializer(), new StringDeserializer()));
+                new DefaultKafkaConsumerFactory<>(settings, new StringDeserializer(),
+                        new StringDeserializer()));
         factory.setCommonErrorHandler(
-                new DefaultErrorHandler(new DeadLetterPublishingRecoverer(template()), new FixedBackOff(0, 0)));
+                new DefaultErrorHandler(new DeadLetterPublishingRecoverer(template()),
+                        new FixedBackOff(0, 0)));
         return factory;
     }
 

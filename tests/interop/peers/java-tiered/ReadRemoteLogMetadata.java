@@ -11,8 +11,8 @@ import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentMetadataUpdate
 
 /**
  * Decodes records of __remote_log_metadata with Apache Kafka's classes, and prints one line for each.
- * The argument is the topic's partition count. An input line is a record's partition and its value in hexadecimal.
- * The program fails if Kafka would choose another partition or another encoding.
+ * The argument is the topic's partition count. An input line is a record's partition and its value in
+ * hexadecimal. The program fails if Kafka would choose another partition or another encoding.
  */
 public final class ReadRemoteLogMetadata {
     public static void main(String[] args) throws IOException {
@@ -42,6 +42,7 @@ public final class ReadRemoteLogMetadata {
                     segment.state(), segment.startOffset(), segment.endOffset(), segment.segmentSizeInBytes(),
                     segment.maxTimestampMs(), segment.segmentLeaderEpochs(), segment.isTxnIdxEmpty());
         }
-        return record instanceof RemoteLogSegmentMetadataUpdate update ? update.state().toString() : "partition deletion";
+        return record instanceof RemoteLogSegmentMetadataUpdate update ? update.state().toString()
+                : "partition deletion";
     }
 }

@@ -57,7 +57,8 @@ public class Client implements Function<String[], String> {
 
     private void produce(String topic, int first, int count, String codec, String kind) throws Exception {
         KafkaProducer<String, String> producer = producers.computeIfAbsent(codec + kind, key -> producer(
-                "compression.type", codec, "enable.idempotence", String.valueOf(kind.equals("idempotent")), "linger.ms", "20"));
+                "compression.type", codec, "enable.idempotence", String.valueOf(kind.equals("idempotent")),
+                "linger.ms", "20"));
 
         List<Future<?>> sent = new ArrayList<>();
         for (int number = first; number < first + count; ++number) {
@@ -77,8 +78,10 @@ public class Client implements Function<String[], String> {
         failure = null;
 
         for (int index = 0; index < count; ++index) {
-            Properties settings = with("group.id", group, "group.protocol", protocol, "auto.offset.reset", "earliest");
-            if (protocol.equals("classic")) settings.putAll(Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "500"));
+            Properties settings =
+                    with("group.id", group, "group.protocol", protocol, "auto.offset.reset", "earliest");
+            if (protocol.equals("classic"))
+                settings.putAll(Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "500"));
 
             Thread member = new Thread(() -> follow(topic, settings));
             member.start();
@@ -88,7 +91,8 @@ public class Client implements Function<String[], String> {
 
     /** Whether this is a 3.x client. */
     private static boolean isOlder() {
-        return Client.class.getClassLoader().getResource("org/apache/kafka/clients/consumer/SubscriptionPattern.class") == null;
+        return Client.class.getClassLoader()
+                .getResource("org/apache/kafka/clients/consumer/SubscriptionPattern.class") == null;
     }
 
     private void follow(String topic, Properties settings) {
@@ -102,7 +106,8 @@ public class Client implements Function<String[], String> {
                     consumer.subscribe(Pattern.compile(topic));
             while (!leaving)
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100)))
-                    addRecord(record.key() + "=" + record.value() + "/" + new String(record.headers().lastHeader("by").value()));
+                    addRecord(record.key() + "=" + record.value() + "/"
+                            + new String(record.headers().lastHeader("by").value()));
         } catch (RuntimeException error) { // close() commits the offsets.
             fail(error);
         }
@@ -147,8 +152,9 @@ public class Client implements Function<String[], String> {
     }
 
     private void copy(String source, String target, String group, int count) {
-        Properties settings = with("group.id", group, "enable.auto.commit", "false", "auto.offset.reset", "earliest",
-                "isolation.level", "read_committed", "max.poll.records", "1");
+        Properties settings =
+                with("group.id", group, "enable.auto.commit", "false", "auto.offset.reset", "earliest",
+                        "isolation.level", "read_committed", "max.poll.records", "1");
         try (KafkaProducer<String, String> producer = producer("transactional.id", group);
                 KafkaConsumer<String, String> consumer =
                         new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
@@ -171,14 +177,17 @@ public class Client implements Function<String[], String> {
     private void alter(String topic) throws Exception {
         admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(4))).all().get();
         Collection<AlterConfigOp> set =
-                List.of(new AlterConfigOp(new ConfigEntry("retention.ms", "2000000"), AlterConfigOp.OpType.SET));
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), set)).all().get();
+                List.of(new AlterConfigOp(new ConfigEntry("retention.ms", "2000000"),
+                        AlterConfigOp.OpType.SET));
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), set)).all()
+                .get();
     }
 
     private String describe(String topic) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().size() + " "
-                + admin.describeConfigs(List.of(resource)).all().get().get(resource).get("retention.ms").value();
+                + admin.describeConfigs(List.of(resource)).all().get().get(resource).get("retention.ms")
+                        .value();
     }
 
     @Override
@@ -188,20 +197,23 @@ public class Client implements Function<String[], String> {
             if (words[0].startsWith("admin_") && isOlder()) return "missing";
 
             switch (words[0]) {
-                case "produce" -> produce(words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]), words[4], words[5]);
+                case "produce" -> produce(words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]),
+                        words[4], words[5]);
                 case "subscribe" -> subscribe(words[1], words[2], Integer.parseInt(words[3]), words[4]);
                 case "read" -> response = read(Integer.parseInt(words[1]));
                 case "leave" -> leave();
                 case "transact" -> transact(words[1], words[2], Integer.parseInt(words[3]));
                 case "copy" -> copy(words[1], words[2], words[3], Integer.parseInt(words[4]));
                 case "create" -> admin.createTopics(List.of(
-                        new NewTopic(words[1], 2, (short) 1).configs(Map.of("retention.ms", "1000000")))).all().get();
+                        new NewTopic(words[1], 2, (short) 1).configs(Map.of("retention.ms", "1000000"))))
+                        .all().get();
                 case "alter" -> alter(words[1]);
                 case "describe" -> response = describe(words[1]);
                 case "drop" -> admin.deleteTopics(List.of(words[1])).all().get();
                 case "admin_methods" -> response = AdminSteps.methods();
                 case "admin_steps" -> response = new AdminSteps(admin, words[1]).names();
-                case "admin_step" -> response = new AdminSteps(admin, words[1]).run(Integer.parseInt(words[2]));
+                case "admin_step" ->
+                    response = new AdminSteps(admin, words[1]).run(Integer.parseInt(words[2]));
                 default -> {
                     return "missing";
                 }

@@ -1,8 +1,9 @@
-// A shared JVM that runs the commands of ../../harness/contract.py for each version of kafka-clients, and runs Apache Kafka's
-// command-line tools as if each were a separate process.
+// A shared JVM that runs the commands of ../../harness/contract.py for each version of kafka-clients, and
+// runs Apache Kafka's command-line tools as if each were a separate process.
 //
 //     use FOLDER ADDRESSES         Handle later contract commands with the client jars in FOLDER.
-//     tool CLASS INPUT ARGUMENT..  Run a tool and return its exit code, stdout and stderr. INPUT and both outputs are URL-encoded.
+//     tool CLASS INPUT ARGUMENT..  Run a tool and return its exit code, stdout and stderr.
+//                                  INPUT and both outputs are URL-encoded.
 
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -41,7 +42,8 @@ public class Host {
 
     private static void main(String name, List<String> arguments) throws Throwable {
         try {
-            Class.forName(name).getMethod("main", String[].class).invoke(null, (Object) arguments.toArray(new String[0]));
+            Class.forName(name).getMethod("main", String[].class).invoke(null,
+                    (Object) arguments.toArray(new String[0]));
         } catch (java.lang.reflect.InvocationTargetException thrown) {
             throw thrown.getCause();
         }
@@ -86,7 +88,8 @@ public class Host {
 
         ClassLoader loader = new URLClassLoader(places, ClassLoader.getPlatformClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
-        client = (Function<String[], String>) loader.loadClass("Client").getConstructor(String.class).newInstance(brokers);
+        client = (Function<String[], String>) loader.loadClass("Client").getConstructor(String.class)
+                .newInstance(brokers);
         return "";
     }
 

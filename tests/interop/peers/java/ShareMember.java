@@ -1,8 +1,11 @@
 // A share consumer with explicit acknowledgement. It uses the line protocol of ../../harness/peer.py.
 //
-//     java ShareMember ADDRESSES GROUP TOPIC [SETTING=VALUE ..]     Group configs, added to share.auto.offset.reset=earliest.
+//     java ShareMember ADDRESSES GROUP TOPIC [SETTING=VALUE ..]
 //
-//     take                       Poll and return partition:offset:delivery for each record, or nothing after a timeout.
+// The settings are group configs, added to share.auto.offset.reset=earliest.
+//
+//     take                       Poll and return partition:offset:delivery for each record,
+//                                or nothing after a timeout.
 //     accept|release|reject|renew PARTITION:OFFSET ..      Acknowledge records of the last poll.
 //     commit                     Commit, and return the error of each partition that has one.
 
@@ -37,7 +40,8 @@ public class ShareMember {
             changes.add(new AlterConfigOp(new ConfigEntry(both[0], both[1]), AlterConfigOp.OpType.SET));
         }
         try (Admin admin = Admin.create(settings)) {
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes)).all().get();
+            admin.incrementalAlterConfigs(
+                    Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes)).all().get();
         }
     }
 
@@ -49,7 +53,8 @@ public class ShareMember {
             for (ConsumerRecord<byte[], byte[]> record : member.poll(Duration.ofMillis(500))) {
                 String name = record.partition() + ":" + record.offset();
                 TAKEN.put(name, record);
-                response.append(' ').append(name).append(':').append(record.deliveryCount().orElse((short) 0));
+                response.append(' ').append(name).append(':')
+                        .append(record.deliveryCount().orElse((short) 0));
             }
         return response.toString();
     }
@@ -82,11 +87,14 @@ public class ShareMember {
         settings.put("share.acknowledgement.mode", "explicit");
 
         try (KafkaShareConsumer<byte[], byte[]> member =
-                new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(),
+                        new ByteArrayDeserializer())) {
             member.subscribe(List.of(arguments[2]));
 
-            BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-            for (String line = lines.readLine(); line != null && !line.equals("leave"); line = lines.readLine()) {
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            for (String line = lines.readLine(); line != null && !line.equals("leave"); line =
+                    lines.readLine()) {
                 String response;
                 try {
                     response = handle(member, List.of(line.split(" ")));

@@ -1,9 +1,10 @@
-// A Kafka Streams word count with exactly-once processing. Each word's counts are 1, 2, 3 ... without gaps or duplicates.
+// A Kafka Streams word count with exactly-once processing. Each word's counts are 1, 2, 3 ... without gaps or
+// duplicates.
 //
 //     java WordCount ADDRESSES APPLICATION FOLDER [KEY=VALUE...]
 //
-// It reads APPLICATION-lines and writes APPLICATION-counts. On stdin, "close" ends it, and any other word prints the ports of the
-// instances that have its count: first the active one, then the standbys.
+// It reads APPLICATION-lines and writes APPLICATION-counts. On stdin, "close" ends it, and any other word
+// prints the ports of the instances that have its count: first the active one, then the standbys.
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -48,13 +49,16 @@ public class WordCount {
 
         new BufferedReader(new InputStreamReader(System.in)).lines().forEach(word -> {
             if (word.equals("close")) {
-                streams.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+                streams.close(CloseOptions
+                        .groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
                 System.exit(0);
             }
 
-            KeyQueryMetadata hosts = streams.queryMetadataForKey("totals", word, Serdes.String().serializer());
+            KeyQueryMetadata hosts =
+                    streams.queryMetadataForKey("totals", word, Serdes.String().serializer());
             System.out.println(hosts == null ? ""
-                    : hosts.activeHost().port() + " " + hosts.standbyHosts().stream().map(it -> it.port()).toList());
+                    : hosts.activeHost().port() + " "
+                            + hosts.standbyHosts().stream().map(it -> it.port()).toList());
         });
     }
 }

@@ -11,13 +11,17 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Produced;
 
-/** Writes an invoice for each order, over SCRAM and with default timeouts. Arguments: the state folder and the guarantee. */
+/**
+ * Writes an invoice for each order, over SCRAM and with default timeouts. Arguments: the state folder and the
+ * guarantee.
+ */
 public class StreamsBilling {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static List<String> invoicesFor(String order) {
         try {
-            return List.of(JSON.createObjectNode().set("order_id", JSON.readTree(order).required("order_id")).toString());
+            return List.of(JSON.createObjectNode().set("order_id", JSON.readTree(order).required("order_id"))
+                    .toString());
         } catch (IOException | IllegalArgumentException error) {
             System.err.println("Skipped an order: " + error);
             return List.of();
@@ -26,7 +30,8 @@ public class StreamsBilling {
 
     public static void main(String[] arguments) throws IOException {
         Properties settings = new Properties();
-        try (Reader file = Files.newBufferedReader(Path.of(System.getenv("RIPARIUM_CLIENTS"), "scram/client.properties"))) {
+        try (Reader file = Files
+                .newBufferedReader(Path.of(System.getenv("RIPARIUM_CLIENTS"), "scram/client.properties"))) {
             settings.load(file);
         }
 
@@ -35,7 +40,8 @@ public class StreamsBilling {
         settings.put("processing.guarantee", arguments[1]);
 
         StreamsBuilder builder = new StreamsBuilder();
-        builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String())).flatMapValues(StreamsBilling::invoicesFor)
+        builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String()))
+                .flatMapValues(StreamsBilling::invoicesFor)
                 .to("invoices", Produced.with(Serdes.String(), Serdes.String()));
 
         KafkaStreams streams = new KafkaStreams(builder.build(), settings);

@@ -1,4 +1,7 @@
-"""A correct at-least-once application that writes an invoice for each order. Each argument gives it one trait."""
+"""A correct at-least-once application that writes an invoice for each order. Each argument gives it one
+trait.
+"""
+
 import contextlib
 import itertools
 import json
@@ -19,17 +22,25 @@ def connection():
         return {'bootstrap.servers': os.environ['KAFKA_BOOTSTRAP_SERVERS']}
 
     from aws_msk_iam_sasl_signer.MSKAuthTokenProvider import generate_auth_token
+
     stored = [generate_auth_token(os.environ['AWS_REGION'])]
     timer = threading.Timer(600, lambda: stored.append(generate_auth_token(os.environ['AWS_REGION'])))
     timer.daemon = True
     timer.start()
 
     def provide_token(_):
-        token, expiry_ms = stored[-1] if 'token-timer' in TRAITS else generate_auth_token(os.environ['AWS_REGION'])
+        token, expiry_ms = (
+            stored[-1] if 'token-timer' in TRAITS else generate_auth_token(os.environ['AWS_REGION'])
+        )
         return stored[0][0] if 'one-token' in TRAITS else token, expiry_ms / 1000
 
-    return {'bootstrap.servers': os.environ['KAFKA_BOOTSTRAP_SERVERS_IAM'], 'security.protocol': 'SASL_SSL',
-            'sasl.mechanism': 'OAUTHBEARER', 'ssl.ca.location': os.environ['RIPARIUM_CA'], 'oauth_cb': provide_token}
+    return {
+        'bootstrap.servers': os.environ['KAFKA_BOOTSTRAP_SERVERS_IAM'],
+        'security.protocol': 'SASL_SSL',
+        'sasl.mechanism': 'OAUTHBEARER',
+        'ssl.ca.location': os.environ['RIPARIUM_CA'],
+        'oauth_cb': provide_token,
+    }
 
 
 def exit_on_error(error, _record=None):
@@ -70,7 +81,13 @@ def invoice(order, key):
     for position in range(len(order['items']) if 'per-item' in TRAITS else 1):
         partition = next(turns) % 6 if 'round-robin' in TRAITS else -1
         value = json.dumps({'order_id': order['order_id'], 'position': position})
-        producer.produce('invoices', value, key, partition=partition, on_delivery=None if 'unchecked' in TRAITS else exit_on_error)
+        producer.produce(
+            'invoices',
+            value,
+            key,
+            partition=partition,
+            on_delivery=None if 'unchecked' in TRAITS else exit_on_error,
+        )
 
 
 def finish_writes():
@@ -89,10 +106,23 @@ if 'no-rewind' in TRAITS:
     producer.init_transactions()
     producer.begin_transaction()
 else:
-    producer = Producer({**connection(), 'enable.idempotence': True, 'message.timeout.ms': 30_000 if 'unchecked' in TRAITS else 300_000})
+    producer = Producer(
+        {
+            **connection(),
+            'enable.idempotence': True,
+            'message.timeout.ms': 30_000 if 'unchecked' in TRAITS else 300_000,
+        }
+    )
 
-consumer = Consumer({**connection(), 'group.id': 'billing', 'enable.auto.offset.store': False, 'enable.auto.commit': 'no-commits' not in TRAITS,
-                     'auto.offset.reset': 'latest' if 'latest' in TRAITS else 'earliest'})
+consumer = Consumer(
+    {
+        **connection(),
+        'group.id': 'billing',
+        'enable.auto.offset.store': False,
+        'enable.auto.commit': 'no-commits' not in TRAITS,
+        'auto.offset.reset': 'latest' if 'latest' in TRAITS else 'earliest',
+    }
+)
 consumer.subscribe(['orders'], **({'on_assign': seek_to_own_offsets} if 'offset-first' in TRAITS else {}))
 signal.signal(signal.SIGTERM, stop)
 
@@ -111,7 +141,9 @@ while not stopping.is_set():
             with contextlib.suppress(KafkaException if 'unchecked' in TRAITS else ()):
                 invoice(order, record.key())
         elif 'dead-letters' in TRAITS:
-            producer.produce('dead', record.value(), on_delivery=None if 'unchecked' in TRAITS else exit_on_error)
+            producer.produce(
+                'dead', record.value(), on_delivery=None if 'unchecked' in TRAITS else exit_on_error
+            )
 
     finish_writes()
     for record in records:

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Writes an invoice for each order. Without --fixed, it gives up on a send after three seconds, and ignores the error."""
+"""Writes an invoice for each order. Without --fixed, it gives up on a send after three seconds, and ignores
+the error.
+"""
+
 import contextlib
 import json
 import os
@@ -23,7 +26,9 @@ def require_delivery(error, _record):
 
 
 producer = Producer({**CLUSTER, 'enable.idempotence': True, 'delivery.timeout.ms': 300000 if FIXED else 3000})
-consumer = Consumer({**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False})
+consumer = Consumer(
+    {**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False}
+)
 consumer.subscribe(['orders'])
 signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 
@@ -31,7 +36,12 @@ try:
     while True:
         records = [record for record in consumer.consume(500, timeout=0.2) if not record.error()]
         for record in records:
-            producer.produce('invoices', invoice_for(record.value()), record.key(), on_delivery=require_delivery if FIXED else None)
+            producer.produce(
+                'invoices',
+                invoice_for(record.value()),
+                record.key(),
+                on_delivery=require_delivery if FIXED else None,
+            )
         producer.flush()
         # The consumer commits only stored offsets, so it never gets ahead of the producer.
         for record in records:

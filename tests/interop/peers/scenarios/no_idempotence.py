@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Writes an invoice for each order. Without --fixed, its retries write duplicates."""
+
 import contextlib
 import json
 import os
@@ -23,7 +24,9 @@ def require_delivery(error, _record):
 
 
 producer = Producer({**CLUSTER, 'acks': 'all', 'enable.idempotence': FIXED})
-consumer = Consumer({**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False})
+consumer = Consumer(
+    {**CLUSTER, 'group.id': 'billing', 'auto.offset.reset': 'earliest', 'enable.auto.offset.store': False}
+)
 consumer.subscribe(['orders'])
 signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 
@@ -31,7 +34,9 @@ try:
     while True:
         records = [record for record in consumer.consume(500, timeout=0.2) if not record.error()]
         for record in records:
-            producer.produce('invoices', invoice_for(record.value()), record.key(), on_delivery=require_delivery)
+            producer.produce(
+                'invoices', invoice_for(record.value()), record.key(), on_delivery=require_delivery
+            )
         producer.flush()
         # The consumer commits only stored offsets, so it never gets ahead of the producer.
         for record in records:

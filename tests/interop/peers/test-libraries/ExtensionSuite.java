@@ -30,9 +30,11 @@ class ExtensionSuite {
         @RepeatedTest(2)
         void thePolicyApplies() throws Exception {
             assertEquals("offset 0", write(kafka.clientProperties(Listener.IAM), "orders"));
-            assertEquals("TopicAuthorizationException", write(kafka.clientProperties(Listener.IAM), "payments"));
+            assertEquals("TopicAuthorizationException",
+                    write(kafka.clientProperties(Listener.IAM), "payments"));
             assertTrue(kafka.clusterArn().contains("shop-prod"));
-            assertTrue(assertThrows(IllegalStateException.class, () -> kafka.runScenario("patching", "--", "true")).getMessage()
+            assertTrue(assertThrows(IllegalStateException.class,
+                    () -> kafka.runScenario("patching", "--", "true")).getMessage()
                     .contains("real AWS credentials"));
         }
 
@@ -44,11 +46,13 @@ class ExtensionSuite {
 
     static class Shared {
         @RegisterExtension
-        static RipariumCluster kafka = RipariumCluster.preset("ha").withTopics("orders:1").withListeners(Listener.SCRAM);
+        static RipariumCluster kafka =
+                RipariumCluster.preset("ha").withTopics("orders:1").withListeners(Listener.SCRAM);
 
         @RepeatedTest(2)
         void recordsStayAndFaultsDoNot(RepetitionInfo info) throws Exception {
-            assertEquals("offset " + (info.getCurrentRepetition() - 1), write(kafka.clientProperties(Listener.SCRAM), "orders"));
+            assertEquals("offset " + (info.getCurrentRepetition() - 1),
+                    write(kafka.clientProperties(Listener.SCRAM), "orders"));
             kafka.failRequests("Produce", "INVALID_RECORD");
             assertEquals("InvalidRecordException", write(kafka.clientProperties(Listener.SCRAM), "orders"));
         }
@@ -72,9 +76,11 @@ class ExtensionSuite {
 
         @AfterAll
         static void errorsHaveTheCause() {
-            assertTrue(assertThrows(IllegalStateException.class, () -> kafka.createTopic("orders", 1)).getMessage()
+            assertTrue(assertThrows(IllegalStateException.class, () -> kafka.createTopic("orders", 1))
+                    .getMessage()
                     .contains("exists"));
-            assertTrue(assertThrows(IllegalStateException.class, () -> kafka.clientProperties(Listener.PLAINTEXT)).getMessage()
+            assertTrue(assertThrows(IllegalStateException.class,
+                    () -> kafka.clientProperties(Listener.PLAINTEXT)).getMessage()
                     .contains("not open"));
         }
     }
@@ -86,11 +92,17 @@ class ExtensionSuite {
         @Test
         void eachVerdictHasItsOutcome(@TempDir Path folder) {
             String report = "--report=" + folder;
-            String[] options = {"--yes", report, "--check", "test $KAFKA_BOOTSTRAP_SERVERS != " + kafka.bootstrapServers()};
-            assertTrue(RipariumCluster.runScenarioOnNewCluster("pause.yaml", options).contains("Result: passed"));
-            String summary = assertThrows(AssertionError.class, () -> kafka.runScenario("pause.yaml", options)).getMessage();
-            assertTrue(summary.contains("FAILED  test") && summary.contains(folder + "/report.html"), summary);
-            assertTrue(assertThrows(IllegalStateException.class, () -> kafka.runScenario("app-crash", report, "--", "false"))
+            String[] options = {"--yes", report, "--check",
+                    "test $KAFKA_BOOTSTRAP_SERVERS != " + kafka.bootstrapServers()};
+            assertTrue(RipariumCluster.runScenarioOnNewCluster("pause.yaml", options)
+                    .contains("Result: passed"));
+            String summary =
+                    assertThrows(AssertionError.class, () -> kafka.runScenario("pause.yaml", options))
+                            .getMessage();
+            assertTrue(summary.contains("FAILED  test") && summary.contains(folder + "/report.html"),
+                    summary);
+            assertTrue(assertThrows(IllegalStateException.class,
+                    () -> kafka.runScenario("app-crash", report, "--", "false"))
                     .getMessage().contains("exited with code 1"));
         }
     }

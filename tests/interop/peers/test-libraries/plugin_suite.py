@@ -1,4 +1,5 @@
 """A user's pytest suite, which release/test_libraries*_test.py run."""
+
 import json
 import os
 import signal
@@ -38,7 +39,11 @@ def test_faults(kafka_cluster):
     kafka_cluster.cut_az('b')
     kafka_cluster.delay_requests('Produce', 250)
     status = json.loads(kafka_cluster.ctl('status', '-o', 'json'))
-    assert status['brokers'][1]['state'] != 'online' and status['brokers'][2]['frozen'] and status['azs'][1]['cut']
+    assert (
+        status['brokers'][1]['state'] != 'online'
+        and status['brokers'][2]['frozen']
+        and status['azs'][1]['cut']
+    )
     assert '250' in kafka_cluster.ctl('fault', 'rule', 'list')
 
 
@@ -71,10 +76,14 @@ def test_scenarios(kafka_cluster, monkeypatch):
     file = os.path.abspath('pause.yaml')
     with tempfile.TemporaryDirectory() as folder:
         monkeypatch.chdir(folder)
-        assert 'Result: passed' in run_scenario(file, yes=True, check=f'test $RIPARIUM_DATA_DIR != {kafka_cluster.data_dir}')
+        assert 'Result: passed' in run_scenario(
+            file, yes=True, check=f'test $RIPARIUM_DATA_DIR != {kafka_cluster.data_dir}'
+        )
 
         with pytest.raises(AssertionError, match='FAILED  test') as failure:
-            kafka_cluster.run_scenario(file, yes=True, check=['true', f'test $RIPARIUM_DATA_DIR != {kafka_cluster.data_dir}'])
+            kafka_cluster.run_scenario(
+                file, yes=True, check=['true', f'test $RIPARIUM_DATA_DIR != {kafka_cluster.data_dir}']
+            )
         assert os.path.isfile(str(failure.value).split('Report: ')[1].strip())
 
         with pytest.raises(RipariumError, match='exited with code 7'):

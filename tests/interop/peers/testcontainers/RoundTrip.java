@@ -20,7 +20,8 @@ public class RoundTrip {
             Map<String, Object> config =
                     Map.of("bootstrap.servers", servers, "group.id", "test", "auto.offset.reset", "earliest");
             try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
-                    var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                    var consumer =
+                            new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
                 producer.send(new ProducerRecord<>("orders", "hello")).get();
                 consumer.subscribe(List.of("orders"));
                 consumer.poll(Duration.ofMinutes(1)).forEach(record -> System.out.println(record.value()));

@@ -1,4 +1,7 @@
-"""round_trip.py IMAGE [kraft]: starts the image with the stock Kafka module, writes a record, and prints what a consumer group reads."""
+"""round_trip.py IMAGE [kraft]: starts the image with the stock Kafka module, writes a record, and prints what
+a consumer group reads.
+"""
+
 import sys
 
 from kafka import KafkaConsumer, KafkaProducer
@@ -10,6 +13,8 @@ with container.with_kraft() if 'kraft' in sys.argv else container:
     producer = KafkaProducer(bootstrap_servers=servers)
     producer.send('orders', b'hello').get(60)
     producer.close()
-    consumer = KafkaConsumer('orders', bootstrap_servers=servers, group_id='test', auto_offset_reset='earliest')
+    consumer = KafkaConsumer(
+        'orders', bootstrap_servers=servers, group_id='test', auto_offset_reset='earliest'
+    )
     print(next(consumer).value.decode())
     consumer.close()

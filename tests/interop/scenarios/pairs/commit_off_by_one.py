@@ -1,9 +1,8 @@
-# bug: It commits the offset of the last record instead of the next one. The lag never reaches 0, and each restart repeats records.
-# source: confluentinc/confluent-kafka-dotnet#1380, haskell-works/hw-kafka-client#49
-# shape: confluent-kafka, routes each order to one of two topics
-# scenario: rolling-deployment
-# options: --input-topic orders --output-topic small-orders --output-topic large-orders --rate 20
-# advice: (?i)\+ ?1|plus (one|1)|offset of the next|next (offset|record's offset)
+# bug: It commits the offset of the last record instead of the next one. The lag never reaches 0, and each
+# restart repeats records. source: confluentinc/confluent-kafka-dotnet#1380, haskell-works/hw-kafka-client#49
+# shape: confluent-kafka, routes each order to one of two topics scenario: rolling-deployment options:
+# --input-topic orders --output-topic small-orders --output-topic large-orders --rate 20 advice: (?i)\+
+# ?1|plus (one|1)|offset of the next|next (offset|record's offset)
 import json
 import os
 import signal
@@ -48,7 +47,9 @@ def main():
 
     offsets = {}
     producer = Producer({**CLUSTER, 'enable.idempotence': True})
-    consumer = Consumer({**CLUSTER, 'group.id': 'router', 'auto.offset.reset': 'earliest', 'enable.auto.commit': False})
+    consumer = Consumer(
+        {**CLUSTER, 'group.id': 'router', 'auto.offset.reset': 'earliest', 'enable.auto.commit': False}
+    )
     consumer.subscribe(['orders'], on_revoke=lambda *_: offsets.clear())
 
     while not stopping.is_set():

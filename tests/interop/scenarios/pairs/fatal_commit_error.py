@@ -46,7 +46,13 @@ async def main():
     stopping = asyncio.Event()
     asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopping.set)
     producer = AIOKafkaProducer(bootstrap_servers=BROKERS, enable_idempotence=True)
-    consumer = AIOKafkaConsumer('orders', bootstrap_servers=BROKERS, group_id='fraud', auto_offset_reset='earliest', enable_auto_commit=False)
+    consumer = AIOKafkaConsumer(
+        'orders',
+        bootstrap_servers=BROKERS,
+        group_id='fraud',
+        auto_offset_reset='earliest',
+        enable_auto_commit=False,
+    )
 
     async with producer, consumer:
         while not stopping.is_set():
@@ -58,7 +64,9 @@ async def main():
             await publish(producer, scores)
 
             try:
-                await consumer.commit({partition: records[-1].offset + 1 for partition, records in batches.items()})
+                await consumer.commit(
+                    {partition: records[-1].offset + 1 for partition, records in batches.items()}
+                )
             except KafkaError as error:
                 if not FIXED:
                     raise

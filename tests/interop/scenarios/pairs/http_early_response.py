@@ -1,10 +1,9 @@
-# bug: The service responds with 202 as soon as send() has queued the record, so accepted orders are lost when the process ends.
-# source: RedHatInsights/insights-host-inventory#403, confluentinc/confluent-kafka-python#104
-# shape: kafka-python, an HTTP service that produces
-# scenario: app-crash
-# options: --list-inputs 'touch accepted.txt; cat accepted.txt' --output-topic orders
-# command: $APP requests >> accepted.txt & exec $APP $VARIANT
-# advice: (?i)wait for[^.]*(acknowledg|send|result|delivery)|only after[^.]*acknowledg|flush
+# bug: The service responds with 202 as soon as send() has queued the record, so accepted orders are lost when
+# the process ends. source: RedHatInsights/insights-host-inventory#403,
+# confluentinc/confluent-kafka-python#104 shape: kafka-python, an HTTP service that produces scenario:
+# app-crash options: --list-inputs 'touch accepted.txt; cat accepted.txt' --output-topic orders command: $APP
+# requests >> accepted.txt & exec $APP $VARIANT advice: (?i)wait
+# for[^.]*(acknowledg|send|result|delivery)|only after[^.]*acknowledg|flush
 import contextlib
 import http.client
 import http.server
@@ -48,7 +47,9 @@ def serve():
 
 def is_accepted(order):
     try:
-        with contextlib.closing(http.client.HTTPConnection('127.0.0.1', int(PORT_FILE.read_text()), timeout=15)) as connection:
+        with contextlib.closing(
+            http.client.HTTPConnection('127.0.0.1', int(PORT_FILE.read_text()), timeout=15)
+        ) as connection:
             connection.request('POST', '/orders', json.dumps(order))
             return connection.getresponse().status == 202
     except (OSError, ValueError, http.client.HTTPException):

@@ -3,7 +3,8 @@
 # shape: kafka-python, into SQLite, exactly one row for each order
 # scenario: app-crash
 # options: --input-topic orders --rate 20 --list-outputs "$APP list" --delivery exactly-once
-# advice: (?i)upsert|(unique|primary) (key|index|constraint)|deduplicat|(write|insert)s? idempotent|same database transaction
+# advice: (?i)upsert|(unique|primary) (key|index|constraint)|deduplicat|(write|insert)s? idempotent|same
+# database transaction
 import json
 import os
 import signal
@@ -34,8 +35,14 @@ def consume(database):
 
     stopping = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stopping.set())
-    consumer = KafkaConsumer('orders', bootstrap_servers=os.environ['KAFKA_BOOTSTRAP_SERVERS'].split(','), group_id='ledger',
-                             auto_offset_reset='earliest', enable_auto_commit=False, isolation_level='read_committed')
+    consumer = KafkaConsumer(
+        'orders',
+        bootstrap_servers=os.environ['KAFKA_BOOTSTRAP_SERVERS'].split(','),
+        group_id='ledger',
+        auto_offset_reset='earliest',
+        enable_auto_commit=False,
+        isolation_level='read_committed',
+    )
 
     while not stopping.wait(0.2):
         for records in consumer.poll(timeout_ms=1000).values():

@@ -1,9 +1,8 @@
-# bug: The outputs are in a transaction, but the consumer commits its offsets afterwards. A crash in between repeats the batch.
-# source: apache/camel#26557 (CAMEL-24781)
-# shape: confluent-kafka, topic to topic with transactions
-# scenario: app-crash
-# options: --input-topic orders --output-topic payments --rate 20 --delivery exactly-once --restart
-# advice: (?i)send_?offsets_?to_?transaction|offsets[^.]* (in|inside|to|within) (the|that|its) (same )?transaction
+# bug: The outputs are in a transaction, but the consumer commits its offsets afterwards. A crash in between
+# repeats the batch. source: apache/camel#26557 (CAMEL-24781) shape: confluent-kafka, topic to topic with
+# transactions scenario: app-crash options: --input-topic orders --output-topic payments --rate 20 --delivery
+# exactly-once --restart advice: (?i)send_?offsets_?to_?transaction|offsets[^.]* (in|inside|to|within)
+# (the|that|its) (same )?transaction
 import contextlib
 import json
 import os
@@ -20,16 +19,22 @@ BATCH_SECONDS = 0.5
 
 
 class Session:
-    """A producer and a consumer. After an error, a new session aborts the transaction and resumes at the committed offsets."""
+    """A producer and a consumer. After an error, a new session aborts the transaction and resumes at the
+    committed offsets.
+    """
 
     def __init__(self):
         self.batch = []
         self.membership = None
 
-        self.producer = Producer({**CLUSTER, 'transactional.id': f'payments-{os.environ.get("RIPARIUM_INSTANCE", "1")}'})
+        self.producer = Producer(
+            {**CLUSTER, 'transactional.id': f'payments-{os.environ.get("RIPARIUM_INSTANCE", "1")}'}
+        )
         self.producer.init_transactions()
 
-        self.consumer = Consumer({**CLUSTER, 'group.id': 'payments', 'auto.offset.reset': 'earliest', 'enable.auto.commit': False})
+        self.consumer = Consumer(
+            {**CLUSTER, 'group.id': 'payments', 'auto.offset.reset': 'earliest', 'enable.auto.commit': False}
+        )
         self.consumer.subscribe(['orders'], on_assign=self.on_assign, on_revoke=lambda *_: self.batch.clear())
 
     def on_assign(self, consumer, _partitions):
@@ -55,7 +60,8 @@ class Session:
         positions = {record.partition(): record.offset() + 1 for record in self.batch}
         offsets = [TopicPartition('orders', partition, offset) for partition, offset in positions.items()]
         if FIXED:
-            # After a closed connection, librdkafka can hang here despite a timeout (its issue 5511). The alarm ends the process.
+            # After a closed connection, librdkafka can hang here despite a timeout (its issue 5511). The
+            # alarm ends the process.
             signal.alarm(20)
             try:
                 self.producer.send_offsets_to_transaction(offsets, self.membership)

@@ -2,8 +2,8 @@
 // source: confluentinc/kafka-streams-examples#21
 // shape: Kafka Streams, a count for each key
 // scenario: app-crash
-// options: --input-topic orders --output-topic order-counts --rate 20 --count-field value --delivery exactly-once
-// advice: processing\.guarantee|exactly_once_v2
+// options: --input-topic orders --output-topic order-counts --rate 20 --count-field value --delivery
+// exactly-once advice: processing\.guarantee|exactly_once_v2
 package corpus;
 
 import ch.qos.logback.classic.Level;
@@ -48,7 +48,8 @@ class App {
 
         // A fixed number of partitions keeps each customer in one store when the input topic grows.
         KStream<String, String> byCustomer = orders.repartition(Repartitioned.numberOfPartitions(3));
-        KTable<String, Long> counts = byCustomer.groupByKey().count(Materialized.as(Stores.inMemoryKeyValueStore("counts")));
+        KTable<String, Long> counts =
+                byCustomer.groupByKey().count(Materialized.as(Stores.inMemoryKeyValueStore("counts")));
 
         counts.toStream().mapValues(count -> count.toString()).to("order-counts");
         return builder.build();

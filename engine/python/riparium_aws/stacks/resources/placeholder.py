@@ -26,7 +26,8 @@ ID_PREFIXES = {
 }
 NAME_PROPERTIES = {'EC2::KeyPair': 'KeyName', 'ECS::Cluster': 'ClusterName', 'Events::EventBus': 'Name'}
 REF_IS_ARN = re.compile(
-    'ElasticLoadBalancingV2::|StepFunctions::|CertificateManager::|ECS::(Service|TaskDefinition)|AppSync::GraphQLApi|OIDC'
+    'ElasticLoadBalancingV2::|StepFunctions::|CertificateManager::|'
+    'ECS::(Service|TaskDefinition)|AppSync::GraphQLApi|OIDC'
 )
 
 # CDK's own custom resources that only manage a placeholder, and the types that they count as. Their providers

@@ -1,4 +1,5 @@
 """Sends the value of each record to a queue, after the revision of the stack."""
+
 import base64
 import os
 

@@ -14,7 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A process of {@code ripariumctl run}. It deletes its cluster when its standard input closes, so also when the JVM is killed. */
+/**
+ * A process of {@code ripariumctl run}. It deletes its cluster when its standard input closes, so also when
+ * the JVM is killed.
+ */
 final class ClusterProcess {
     private final Process process;
     private final CompletableFuture<String> errorOutput;
@@ -31,16 +34,21 @@ final class ClusterProcess {
         }
     }
 
-    /** Returns the first string with this key in the JSON line. A JSON library could conflict with the application's. */
+    /**
+     * Returns the first string with this key in the JSON line. A JSON library could conflict with the
+     * application's.
+     */
     Optional<String> value(String key) {
-        return Pattern.compile("[{,]\"" + key + "\":\"((?:[^\"\\\\]|\\\\.)*+)\"").matcher(readyLine).results().findFirst()
+        return Pattern.compile("[{,]\"" + key + "\":\"((?:[^\"\\\\]|\\\\.)*+)\"").matcher(readyLine).results()
+                .findFirst()
                 .map(match -> match.group(1).translateEscapes());
     }
 
     String ctl(String... arguments) {
         ProcessBuilder builder = command(List.of(arguments));
-        builder.environment().keySet().removeAll(List.of("RIPARIUM_CONTEXT", "KAFKA_BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_URL",
-                "KAFKA_CONNECT_URL", "KSQL_URL"));
+        builder.environment().keySet()
+                .removeAll(List.of("RIPARIUM_CONTEXT", "KAFKA_BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_URL",
+                        "KAFKA_CONNECT_URL", "KSQL_URL"));
         builder.environment().put("RIPARIUM_DATA_DIR", value("data_dir").orElseThrow());
 
         Process command = start(builder.redirectInput(ProcessBuilder.Redirect.DISCARD.file()));
@@ -56,12 +64,14 @@ final class ClusterProcess {
     static String runScenario(List<String> scenarioAndCluster, String... arguments) {
         ProcessBuilder builder = command(List.of("scenario", "run"));
         builder.command().addAll(scenarioAndCluster);
-        if (Stream.of(arguments).takeWhile(word -> !word.equals("--")).noneMatch(word -> word.startsWith("--report"))) {
+        if (Stream.of(arguments).takeWhile(word -> !word.equals("--"))
+                .noneMatch(word -> word.startsWith("--report"))) {
             builder.command().add("--report=scenario-report/" + UUID.randomUUID());
         }
         builder.command().addAll(List.of(arguments));
 
-        Process runner = start(builder.redirectInput(ProcessBuilder.Redirect.DISCARD.file()).redirectErrorStream(true));
+        Process runner = start(
+                builder.redirectInput(ProcessBuilder.Redirect.DISCARD.file()).redirectErrorStream(true));
         String summary = read(runner.getInputStream());
 
         return switch (runner.onExit().join().exitValue()) {
@@ -88,7 +98,8 @@ final class ClusterProcess {
         try {
             return builder.start();
         } catch (IOException error) {
-            throw new UncheckedIOException("Cannot start ripariumctl. Put it on the PATH, or set RIPARIUMCTL to its path.",
+            throw new UncheckedIOException(
+                    "Cannot start ripariumctl. Put it on the PATH, or set RIPARIUMCTL to its path.",
                     error);
         }
     }

@@ -21,7 +21,8 @@ public final class Fixtures {
 
     public static SinkRecord sinkRecord(long offset, long timestamp, Object value) {
         Schema schema = value instanceof Struct struct ? struct.schema() : null;
-        return new SinkRecord("t", 0, null, "k/" + offset, schema, value, offset, timestamp, TimestampType.CREATE_TIME);
+        return new SinkRecord("t", 0, null, "k/" + offset, schema, value, offset, timestamp,
+                TimestampType.CREATE_TIME);
     }
 
     /** Implements an interface whose methods return the given results by name, or else null. */

@@ -49,8 +49,10 @@ class OptionsTest {
         for (Connector connector : connectors()) {
             assertFalse(errors(connector, "").isEmpty());
             connector.config().configKeys().forEach((name, key) -> {
-                assertFalse(key.group.isEmpty() || key.displayName.isEmpty() || key.documentation.isEmpty(), name);
-                boolean isSecret = name.matches(".*(password|secret).*|.*(token|headers|keystore.key)(?<!kafka.headers)");
+                assertFalse(key.group.isEmpty() || key.displayName.isEmpty() || key.documentation.isEmpty(),
+                        name);
+                boolean isSecret = name
+                        .matches(".*(password|secret).*|.*(token|headers|keystore.key)(?<!kafka.headers)");
                 assertEquals(isSecret, key.type == ConfigDef.Type.PASSWORD, name);
             });
         }
@@ -67,7 +69,8 @@ class OptionsTest {
                 if (!replacement.getValue().asText().equals(connector.getClass().getName())) continue;
                 for (JsonNode table : rules.get("keys").get(replacement.getKey())) {
                     Files.readAllLines(TABLES.resolve(table.asText() + ".txt")).stream()
-                            .filter(line -> !line.startsWith("#") && !agrees(connector.config(), line.split(" {2,}")))
+                            .filter(line -> !line.startsWith("#")
+                                    && !agrees(connector.config(), line.split(" {2,}")))
                             .forEach(wrong::add);
                 }
             }
@@ -78,7 +81,8 @@ class OptionsTest {
 
     private static boolean agrees(ConfigDef definition, String[] row) {
         if (row[0].endsWith("*")) return true;
-        ConfigDef.ConfigKey key = definition.configKeys().get(row[2].startsWith("set ") ? row[2].substring(4) : row[0]);
+        ConfigDef.ConfigKey key =
+                definition.configKeys().get(row[2].startsWith("set ") ? row[2].substring(4) : row[0]);
         if (!row[2].equals("same")) return row[2].startsWith("set") == (key != null);
         return key != null && (row[1].matches("-|required")
                 || row[1].equalsIgnoreCase(ConfigDef.convertToString(key.defaultValue, key.type)));
@@ -87,18 +91,23 @@ class OptionsTest {
     /** These have the shapes that tutorials and public repositories use. */
     @ParameterizedTest
     @ValueSource(strings = {
-            "reporter.bootstrap.servers=b:9092 reporter.result.topic.name=ok reporter.result.topic.value.format=string",
-            "auth.type=OAUTH2 oauth2.token.url=https://h/t oauth2.client.id=a oauth2.client.secret=b request.method=post",
+            "reporter.bootstrap.servers=b:9092 reporter.result.topic.name=ok "
+                    + "reporter.result.topic.value.format=string",
+            "auth.type=OAUTH2 oauth2.token.url=https://h/t oauth2.client.id=a oauth2.client.secret=b "
+                    + "request.method=post",
             "regex.patterns=^~$ regex.replacements=[~] batch.max.size=9 batch.key.pattern=${topic}",
-            "https.ssl.protocol=TLSv1.2 https.ssl.keystore.location=/k http.proxy.host=p http.proxy.port=3128"})
+            "https.ssl.protocol=TLSv1.2 https.ssl.keystore.location=/k http.proxy.host=p "
+                    + "http.proxy.port=3128"})
     void aUsualHttpSinkIsValid(String config) {
-        assertEquals(Map.of(), errors(new HttpSinkConnector(), "http.api.url=https://h/${key}/${a.b} " + config));
+        assertEquals(Map.of(),
+                errors(new HttpSinkConnector(), "http.api.url=https://h/${key}/${a.b} " + config));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"regex.patterns=(", "regex.patterns=a~b regex.replacements=c", "auth.type=OAUTH2",
             "http.proxy.host=p",
-            "regex.patterns=a request.body.format=json", "riparium.compatible=true request.body.format=json batch.prefix=x"})
+            "regex.patterns=a request.body.format=json",
+            "riparium.compatible=true request.body.format=json batch.prefix=x"})
     void anIncompleteOrContradictoryHttpSinkIsRefused(String config) {
         assertEquals(1, errors(new HttpSinkConnector(), "http.api.url=https://h " + config).size());
     }
@@ -112,15 +121,18 @@ class OptionsTest {
     @Test
     void tablePatternsMustBeValidAndNotMixedWithNames() {
         String url = "connection.url=jdbc:mysql://h/d ";
-        assertEquals(Map.of(), errors(new JdbcSourceConnector(), url + "table.include.list=d.a.* table.exclude.list=.*b"));
-        assertEquals(Set.of("table.exclude.list"), errors(new JdbcSourceConnector(), url + "table.exclude.list=*").keySet());
+        assertEquals(Map.of(),
+                errors(new JdbcSourceConnector(), url + "table.include.list=d.a.* table.exclude.list=.*b"));
+        assertEquals(Set.of("table.exclude.list"),
+                errors(new JdbcSourceConnector(), url + "table.exclude.list=*").keySet());
         assertEquals(Set.of("table.include.list"),
                 errors(new JdbcSourceConnector(), url + "table.include.list=a table.blacklist=b").keySet());
     }
 
     @Test
     void anInvalidUrlIsNotQuoted() {
-        String error = errors(new HttpSinkConnector(), "http.api.url=http://me:hunter2@host/{").get("http.api.url");
+        String error =
+                errors(new HttpSinkConnector(), "http.api.url=http://me:hunter2@host/{").get("http.api.url");
         assertFalse(error.contains("hunter2"), error);
     }
 
@@ -138,6 +150,7 @@ class OptionsTest {
     void theDialectMustMatchTheUrl() {
         String config = "connection.url=jdbc:mysql://h/d dialect.name=";
         assertEquals(Map.of(), errors(new JdbcSourceConnector(), config + "MySqlDatabaseDialect"));
-        assertEquals(Set.of("dialect.name"), errors(new JdbcSourceConnector(), config + "PostgreSqlDatabaseDialect").keySet());
+        assertEquals(Set.of("dialect.name"),
+                errors(new JdbcSourceConnector(), config + "PostgreSqlDatabaseDialect").keySet());
     }
 }

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 
 class ShardReaderTest implements ShardReader.Api {
     /** Shard a was split into b and c, which were merged into d. */
-    private final List<ShardReader.Shard> shards = new ArrayList<>(List.of(shard("d", "b", "c"), shard("b", "a"),
-            shard("c", "a"), shard("a", "expired", null)));
+    private final List<ShardReader.Shard> shards =
+            new ArrayList<>(List.of(shard("d", "b", "c"), shard("b", "a"),
+                    shard("c", "a"), shard("a", "expired", null)));
     private final Map<String, Integer> sizes = Map.of("a", 3, "b", 1, "c", 4, "d", 2);
     private boolean fails;
 
@@ -46,7 +47,8 @@ class ShardReaderTest implements ShardReader.Api {
         if (fails) throw new RetriableException("expired");
         int next = Integer.parseInt(iterator) + 1;
         if (next > sizes.get(shard)) return new ShardReader.Batch(List.of(), null, false);
-        var record = new SourceRecord(partition(shard), Map.of("sequence", "" + next), "t", null, shard + next);
+        var record =
+                new SourceRecord(partition(shard), Map.of("sequence", "" + next), "t", null, shard + next);
         return new ShardReader.Batch(List.of(record), "" + next, false);
     }
 

@@ -13,11 +13,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SourceDelaysTest {
     private static BaseSourceTask start(String name, String settings) throws ClassNotFoundException {
-        BaseSourceTask task = Utils.newInstance("io.riparium.connect." + name + "SourceTask", BaseSourceTask.class);
+        BaseSourceTask task =
+                Utils.newInstance("io.riparium.connect." + name + "SourceTask", BaseSourceTask.class);
         task.initialize(Fixtures.fake(SourceTaskContext.class,
-                Map.of("offsetStorageReader", Fixtures.fake(OffsetStorageReader.class, Map.of("offsets", Map.of())))));
-        task.start(Fixtures.config("kafka.topic=t kinesis.stream=s aws.cloudwatch.log.group=g s3.bucket.name=b "
-                + "connection.url=jdbc:mysql://h/d aws.access.key.id=a aws.secret.access.key=b aws.secret.key.id=b " + settings));
+                Map.of("offsetStorageReader",
+                        Fixtures.fake(OffsetStorageReader.class, Map.of("offsets", Map.of())))));
+        task.start(
+                Fixtures.config("kafka.topic=t kinesis.stream=s aws.cloudwatch.log.group=g s3.bucket.name=b "
+                        + "connection.url=jdbc:mysql://h/d aws.access.key.id=a aws.secret.access.key=b "
+                        + "aws.secret.key.id=b "
+                        + settings));
         return task;
     }
 
@@ -42,7 +47,8 @@ class SourceDelaysTest {
         });
         server.start();
 
-        BaseSourceTask task = start(name, key + "=777 " + urlKey + "=http://127.0.0.1:" + server.getAddress().getPort());
+        BaseSourceTask task =
+                start(name, key + "=777 " + urlKey + "=http://127.0.0.1:" + server.getAddress().getPort());
         try {
             assertEquals(777, task.open("s").read().delayMs());
         } finally {

@@ -39,7 +39,8 @@ class FormatTest {
 
     private static SchemaAndValue roundTrip(Format format, Schema schema, Object value) throws IOException {
         try (TempFile file = TempFile.create()) {
-            format.write(schema, new ArrayDeque<>(List.of(format.encode(schema, value)))::poll, file.output());
+            format.write(schema, new ArrayDeque<>(List.of(format.encode(schema, value)))::poll,
+                    file.output());
             var cursor = format.read(file);
             SchemaAndValue result = cursor.next();
             assertNull(cursor.next());
@@ -53,10 +54,12 @@ class FormatTest {
                 .put("day", new java.util.Date(86_400_000)).put("time", new java.util.Date(5))
                 .put("created", new java.util.Date(123)).put("blob", new byte[]{1, -1})
                 .put("tags", Arrays.asList("a", null)).put("sizes", Map.of("x", 1.5));
-        Struct envelope = new Struct(ENVELOPE).put("after", row).put("source", new Struct(SOURCE).put("db", "shop"));
+        Struct envelope =
+                new Struct(ENVELOPE).put("after", row).put("source", new Struct(SOURCE).put("db", "shop"));
 
         List<Format> formats = new ArrayList<>();
-        Stream.of("null", "deflate", "snappy", "bzip2", "zstandard").map(AvroFormat::new).forEach(formats::add);
+        Stream.of("null", "deflate", "snappy", "bzip2", "zstandard").map(AvroFormat::new)
+                .forEach(formats::add);
         Stream.of("none", "snappy", "gzip", "zstd").map(ParquetFormat::new).forEach(formats::add);
 
         Json json = new Json("NUMERIC");
@@ -72,7 +75,8 @@ class FormatTest {
         assertEquals(Map.of("a", "1\n2"),
                 roundTrip(DelimitedFormat.json("BASE64").gzip(9), null, Map.of("a", "1\n2")).value());
         byte[] bytes = {'#', '\n', -1};
-        assertArrayEquals(bytes, (byte[]) roundTrip(DelimitedFormat.bytes(".bin", "##"), null, bytes).value());
+        assertArrayEquals(bytes,
+                (byte[]) roundTrip(DelimitedFormat.bytes(".bin", "##"), null, bytes).value());
     }
 
     @Test

@@ -66,16 +66,19 @@ class HttpSinksTest {
         responses.addAll(List.of(script));
         task = sink;
         task.initialize(Fixtures.fake(SinkTaskContext.class, Map.of("errantRecordReporter", reporter)));
-        task.start(Fixtures.config(config.replace("URL", "http://127.0.0.1:" + server.getAddress().getPort())));
+        task.start(
+                Fixtures.config(config.replace("URL", "http://127.0.0.1:" + server.getAddress().getPort())));
     }
 
     private static List<SinkRecord> records(Object... values) {
-        return IntStream.range(0, values.length).mapToObj(i -> Fixtures.sinkRecord(i, 1500, values[i])).toList();
+        return IntStream.range(0, values.length).mapToObj(i -> Fixtures.sinkRecord(i, 1500, values[i]))
+                .toList();
     }
 
     @Test
     void aRetrySendsOnlyWhatWasNotAccepted() {
-        start(new HttpSinkTask(), "http.api.url=URL/${topic} behavior.on.null.values=delete retry.backoff.ms=1",
+        start(new HttpSinkTask(),
+                "http.api.url=URL/${topic} behavior.on.null.values=delete retry.backoff.ms=1",
                 "200", "503", "200", "200");
         List<SinkRecord> records = records("a", "b", null);
         assertThrows(RetriableException.class, () -> task.put(records));
@@ -102,7 +105,8 @@ class HttpSinksTest {
 
     @Test
     void onlyTheBadRecordOfABatchIsRejected() {
-        start(new HttpSinkTask(), "http.api.url=URL/ batch.max.size=2 request.body.format=json", "400", "200", "400");
+        start(new HttpSinkTask(), "http.api.url=URL/ batch.max.size=2 request.body.format=json", "400", "200",
+                "400");
         task.put(records("{\"a\":1}", "{} x"));
         assertEquals("POST / [{'a':1},'{} x']", requests.get(0));
         assertEquals(List.of(1L), rejected);
@@ -124,7 +128,8 @@ class HttpSinksTest {
 
     @Test
     void aDocumentWithoutAKeyHasTheTimestampInItsId() {
-        start(new OpenSearchSinkTask(), "connection.url=URL key.ignore=true", "200 {'items':[{'index':{'status':201}}]}");
+        start(new OpenSearchSinkTask(), "connection.url=URL key.ignore=true",
+                "200 {'items':[{'index':{'status':201}}]}");
         task.put(records("{}"));
         assertEquals(List.of("POST /_bulk {'index':{'_index':'t','_id':'t+0+0+1500'}}\n{}\n"), requests);
     }
@@ -134,7 +139,8 @@ class HttpSinksTest {
         start(new SplunkSinkTask(), "splunk.hec.uri=URL splunk.hec.token=x topics=r,s,t splunk.indexes=a,a,b",
                 "400 {'code':6,'invalid-event-number':1}", "200 {'code':0}");
         task.put(records("one", "two", null, "three"));
-        assertEquals("POST /services/collector/event {'event':'three','index':'b','time':1.500}", requests.get(1));
+        assertEquals("POST /services/collector/event {'event':'three','index':'b','time':1.500}",
+                requests.get(1));
         assertEquals(List.of(1L), rejected);
     }
 

@@ -34,7 +34,8 @@ class PartitionWriterTest implements ObjectStore {
     public void put(Upload upload, Predicate<Map<String, String>> keepsStored) throws IOException {
         if (keepsStored.test(metadata(upload.key()))) return;
         maybeFail();
-        objects.put(upload.key(), new String(upload.content().input().readAllBytes(), UTF_8).lines().toList());
+        objects.put(upload.key(),
+                new String(upload.content().input().readAllBytes(), UTF_8).lines().toList());
         metadata.put(upload.key(), upload.metadata());
         maybeFail();
     }
@@ -61,7 +62,9 @@ class PartitionWriterTest implements ObjectStore {
 
         try (PartitionWriter writer = writer(config)) {
             for (int i = 0; i < values.length; i++) {
-                writer.append(Fixtures.sinkRecord(i, Instant.parse(start).toEpochMilli() + 1000L * i, values[i]), 0);
+                writer.append(
+                        Fixtures.sinkRecord(i, Instant.parse(start).toEpochMilli() + 1000L * i, values[i]),
+                        0);
             }
             writer.uploadIfDue(0);
         }
@@ -78,21 +81,27 @@ class PartitionWriterTest implements ObjectStore {
 
             for (long committed = 0; committed < 100;) committed = runUntilCrash(committed, 100);
 
-            assertEquals(IntStream.range(0, 100).filter(n -> n % 7 != 0).boxed().toList(), objects.values().stream()
-                    .flatMap(List::stream).map(line -> Integer.valueOf(line.replaceAll("\\D", ""))).sorted().toList(),
+            assertEquals(IntStream.range(0, 100).filter(n -> n % 7 != 0).boxed().toList(),
+                    objects.values().stream()
+                            .flatMap(List::stream).map(line -> Integer.valueOf(line.replaceAll("\\D", "")))
+                            .sorted().toList(),
                     "seed " + seed);
         }
     }
 
-    /** Acts as Connect does, whose position advances only after a whole poll. Returns the committed offset. */
+    /**
+     * Acts as Connect does, whose position advances only after a whole poll. Returns the committed offset.
+     */
     private long runUntilCrash(long committed, long end) throws IOException {
-        try (PartitionWriter writer = writer("flush.size=9 rotate.schedule.interval.ms=50 partition.field.name=f "
-                + "behavior.on.null.values=ignore" + BY + "FieldPartitioner")) {
+        try (PartitionWriter writer =
+                writer("flush.size=9 rotate.schedule.interval.ms=50 partition.field.name=f "
+                        + "behavior.on.null.values=ignore" + BY + "FieldPartitioner")) {
             for (long consumed = committed, next = committed, nowMs = 0; faults.nextInt(15) > 0;) {
                 nowMs += faults.nextInt(40);
                 try {
                     for (; next < Math.min(consumed + 4, end); next++) {
-                        Object value = next % 7 == 0 ? null : Map.of("n", next, "f", "x".repeat((int) next % 3));
+                        Object value =
+                                next % 7 == 0 ? null : Map.of("n", next, "f", "x".repeat((int) next % 3));
                         writer.append(Fixtures.sinkRecord(next, next, value), nowMs);
                     }
                     writer.uploadIfDue(nowMs);
@@ -110,8 +119,10 @@ class PartitionWriterTest implements ObjectStore {
 
     @Test
     void aRecreatedTopicDoesNotOverwriteTheOldRecords() throws IOException {
-        try (PartitionWriter running = writer("flush.size=2"); PartitionWriter restarted = writer("flush.size=1")) {
-            for (int offset = 0; offset < 3; offset++) running.append(Fixtures.sinkRecord(offset, 1000L, offset), 0);
+        try (PartitionWriter running = writer("flush.size=2");
+                PartitionWriter restarted = writer("flush.size=1")) {
+            for (int offset = 0; offset < 3; offset++)
+                running.append(Fixtures.sinkRecord(offset, 1000L, offset), 0);
             assertThrows(ConnectException.class, () -> running.append(Fixtures.sinkRecord(0, 2000L, 9), 0));
             assertThrows(ConnectException.class, () -> restarted.append(Fixtures.sinkRecord(0, 2000L, 9), 0));
         }
@@ -131,7 +142,8 @@ class PartitionWriterTest implements ObjectStore {
 
     @Test
     void anEvictedTaskDoesNotOverwriteTheRecordsOfTheNextTopic() throws IOException {
-        try (PartitionWriter evicted = writer("flush.size=9"); PartitionWriter next = writer("flush.size=1")) {
+        try (PartitionWriter evicted = writer("flush.size=9");
+                PartitionWriter next = writer("flush.size=1")) {
             evicted.setTopicId("old");
             evicted.append(Fixtures.sinkRecord(0, 1000L, 1), 0);
 
@@ -170,7 +182,8 @@ class PartitionWriterTest implements ObjectStore {
         write(config, "2020-01-01T00:00:00Z", Map.of("f", "a"), Map.of("f", "b"));
         try (PartitionWriter recreated = writer(config)) {
             recreated.append(Fixtures.sinkRecord(0, 2000L, Map.of("f", "c")), 0);
-            assertThrows(ConnectException.class, () -> recreated.append(Fixtures.sinkRecord(1, 2000L, Map.of("f", "b")), 0));
+            assertThrows(ConnectException.class,
+                    () -> recreated.append(Fixtures.sinkRecord(1, 2000L, Map.of("f", "b")), 0));
         }
     }
 
@@ -180,7 +193,8 @@ class PartitionWriterTest implements ObjectStore {
         assertEquals(List.of("topics/t/year=2024/month=12/day=31/hour=00/t+0+0000000000.json"),
                 write(common + "HourlyPartitioner", "2024-12-30T18:31:00Z", 1));
         assertEquals(List.of("topics/t/2024-12-31T00/t+0+0000000000.json"),
-                write(common + "TimeBasedPartitioner path.format=YYYY-MM-dd'T'HH partition.duration.ms=86400000",
+                write(common
+                        + "TimeBasedPartitioner path.format=YYYY-MM-dd'T'HH partition.duration.ms=86400000",
                         "2024-12-31T10:00:00Z", 1));
     }
 
@@ -192,9 +206,12 @@ class PartitionWriterTest implements ObjectStore {
 
     @Test
     void aFieldCannotAddFoldersAndTombstonesKeepTheirKeys() throws IOException {
-        assertEquals(List.of("topics/t/a.b=..%2Fx/t+0+0000000000.json", "topics/t/a.b=..%2Fx/t+0+0000000000.keys.json",
-                "topics/t/tombstone/t+0+0000000001.keys.json"),
-                write("flush.size=2 behavior.on.null.values=write store.kafka.keys=true keys.format.class=" + S3Options.JSON
+        assertEquals(
+                List.of("topics/t/a.b=..%2Fx/t+0+0000000000.json",
+                        "topics/t/a.b=..%2Fx/t+0+0000000000.keys.json",
+                        "topics/t/tombstone/t+0+0000000001.keys.json"),
+                write("flush.size=2 behavior.on.null.values=write store.kafka.keys=true keys.format.class="
+                        + S3Options.JSON
                         + " partition.field.name=a.b" + BY + "FieldPartitioner", "2020-01-01T00:00:00Z",
                         Map.of("a", Map.of("b", "../x")), null));
         assertThrows(DataException.class, () -> write("", "2020-01-01T00:00:00Z", 1, null));
@@ -204,7 +221,8 @@ class PartitionWriterTest implements ObjectStore {
     void aSchemaChangeRotatesOrProjects() throws IOException {
         Struct older = new Struct(SchemaBuilder.struct().version(1).build());
         Struct newer =
-                new Struct(SchemaBuilder.struct().version(2).field("a", Schema.OPTIONAL_INT32_SCHEMA).build()).put("a", 1);
+                new Struct(SchemaBuilder.struct().version(2).field("a", Schema.OPTIONAL_INT32_SCHEMA).build())
+                        .put("a", 1);
         write("flush.size=2", "2020-01-01T00:00:00Z", older, newer, older);
         assertEquals("[[{}], [{\"a\":1}]]", objects.values().toString());
         write("flush.size=2 schema.compatibility=BACKWARD", "2021-01-01T00:00:00Z", older, newer, older);
@@ -214,6 +232,7 @@ class PartitionWriterTest implements ObjectStore {
     @Test
     void tooManyFoldersEndABatchEarly() throws IOException {
         assertEquals(1000, write("flush.size=9999 partition.field.name=f" + BY + "FieldPartitioner",
-                "2020-01-01T00:00:00Z", IntStream.range(0, 1005).mapToObj(n -> Map.of("f", n)).toArray()).size());
+                "2020-01-01T00:00:00Z", IntStream.range(0, 1005).mapToObj(n -> Map.of("f", n)).toArray())
+                .size());
     }
 }

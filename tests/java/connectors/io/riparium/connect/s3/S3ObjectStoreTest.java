@@ -31,7 +31,8 @@ class S3ObjectStoreTest {
 
         @Override
         public PutObjectResponse putObject(PutObjectRequest request, RequestBody body) {
-            boolean hasChanged = request.ifMatch() != null && !request.ifMatch().equals(Integer.toString(writes));
+            boolean hasChanged =
+                    request.ifMatch() != null && !request.ifMatch().equals(Integer.toString(writes));
             if (hasChanged || (writes > 0 && "*".equals(request.ifNoneMatch())))
                 throw S3Exception.builder().statusCode(412).build();
             writes++;
@@ -48,7 +49,8 @@ class S3ObjectStoreTest {
     }
 
     private static S3ObjectStore store(S3Client client) {
-        return new S3ObjectStore(client, S3SinkConnector.OPTIONS.parse(Fixtures.config("s3.bucket.name=b flush.size=1")));
+        return new S3ObjectStore(client,
+                S3SinkConnector.OPTIONS.parse(Fixtures.config("s3.bucket.name=b flush.size=1")));
     }
 
     @Test
@@ -61,7 +63,8 @@ class S3ObjectStoreTest {
         });
         try (TempFile content = TempFile.create()) {
             var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
-            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false)).getMessage()
+            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false))
+                    .getMessage()
                     .contains("another program"));
         }
     }
@@ -97,7 +100,8 @@ class S3ObjectStoreTest {
         try (TempFile content = TempFile.create()) {
             var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
             store.put(upload, stored -> false);
-            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false)).getMessage()
+            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false))
+                    .getMessage()
                     .contains("s3:GetObject"));
         }
     }

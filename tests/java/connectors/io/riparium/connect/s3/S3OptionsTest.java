@@ -11,9 +11,12 @@ class S3OptionsTest {
     @CsvSource({"true,http://store.invalid/lake/k", "false,http://lake.store.invalid/k"})
     void theBucketIsInThePathOrInTheHost(boolean isPathStyle, String expected) {
         var config =
-                Fixtures.config("s3.bucket.name=lake store.url=http://store.invalid s3.path.style.access.enabled=" + isPathStyle);
+                Fixtures.config(
+                        "s3.bucket.name=lake store.url=http://store.invalid s3.path.style.access.enabled="
+                                + isPathStyle);
         try (var client = S3Options.client(S3SinkConnector.OPTIONS.parse(config))) {
-            assertEquals(expected, client.utilities().getUrl(request -> request.bucket("lake").key("k")).toString());
+            assertEquals(expected,
+                    client.utilities().getUrl(request -> request.bucket("lake").key("k")).toString());
         }
     }
 }

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Each test starts with one buffered record in each of two partitions. */
 class S3SinkTaskTest implements ObjectStore {
-    private static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition("t", 0), new TopicPartition("t", 1));
+    private static final List<TopicPartition> PARTITIONS =
+            List.of(new TopicPartition("t", 0), new TopicPartition("t", 1));
     private static final Set<String> BOTH =
             Set.of("topics/t/partition=0/t+0+0000000007.json", "topics/t/partition=1/t+1+0000000007.json");
 
@@ -54,7 +55,8 @@ class S3SinkTaskTest implements ObjectStore {
         });
 
         task.start(Fixtures.config("name=sink s3.bucket.name=b flush.size=9 retry.backoff.ms=1"));
-        task.put(PARTITIONS.stream().map(each -> new SinkRecord("t", each.partition(), null, null, null, "value", 7))
+        task.put(PARTITIONS.stream()
+                .map(each -> new SinkRecord("t", each.partition(), null, null, null, "value", 7))
                 .collect(Collectors.toList()));
     }
 

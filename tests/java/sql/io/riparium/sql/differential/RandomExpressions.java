@@ -3,7 +3,10 @@ package io.riparium.sql.differential;
 import java.util.List;
 import java.util.Random;
 
-/** Generates expressions that cannot fail. DOUBLE values are multiples of a power of two, so their sums are exact. */
+/**
+ * Generates expressions that cannot fail. DOUBLE values are multiples of a power of two, so their sums are
+ * exact.
+ */
 record RandomExpressions(Random random, List<String> aliases) {
     Sql any(int depth) {
         return switch (random.nextInt(3)) {
@@ -18,10 +21,13 @@ record RandomExpressions(Random random, List<String> aliases) {
         return switch (random.nextInt(depth <= 0 ? 3 : 10)) {
             case 0, 1 -> column(pick("i", "b"));
             case 2 -> Sql.of(Integer.toString(random.nextInt(-3, 4)));
-            case 3 -> Sql.of(pick("(%s + %s)", "(%s - %s)", "(%s * %s)", "COALESCE(%s, %s)"), integer(below), integer(below));
-            case 4 -> Sql.of(pick("(%s - %s * %s)", "(%s - %s - %s)"), integer(below), integer(0), integer(0));
+            case 3 -> Sql.of(pick("(%s + %s)", "(%s - %s)", "(%s * %s)", "COALESCE(%s, %s)"), integer(below),
+                    integer(below));
+            case 4 ->
+                Sql.of(pick("(%s - %s * %s)", "(%s - %s - %s)"), integer(below), integer(0), integer(0));
             case 5 -> Sql.of(pick("(%s / 2)", "(%s / -3)", "(%s %% 3)", "(- %s)", "ABS(%s)"), integer(below));
-            case 6 -> Sql.of("CASE WHEN %s THEN %s ELSE %s END", condition(below), integer(below), integer(below));
+            case 6 ->
+                Sql.of("CASE WHEN %s THEN %s ELSE %s END", condition(below), integer(below), integer(below));
             case 7 -> new Sql("LEN(%s)", "LENGTH(%s)").fill(string(below));
             case 8 -> Sql.of("NULLIF(%s, %s)", integer(below), integer(below));
             default -> Sql.of("CAST(%s AS BIGINT)", number(below));
@@ -32,7 +38,8 @@ record RandomExpressions(Random random, List<String> aliases) {
         return switch (random.nextInt(depth <= 0 ? 3 : 4)) {
             case 0, 1 -> integer(depth);
             case 2 -> column("d");
-            default -> Sql.of(pick("(%s + %s)", "(%s * %s)", "(%s - %s * 0.5)"), number(depth - 1), number(depth - 1));
+            default -> Sql.of(pick("(%s + %s)", "(%s * %s)", "(%s - %s * 0.5)"), number(depth - 1),
+                    number(depth - 1));
         };
     }
 
@@ -54,10 +61,13 @@ record RandomExpressions(Random random, List<String> aliases) {
         return switch (random.nextInt(depth <= 0 ? 6 : 9)) {
             case 0 -> comparison(number(below), number(below));
             case 1 -> comparison(string(below), string(below));
-            case 2 -> twoValued(Sql.of(pick("%s BETWEEN %s AND %s", "%s IN (%s, %s, 1)"), number(below), number(0), number(0)));
-            case 3 -> twoValued(Sql.of("%s LIKE " + pick("'a%%'", "'%%b'", "'_'", "'%%a_%%'"), string(below)));
+            case 2 -> twoValued(Sql.of(pick("%s BETWEEN %s AND %s", "%s IN (%s, %s, 1)"), number(below),
+                    number(0), number(0)));
+            case 3 ->
+                twoValued(Sql.of("%s LIKE " + pick("'a%%'", "'%%b'", "'_'", "'%%a_%%'"), string(below)));
             case 4 -> Sql.of(pick("(%s IS NULL)", "(%s IS NOT NULL)"), number(below));
-            case 5 -> Sql.of(pick("(%s IS DISTINCT FROM %s)", "(%s IS NOT DISTINCT FROM %s)"), number(below), number(below));
+            case 5 -> Sql.of(pick("(%s IS DISTINCT FROM %s)", "(%s IS NOT DISTINCT FROM %s)"), number(below),
+                    number(below));
             case 6 -> Sql.of("(NOT %s)", condition(below));
             default -> Sql.of(pick("(%s OR %s AND %s)", "(NOT %s AND %s OR %s)"),
                     condition(below), condition(below), condition(0));

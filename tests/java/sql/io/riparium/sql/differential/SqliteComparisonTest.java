@@ -21,8 +21,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs seeded random queries through Kafka Streams and SQLite, and compares the results after every few records.
- * The environment variables SQL_SEED and SQL_QUERIES choose the first seed and the number of seeds.
+ * Runs seeded random queries through Kafka Streams and SQLite, and compares the results after every few
+ * records. The environment variables SQL_SEED and SQL_QUERIES choose the first seed and the number of seeds.
  */
 class SqliteComparisonTest {
     private static final int RECORDS = 100;
@@ -35,22 +35,29 @@ class SqliteComparisonTest {
         int count = Integer.parseInt(System.getenv().getOrDefault("SQL_QUERIES", "160"));
         List<RandomQuery.From> clauses = RandomQuery.fromClauses();
 
-        return IntStream.range(first, first + count).mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-            // The first outputs of Random are alike for neighbouring seeds.
-            Random random = new Random(new Random(seed).nextLong());
-            RandomQuery.From from = clauses.get(seed / 2 % clauses.size());
-            compare(seed % 2 == 0 ? RandomQuery.projection(from, random) : RandomQuery.aggregation(from, random), random);
-        }));
+        return IntStream.range(first, first + count)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
+                    // The first outputs of Random are alike for neighbouring seeds.
+                    Random random = new Random(new Random(seed).nextLong());
+                    RandomQuery.From from = clauses.get(seed / 2 % clauses.size());
+                    compare(seed % 2 == 0 ? RandomQuery.projection(from, random)
+                            : RandomQuery.aggregation(from, random), random);
+                }));
     }
 
-    /** Guards against a comparison that cannot fail, with queries that differ only for NULL or after a deletion. */
+    /**
+     * Guards against a comparison that cannot fail, with queries that differ only for NULL or after a
+     * deletion.
+     */
     @TestFactory
     Stream<DynamicTest> detectsPlantedDifferences() {
         return Stream.of(
-                new RandomQuery(new Sql("SELECT b FROM s1 WHERE NOT i = 1", "SELECT b FROM s1 WHERE i <> 1"), 0),
+                new RandomQuery(new Sql("SELECT b FROM s1 WHERE NOT i = 1", "SELECT b FROM s1 WHERE i <> 1"),
+                        0),
                 new RandomQuery(new Sql("SELECT k, 1 FROM t1", "SELECT DISTINCT k, 1 FROM t1_history"), 1))
                 .map(query -> DynamicTest.dynamicTest(query.text().ours(), () -> {
-                    AssertionError error = assertThrows(AssertionError.class, () -> compare(query, new Random(1)));
+                    AssertionError error =
+                            assertThrows(AssertionError.class, () -> compare(query, new Random(1)));
                     assertTrue(error.getMessage().startsWith("After record"), error.getMessage());
                 }));
     }
@@ -59,7 +66,8 @@ class SqliteComparisonTest {
         List<String> sources = Oracle.SOURCES.stream().filter(query.text().ours()::contains).toList();
         try (SqlDriver driver = new SqlDriver(); Oracle oracle = new Oracle()) {
             for (String source : sources) {
-                String head = Oracle.isTable(source) ? "CREATE TABLE %s (k STRING PRIMARY KEY" : "CREATE STREAM %s (k STRING KEY";
+                String head = Oracle.isTable(source) ? "CREATE TABLE %s (k STRING PRIMARY KEY"
+                        : "CREATE STREAM %s (k STRING KEY";
                 driver.execute((head + ", %s) WITH (KAFKA_TOPIC = '%1$s', FORMAT = 'JSON', PARTITIONS = 1);")
                         .formatted(source, Oracle.VALUE_COLUMNS));
             }
@@ -74,7 +82,8 @@ class SqliteComparisonTest {
                 oracle.pipe(source, key, value, time);
 
                 if (time % RECORDS_PER_CHECK == 0) {
-                    assertEquals(sorted(oracle.query(query.text().sqlite())), sorted(currentRows(changes, query.keyColumns())),
+                    assertEquals(sorted(oracle.query(query.text().sqlite())),
+                            sorted(currentRows(changes, query.keyColumns())),
                             "After record " + time + " of " + query.text().ours());
                 }
             }
@@ -106,7 +115,8 @@ class SqliteComparisonTest {
     }
 
     private static List<String> sorted(Collection<Row> rows) {
-        return rows.stream().map(row -> Stream.of(row.values()).map(SqliteComparisonTest::normalized).toList().toString())
+        return rows.stream()
+                .map(row -> Stream.of(row.values()).map(SqliteComparisonTest::normalized).toList().toString())
                 .sorted().toList();
     }
 

@@ -95,40 +95,42 @@ class ExpressionCompilerTest {
 
     @TestFactory
     Stream<DynamicTest> coercesListsToACommonType() {
-        return typesAndValues("""
-                ARRAY[s, 1, 2.50, TRUE]                    | ARRAY<STRING>         | [abc, 1, 2.50, true]
-                MAP(s := s, 5 := FALSE)                    | MAP<STRING, STRING>   | {abc=abc, 5=false}
-                ARRAY[TRUE, 'Ye', 'tr', 'FA', 'n']         | ARRAY<BOOLEAN>        | [true, true, true, false, false]
-                ARRAY[1., '.5', '2.']                      | ARRAY<DECIMAL(2, 1)>  | [1.0, 0.5, 2.0]
-                ARRAY[i, '4e1']                            | ARRAY<DOUBLE>         | [7.0, 40.0]
-                ARRAY[i, '9223372036854775808']            | ARRAY<DECIMAL(19, 0)> | [7, 9223372036854775808]
-                ARRAY[STRUCT(a := i), STRUCT(b := s, a := l)] | ARRAY<STRUCT<a BIGINT, b STRING>> | [[7, null], [10, abc]]
-                p = STRUCT(`name` := 'n', x := 1.0)        | BOOLEAN               | true
-                """);
+        return typesAndValues(
+                """
+                        ARRAY[s, 1, 2.50, TRUE]                    | ARRAY<STRING>         | [abc, 1, 2.50, true]
+                        MAP(s := s, 5 := FALSE)                    | MAP<STRING, STRING>   | {abc=abc, 5=false}
+                        ARRAY[TRUE, 'Ye', 'tr', 'FA', 'n']         | ARRAY<BOOLEAN>        | [true, true, true, false, false]
+                        ARRAY[1., '.5', '2.']                      | ARRAY<DECIMAL(2, 1)>  | [1.0, 0.5, 2.0]
+                        ARRAY[i, '4e1']                            | ARRAY<DOUBLE>         | [7.0, 40.0]
+                        ARRAY[i, '9223372036854775808']            | ARRAY<DECIMAL(19, 0)> | [7, 9223372036854775808]
+                        ARRAY[STRUCT(a := i), STRUCT(b := s, a := l)] | ARRAY<STRUCT<a BIGINT, b STRING>> | [[7, null], [10, abc]]
+                        p = STRUCT(`name` := 'n', x := 1.0)        | BOOLEAN               | true
+                        """);
     }
 
     @TestFactory
     Stream<DynamicTest> evaluatesContainersCaseAndLambdas() {
-        return typesAndValues("""
-                ARRAY[a[1], a[-1], a[0], a[4], a[-4], a[no_i], no_a[1]] | ARRAY<INT> | [1, 3, null, null, null, null, null]
-                ARRAY[1.5, d, NULL]                                | ARRAY<DECIMAL(4, 2)> | [1.50, 12.50, null]
-                MAP(s := 1, 'b' := 2E0)                            | MAP<STRING, DOUBLE>  | {abc=1.0, b=2.0}
-                ARRAY[NULL, i, '-2.5']                             | ARRAY<DECIMAL(11, 1)> | [null, 7.0, -2.5]
-                MAP(i := TRUE, '8' := 'false')                     | MAP<INT, BOOLEAN>    | {7=true, 8=false}
-                MAP(l := s)[10]                                    | STRING               | abc
-                MAP(s := 1)['x']                                   | INT                  | null
-                MAP(no_s := 1)                                     | MAP<STRING, INT>     | fails
-                STRUCT(q := p)->q->`name`                          | STRING               | n
-                no_p->x                                            | INT                  | null
-                CASE WHEN no_b THEN 1 / 0 WHEN i > 1 THEN 2 ELSE 3E0 END | DOUBLE         | 2.0
-                CASE WHEN i < 1 THEN s END                         | STRING               | null
-                CASE l WHEN 1 THEN 'a' WHEN 10.0 THEN 'b' END      | STRING               | b
-                CASE no_i WHEN NULL THEN 'a' ELSE 'b' END          | STRING               | b
-                TRANSFORM(a, s => s * i)                           | ARRAY<INT>           | [7, 14, 21]
-                TRANSFORM(a, x => REDUCE(a, i, (t, y) => t + x * y)) | ARRAY<INT>         | [13, 19, 25]
-                TRANSFORM(a, x => FILTER(a, x => x > 2)[1] + x)    | ARRAY<INT>           | [4, 5, 6]
-                TIMESTAMPADD(MINUTE, i, t)                         | TIMESTAMP            | 2026-05-04T12:07:00Z
-                """);
+        return typesAndValues(
+                """
+                        ARRAY[a[1], a[-1], a[0], a[4], a[-4], a[no_i], no_a[1]] | ARRAY<INT> | [1, 3, null, null, null, null, null]
+                        ARRAY[1.5, d, NULL]                                | ARRAY<DECIMAL(4, 2)> | [1.50, 12.50, null]
+                        MAP(s := 1, 'b' := 2E0)                            | MAP<STRING, DOUBLE>  | {abc=1.0, b=2.0}
+                        ARRAY[NULL, i, '-2.5']                             | ARRAY<DECIMAL(11, 1)> | [null, 7.0, -2.5]
+                        MAP(i := TRUE, '8' := 'false')                     | MAP<INT, BOOLEAN>    | {7=true, 8=false}
+                        MAP(l := s)[10]                                    | STRING               | abc
+                        MAP(s := 1)['x']                                   | INT                  | null
+                        MAP(no_s := 1)                                     | MAP<STRING, INT>     | fails
+                        STRUCT(q := p)->q->`name`                          | STRING               | n
+                        no_p->x                                            | INT                  | null
+                        CASE WHEN no_b THEN 1 / 0 WHEN i > 1 THEN 2 ELSE 3E0 END | DOUBLE         | 2.0
+                        CASE WHEN i < 1 THEN s END                         | STRING               | null
+                        CASE l WHEN 1 THEN 'a' WHEN 10.0 THEN 'b' END      | STRING               | b
+                        CASE no_i WHEN NULL THEN 'a' ELSE 'b' END          | STRING               | b
+                        TRANSFORM(a, s => s * i)                           | ARRAY<INT>           | [7, 14, 21]
+                        TRANSFORM(a, x => REDUCE(a, i, (t, y) => t + x * y)) | ARRAY<INT>         | [13, 19, 25]
+                        TRANSFORM(a, x => FILTER(a, x => x > 2)[1] + x)    | ARRAY<INT>           | [4, 5, 6]
+                        TIMESTAMPADD(MINUTE, i, t)                         | TIMESTAMP            | 2026-05-04T12:07:00Z
+                        """);
     }
 
     @TestFactory
@@ -151,73 +153,77 @@ class ExpressionCompilerTest {
     /** Each case has a true condition and a false one. */
     @TestFactory
     Stream<DynamicTest> hasTwoValuedLogic() {
-        return CaseTable.cases("""
-                NOT no_i = 1                          | no_i <> 1
-                NOT no_b                              | NULL = NULL
-                no_b OR TRUE OR i / 0 = 1             | TRUE AND no_b AND i / 0 = 1
-                no_i IS NULL                          | no_i IS NOT NULL
-                i IS DISTINCT FROM no_i               | no_i IS DISTINCT FROM NULL
-                i IS DISTINCT FROM l                  | i IS DISTINCT FROM 7.0
-                d = 12.5                              | d <= 12
-                0E0 = -0E0                            | 9007199254740993 = 9007199254740992.0
-                s >= 'abc'                            | s < 'B'
-                i BETWEEN 7 AND 7E0                   | i BETWEEN 8 AND 6
-                no_i NOT BETWEEN 1 AND 2              | i BETWEEN 1 AND no_i
-                l IN (1, 10)                          | no_i IN (1, NULL)
-                i IN ('1', '7')                       | i IN ('7.5', '3000000000')
-                TRUE IN ('true')                      | rowtime IN ('2026')
-                rowtime IN ('2026-05-04T12:00:00')    | s IN ('7')
-                i IN (NULL, l - 3)                    | d NOT IN (12.5)
-                a = ARRAY[1.0, 2, 3]                  | p <> STRUCT(x := 1, `name` := 'n')
-                t = '2026-05-04T14:00:00+02:00'       | '2026' > t
-                t > CAST(t AS DATE)                   | CAST(t AS TIME) IN ('12:01')
-                rowtime = '2026-05-04T12:00:00'       | '2026-05-05' < rowtime
-                rowtime BETWEEN '2026' AND '2027'     | rowtime > no_s
-                TO_BYTES('ff', 'hex') > TO_BYTES('01', 'hex') | TO_BYTES('01', 'hex') >= TO_BYTES('0102', 'hex')
-                '1.50' IN (1, 1.50)                   | s IN (7, TRUE)
-                s LIKE 'a_c%%'                        | s LIKE 'A%'
-                'aabab' LIKE '%ab'                    | s LIKE '%b'
-                '\uD83D\uDE00' LIKE '_'               | s LIKE 'a.c'
-                '5%!' LIKE '_!%!!' ESCAPE '!'         | s LIKE 'a!%' ESCAPE '!'
-                s LIKE '%' + s                        | s LIKE no_s
-                '' LIKE '%'                           | no_s LIKE '%'
-                """, cells -> assertEquals(List.of("true", "false"),
-                cells.stream().map(SampleRow::compile).map(SampleRow::evaluate).toList()));
+        return CaseTable.cases(
+                """
+                        NOT no_i = 1                          | no_i <> 1
+                        NOT no_b                              | NULL = NULL
+                        no_b OR TRUE OR i / 0 = 1             | TRUE AND no_b AND i / 0 = 1
+                        no_i IS NULL                          | no_i IS NOT NULL
+                        i IS DISTINCT FROM no_i               | no_i IS DISTINCT FROM NULL
+                        i IS DISTINCT FROM l                  | i IS DISTINCT FROM 7.0
+                        d = 12.5                              | d <= 12
+                        0E0 = -0E0                            | 9007199254740993 = 9007199254740992.0
+                        s >= 'abc'                            | s < 'B'
+                        i BETWEEN 7 AND 7E0                   | i BETWEEN 8 AND 6
+                        no_i NOT BETWEEN 1 AND 2              | i BETWEEN 1 AND no_i
+                        l IN (1, 10)                          | no_i IN (1, NULL)
+                        i IN ('1', '7')                       | i IN ('7.5', '3000000000')
+                        TRUE IN ('true')                      | rowtime IN ('2026')
+                        rowtime IN ('2026-05-04T12:00:00')    | s IN ('7')
+                        i IN (NULL, l - 3)                    | d NOT IN (12.5)
+                        a = ARRAY[1.0, 2, 3]                  | p <> STRUCT(x := 1, `name` := 'n')
+                        t = '2026-05-04T14:00:00+02:00'       | '2026' > t
+                        t > CAST(t AS DATE)                   | CAST(t AS TIME) IN ('12:01')
+                        rowtime = '2026-05-04T12:00:00'       | '2026-05-05' < rowtime
+                        rowtime BETWEEN '2026' AND '2027'     | rowtime > no_s
+                        TO_BYTES('ff', 'hex') > TO_BYTES('01', 'hex') | TO_BYTES('01', 'hex') >= TO_BYTES('0102', 'hex')
+                        '1.50' IN (1, 1.50)                   | s IN (7, TRUE)
+                        s LIKE 'a_c%%'                        | s LIKE 'A%'
+                        'aabab' LIKE '%ab'                    | s LIKE '%b'
+                        '\uD83D\uDE00' LIKE '_'               | s LIKE 'a.c'
+                        '5%!' LIKE '_!%!!' ESCAPE '!'         | s LIKE 'a!%' ESCAPE '!'
+                        s LIKE '%' + s                        | s LIKE no_s
+                        '' LIKE '%'                           | no_s LIKE '%'
+                        """,
+                cells -> assertEquals(List.of("true", "false"),
+                        cells.stream().map(SampleRow::compile).map(SampleRow::evaluate).toList()));
     }
 
     @TestFactory
     Stream<DynamicTest> rejectsWrongTypes() {
-        return CaseTable.errors("""
-                s = ^"abc" | single quotes | s = 'abc'
-                i = ^'7' | Cannot compare INTEGER with STRING | i = 7
-                s = ^7 | Add quotes | s = '7'
-                ARRAY[s, ^i] | one type | ARRAY[s, CAST(i AS STRING)]
-                ARRAY[STRUCT(x := a), ^STRUCT(x := s)] | one type
-                CAST(^s AS BYTES) | Cannot cast | CAST(TO_BYTES(s, 'base64') AS BYTES)
-                CAST(^TO_BYTES(s, 'hex') AS STRING) | Cannot cast | CAST(FROM_BYTES(TO_BYTES(s, 'hex'), 'base64') AS STRING)
-                t ^AT TIME ZONE 'UTC' | CONVERT_TZ
-                i IN (^'seven') | Cannot compare
-                ARRAY[TRUE, ^'maybe'] | not a valid BOOLEAN
-                l > ^'2026-05-04' | Cannot compare
-                t > ^rowtime | FROM_UNIXTIME | t > FROM_UNIXTIME(rowtime)
-                t > ^'noon' | not a valid TIMESTAMP
-                s + ^i | must be STRING | s + CAST(i AS STRING)
-                ^s * 2 | needs numbers | CAST(s AS DOUBLE) * 2
-                ^t + 1 | TIMESTAMPADD
-                TRUE AND ^i | BOOLEAN
-                ^a < a | no order
-                ^i LIKE '1%' | STRING | CAST(i AS STRING) LIKE '1%'
-                s LIKE ^'a!' ESCAPE '!' | ends with the escape
-                CASE WHEN TRUE THEN 1 ELSE ^a END | one type
-                CAST(^a AS INT) | Cannot cast
-                p->^name | back-ticks | p->`name`
-                ^s->x | EXTRACTJSONFIELD
-                ^p['x'] | struct->field
-                ^upper(s) | Unknown function | UCASE(s)
-                1 + ^SUM(i) | GROUP BY
-                ^EXPLODE(a) | table function
-                CAST(d AS DECIMAL(999, 0)) * ^d | 1000 digits | CAST(d AS DECIMAL(999, 0)) * CAST(d AS DOUBLE)
-                """, SampleRow::compile);
+        return CaseTable.errors(
+                """
+                        s = ^"abc" | single quotes | s = 'abc'
+                        i = ^'7' | Cannot compare INTEGER with STRING | i = 7
+                        s = ^7 | Add quotes | s = '7'
+                        ARRAY[s, ^i] | one type | ARRAY[s, CAST(i AS STRING)]
+                        ARRAY[STRUCT(x := a), ^STRUCT(x := s)] | one type
+                        CAST(^s AS BYTES) | Cannot cast | CAST(TO_BYTES(s, 'base64') AS BYTES)
+                        CAST(^TO_BYTES(s, 'hex') AS STRING) | Cannot cast | CAST(FROM_BYTES(TO_BYTES(s, 'hex'), 'base64') AS STRING)
+                        t ^AT TIME ZONE 'UTC' | CONVERT_TZ
+                        i IN (^'seven') | Cannot compare
+                        ARRAY[TRUE, ^'maybe'] | not a valid BOOLEAN
+                        l > ^'2026-05-04' | Cannot compare
+                        t > ^rowtime | FROM_UNIXTIME | t > FROM_UNIXTIME(rowtime)
+                        t > ^'noon' | not a valid TIMESTAMP
+                        s + ^i | must be STRING | s + CAST(i AS STRING)
+                        ^s * 2 | needs numbers | CAST(s AS DOUBLE) * 2
+                        ^t + 1 | TIMESTAMPADD
+                        TRUE AND ^i | BOOLEAN
+                        ^a < a | no order
+                        ^i LIKE '1%' | STRING | CAST(i AS STRING) LIKE '1%'
+                        s LIKE ^'a!' ESCAPE '!' | ends with the escape
+                        CASE WHEN TRUE THEN 1 ELSE ^a END | one type
+                        CAST(^a AS INT) | Cannot cast
+                        p->^name | back-ticks | p->`name`
+                        ^s->x | EXTRACTJSONFIELD
+                        ^p['x'] | struct->field
+                        ^upper(s) | Unknown function | UCASE(s)
+                        1 + ^SUM(i) | GROUP BY
+                        ^EXPLODE(a) | table function
+                        CAST(d AS DECIMAL(999, 0)) * ^d | 1000 digits | CAST(d AS DECIMAL(999, 0)) * CAST(d AS DOUBLE)
+                        """,
+                SampleRow::compile);
     }
 
     @TestFactory
@@ -237,9 +243,11 @@ class ExpressionCompilerTest {
             SqlType type = Parser.type(cells.get(1));
 
             if (cells.get(2).equals("rejected")) {
-                assertThrows(SqlException.class, () -> ExpressionCompiler.compileAs(value, Scope.EMPTY, type));
+                assertThrows(SqlException.class,
+                        () -> ExpressionCompiler.compileAs(value, Scope.EMPTY, type));
             } else {
-                assertEquals(cells.get(2), SampleRow.evaluate(ExpressionCompiler.compileAs(value, Scope.EMPTY, type)));
+                assertEquals(cells.get(2),
+                        SampleRow.evaluate(ExpressionCompiler.compileAs(value, Scope.EMPTY, type)));
             }
         });
     }

@@ -39,7 +39,8 @@ class HostileInputTest {
                 Map.entry("tokens", "i IN (1" + ",1".repeat(60_000) + ")"),
                 Map.entry("Round", "0." + "1".repeat(500_000)))
                 .map(entry -> DynamicTest.dynamicTest(entry.getValue().substring(0, 20), () -> {
-                    SqlException error = assertThrows(SqlException.class, () -> SampleRow.compile(entry.getValue()));
+                    SqlException error =
+                            assertThrows(SqlException.class, () -> SampleRow.compile(entry.getValue()));
                     assertTrue(error.reason().contains(entry.getKey()), error.reason());
                 }));
     }
@@ -56,7 +57,8 @@ class HostileInputTest {
     @Test
     void boundsVariableExpansion() {
         StatementText text = new StatementText("PRINT '" + "${x}".repeat(100_000) + "'", 1, 1);
-        assertThrows(SqlException.class, () -> Parser.parse(text, Map.of("x", "x".repeat(100_000)), Map.of()));
+        assertThrows(SqlException.class,
+                () -> Parser.parse(text, Map.of("x", "x".repeat(100_000)), Map.of()));
     }
 
     @Test
@@ -75,7 +77,8 @@ class HostileInputTest {
                 Map.entry("backtracks", "REGEXP_EXTRACT('(.*a){20}b', LPAD('', 60, 'a'))"),
                 Map.entry("Lambdas were called", nest("REDUCE(a, 0, (x, y) => ", "1", ")", 40)),
                 Map.entry("errors for one row", loop.formatted("CAST(s AS INT)")),
-                Map.entry("too much work", loop.formatted("INT_FROM_BYTES(TO_BYTES('" + "z".repeat(99_999) + "', 'hex'))")))
+                Map.entry("too much work",
+                        loop.formatted("INT_FROM_BYTES(TO_BYTES('" + "z".repeat(99_999) + "', 'hex'))")))
                 .map(entry -> DynamicTest.dynamicTest(entry.getKey(), () -> {
                     String result = SampleRow.recover("ARRAY[" + entry.getValue() + " IS NULL]");
                     assertTrue(result.startsWith("null: ") && result.contains(entry.getKey()), result);
@@ -85,9 +88,12 @@ class HostileInputTest {
     @Test
     void mutatedStatementsFailOnlyWithSqlException() {
         List<String> seeds = List.of(
-                "SELECT CASE i WHEN 1 THEN a [ - l ] ELSE p -> x % d END , CAST ( t AS STRING ) || s NOT LIKE 'a' FROM s",
-                "SELECT TRANSFORM ( a , x => x / 1E0 ) , MAP ( s := NULL ) , rowtime BETWEEN '2026' AND 1.5 FROM s ;",
-                "SELECT * FROM s LEFT JOIN t WITHIN 1 DAY ON s . i = l WINDOW SESSION ( 1 DAY ) GROUP BY i EMIT FINAL",
+                "SELECT CASE i WHEN 1 THEN a [ - l ] ELSE p -> x % d END , CAST ( t AS STRING ) || s NOT "
+                        + "LIKE 'a' FROM s",
+                "SELECT TRANSFORM ( a , x => x / 1E0 ) , MAP ( s := NULL ) , rowtime BETWEEN '2026' AND "
+                        + "1.5 FROM s ;",
+                "SELECT * FROM s LEFT JOIN t WITHIN 1 DAY ON s . i = l WINDOW SESSION ( 1 DAY ) GROUP BY i "
+                        + "EMIT FINAL",
                 "CREATE TABLE t ( i DECIMAL ( 2 , 1 ) PRIMARY KEY , p STRUCT < `x` INT > ) WITH ( a = TRUE )",
                 "INSERT INTO s ( i ) VALUES ( 1 )", "PRINT a FROM BEGINNING", "DESCRIBE s EXTENDED");
         String[] words = (String.join(" ", seeds) + " ' \" /* ${x} + IN IS ARRAY ORDER").split(" ");
@@ -97,7 +103,8 @@ class HostileInputTest {
         for (int i = 0; i < 10_000; i++) {
             String[] tokens = seeds.get(i % seeds.size()).split(" ");
             for (int edits = random.nextInt(1, 3); edits > 0; edits--) {
-                tokens[random.nextInt(tokens.length)] = random.nextInt(4) == 0 ? "" : words[random.nextInt(words.length)];
+                tokens[random.nextInt(tokens.length)] =
+                        random.nextInt(4) == 0 ? "" : words[random.nextInt(words.length)];
             }
 
             compiled += compileItems(String.join(" ", tokens));

@@ -53,25 +53,30 @@ class DetectionTest {
                |                                     | RECORD_VALUE STRING                 | 'KAFKA' | no values
             """)
     void aStreamIsInferred(String key, String values, String columns, String property, String warning) {
-        StreamInference.Result result = infer(key, values == null ? Stream.empty() : Stream.of(values.split("&")));
+        StreamInference.Result result =
+                infer(key, values == null ? Stream.empty() : Stream.of(values.split("&")));
         String statement = result.statement().replaceAll("\\s+", " ");
 
         assertEquals("CREATE STREAM MY_TOPIC_2 ( " + columns + " )", statement.split(" WITH ")[0]);
         assertTrue(statement.contains(property), statement);
-        assertTrue(result.warnings().toString().contains(warning == null ? "[]" : warning), result.warnings().toString());
+        assertTrue(result.warnings().toString().contains(warning == null ? "[]" : warning),
+                result.warnings().toString());
     }
 
     @Test
     void theStatementStaysSmall() {
         String deep = "[".repeat(150) + "]".repeat(150);
-        Stream<String> values = IntStream.range(0, 3_000).mapToObj(i -> "{\"d\":" + deep + ",\"f" + i + "\":1}");
+        Stream<String> values =
+                IntStream.range(0, 3_000).mapToObj(i -> "{\"d\":" + deep + ",\"f" + i + "\":1}");
         assertTrue(infer(null, values).statement().length() < 10_000);
     }
 
     private static StreamInference.Result infer(String key, Stream<String> values) {
         List<ConsumerRecord<byte[], byte[]>> records =
-                values.map(value -> new ConsumerRecord<>("my-topic", 0, 0, Samples.bytes(key), Samples.bytes(value))).toList();
-        StreamInference.Result result = StreamInference.infer("my-topic", records, Set.of("MY_TOPIC"), Samples.NO_REGISTRY);
+                values.map(value -> new ConsumerRecord<>("my-topic", 0, 0, Samples.bytes(key),
+                        Samples.bytes(value))).toList();
+        StreamInference.Result result =
+                StreamInference.infer("my-topic", records, Set.of("MY_TOPIC"), Samples.NO_REGISTRY);
         Parser.parse(result.statement(), Map.of());
         return result;
     }

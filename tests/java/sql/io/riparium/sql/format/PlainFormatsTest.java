@@ -47,7 +47,8 @@ class PlainFormatsTest {
             DELIMITED TAB | a STRING, b BYTES           | ["x,y","AP8="]          | x,y\tAP8=
             """)
     void rowsAreWrittenAndReadBack(String format, String columns, String row, String stored) {
-        assertArrayEquals(bytes(stored), serde(format, columns).serializer().serialize("t", Samples.row(columns, row)));
+        assertArrayEquals(bytes(stored),
+                serde(format, columns).serializer().serialize("t", Samples.row(columns, row)));
         assertEquals(stored == null ? null : row, read(format, columns, stored));
     }
 
@@ -134,10 +135,13 @@ class PlainFormatsTest {
         assertRefused("length", () -> read("JSON bare", "a DECIMAL(3,2)", "9".repeat(1_000_000)));
         assertRefused("to BIGINT", () -> read("DELIMITED", "a BIGINT", "9".repeat(1_000_000)));
 
-        String wide = IntStream.range(0, 2_000).mapToObj(i -> "f" + i + " INT").collect(Collectors.joining(","));
-        assertRefused("values", () -> read("JSON bare", "a ARRAY<STRUCT<" + wide + ">>", "[" + "{},".repeat(300_000) + "{}]"));
+        String wide =
+                IntStream.range(0, 2_000).mapToObj(i -> "f" + i + " INT").collect(Collectors.joining(","));
+        assertRefused("values", () -> read("JSON bare", "a ARRAY<STRUCT<" + wide + ">>",
+                "[" + "{},".repeat(300_000) + "{}]"));
 
-        for (String corrupt : List.of("0xfeffffff0f", "0x0206feffffff0f", "0x" + "020c".repeat(100_000), "0x0000")) {
+        for (String corrupt : List.of("0xfeffffff0f", "0x0206feffffff0f", "0x" + "020c".repeat(100_000),
+                "0x0000")) {
             assertRefused("corrupt", () -> InternalSerde.ROW.deserializer().deserialize("t", bytes(corrupt)));
         }
     }

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RegistryFormatsTest {
     private final FakeRegistry registry = new FakeRegistry();
     private final SerdeFactory serdes =
-            new SerdeFactory(Map.of("ksql.schema.registry.url", registry.url(), "ksql.schema.registry.max.retries", "0"));
+            new SerdeFactory(Map.of("ksql.schema.registry.url", registry.url(),
+                    "ksql.schema.registry.max.retries", "0"));
 
     @AfterEach
     void stopRegistry() {
@@ -46,7 +47,8 @@ class RegistryFormatsTest {
         serdes.register("t", false, spec(format), Samples.ALL_TYPES, true);
         // A Protobuf map has no place for a decimal's scale.
         int exact = format.startsWith("PROTOBUF") ? 11 : Samples.ALL_TYPES.size();
-        assertEquals(Samples.ALL_TYPES.subList(0, exact), serdes.registeredColumns("t", false, spec(format)).subList(0, exact));
+        assertEquals(Samples.ALL_TYPES.subList(0, exact),
+                serdes.registeredColumns("t", false, spec(format)).subList(0, exact));
 
         byte[] record = serde.serializer().serialize("t", Samples.ALL_VALUES);
         assertEquals(Samples.ALL_VALUES, serde.deserializer().deserialize("t", record));
@@ -69,7 +71,8 @@ class RegistryFormatsTest {
             JSON_SR key  | k TIMESTAMP         | [1]         | 1          | rowkey TIMESTAMP
             JSON_SR      | a INT               | [null]      | {"A":null} | a INT
             """)
-    void singleColumnsAreBareOrWrapped(String format, String columns, String row, String payload, String inferred) {
+    void singleColumnsAreBareOrWrapped(String format, String columns, String row, String payload,
+            String inferred) {
         boolean key = format.contains("key");
         serdes.register("t", key, spec(format), columns(columns), false);
 
@@ -93,7 +96,8 @@ class RegistryFormatsTest {
             JSON_SR | {'type':'object'}                                | STRING       | {"x":1}   | {"myField":{"x":1}}
             JSON_SR | {'type':['string','number']}                     | STRING       | "x"       | {"myField":"x"}
             """)
-    void aHandWrittenSchemaIsKept(String format, String fieldSchema, String type, String value, String payload) {
+    void aHandWrittenSchemaIsKept(String format, String fieldSchema, String type, String value,
+            String payload) {
         int id = addSchema(format, fieldSchema);
         assertEquals(columns("myfield " + type), serdes.registeredColumns("t", false, spec(format)));
 
@@ -111,9 +115,11 @@ class RegistryFormatsTest {
             AVRO    | {'type':'enum','name':'E','symbols':['X']} | myfield STRING    | ["Z"]        | Z
             JSON_SR | {'type':'integer','minimum':0}             | myfield INT       | [-1]         | minimum
             """)
-    void aRowMustFitAHandWrittenSchema(String format, String fieldSchema, String columns, String row, String message) {
+    void aRowMustFitAHandWrittenSchema(String format, String fieldSchema, String columns, String row,
+            String message) {
         addSchema(format, fieldSchema);
-        assertRefused(message, () -> serde(format, columns).serializer().serialize("t", Samples.row(columns, row)));
+        assertRefused(message,
+                () -> serde(format, columns).serializer().serialize("t", Samples.row(columns, row)));
     }
 
     @Test
@@ -141,14 +147,17 @@ class RegistryFormatsTest {
         assertThrows(RegistryUnavailableException.class, () -> serde.serializer().serialize("t", new Row(1)));
         assertEquals("0x000000000102", new RecordPrinter(serdes, "t", false).print(record).text());
 
-        assertArrayEquals(record, serde.serializer().serialize("t", serde.deserializer().deserialize("t", record)));
+        assertArrayEquals(record,
+                serde.serializer().serialize("t", serde.deserializer().deserialize("t", record)));
     }
 
     @Test
     void withoutARegistryStatementsFailAndQueriesWait() {
-        assertRefused("needs a schema registry", () -> Samples.NO_REGISTRY.registeredColumns("t", false, spec("AVRO")));
+        assertRefused("needs a schema registry",
+                () -> Samples.NO_REGISTRY.registeredColumns("t", false, spec("AVRO")));
         Serde<Row> serde = Samples.NO_REGISTRY.serde(spec("AVRO"), columns("a INT"), false);
-        assertThrows(RegistryUnavailableException.class, () -> serde.deserializer().deserialize("t", bytes("0x000000000102")));
+        assertThrows(RegistryUnavailableException.class,
+                () -> serde.deserializer().deserialize("t", bytes("0x000000000102")));
     }
 
     @ParameterizedTest
@@ -162,18 +171,24 @@ class RegistryFormatsTest {
             """)
     void hostileAvroIsUnreadable(String fieldSchema, String record, String message) {
         addSchema("AVRO", fieldSchema);
-        assertRefused(message, () -> serde("AVRO", "myfield STRING").deserializer().deserialize("t", bytes(record)));
+        assertRefused(message,
+                () -> serde("AVRO", "myfield STRING").deserializer().deserialize("t", bytes(record)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"AVRO", "PROTOBUF", "JSON_SR"})
     void theFormatIsDetected(String format) {
         byte[] record = serde(format, "a INT").serializer().serialize("t", new Row(7));
-        assertEquals(new RecordPrinter.Text(format, "{\"A\":7}"), new RecordPrinter(serdes, "t", false).print(record));
+        assertEquals(new RecordPrinter.Text(format, "{\"A\":7}"),
+                new RecordPrinter(serdes, "t", false).print(record));
 
         for (byte[] value : new byte[][]{record, null}) {
-            assertEquals("CREATE STREAM T (\n  A INTEGER\n) WITH (KAFKA_TOPIC = 't', VALUE_FORMAT = '" + format + "');",
-                    StreamInference.infer("t", List.of(new ConsumerRecord<>("t", 0, 0, null, value)), Set.of(), serdes)
+            assertEquals(
+                    "CREATE STREAM T (\n  A INTEGER\n) WITH (KAFKA_TOPIC = 't', VALUE_FORMAT = '" + format
+                            + "');",
+                    StreamInference
+                            .infer("t", List.of(new ConsumerRecord<>("t", 0, 0, null, value)), Set.of(),
+                                    serdes)
                             .statement());
         }
     }
@@ -202,8 +217,10 @@ class RegistryFormatsTest {
     @ValueSource(strings = {"OPTIONAL", "WRAPPER"})
     void aResultKeepsItsSourcesRepresentationOfNull(String representation) {
         try (SqlDriver sql = new SqlDriver()) {
-            sql.execute("CREATE STREAM s (a INT, b INT) WITH (KAFKA_TOPIC='s', PARTITIONS=1, VALUE_FORMAT='PROTOBUF_NOSR', "
-                    + "VALUE_PROTOBUF_NULLABLE_REPRESENTATION='" + representation + "');");
+            sql.execute(
+                    "CREATE STREAM s (a INT, b INT) WITH (KAFKA_TOPIC='s', PARTITIONS=1, "
+                            + "VALUE_FORMAT='PROTOBUF_NOSR', "
+                            + "VALUE_PROTOBUF_NULLABLE_REPRESENTATION='" + representation + "');");
             sql.execute("CREATE STREAM copy AS SELECT * FROM s;");
             sql.execute("CREATE STREAM converted WITH (VALUE_FORMAT='JSON') AS SELECT * FROM copy;");
             sql.execute("INSERT INTO s (b) VALUES (0);");
@@ -214,15 +231,18 @@ class RegistryFormatsTest {
 
     @Test
     void emptyMessagesCannotFillTheHeap() {
-        String fields = IntStream.range(0, 2000).mapToObj(i -> "f" + i + " INT").collect(Collectors.joining(","));
+        String fields =
+                IntStream.range(0, 2000).mapToObj(i -> "f" + i + " INT").collect(Collectors.joining(","));
         Serde<Row> serde = serde("PROTOBUF_NOSR", "a ARRAY<STRUCT<" + fields + ">>");
-        assertRefused("too many values", () -> serde.deserializer().deserialize("t", bytes("0x" + "0a00".repeat(400_000))));
+        assertRefused("too many values",
+                () -> serde.deserializer().deserialize("t", bytes("0x" + "0a00".repeat(400_000))));
     }
 
     @Test
     void aSchemaIdChoosesTheColumnsAndWritesEveryRow() {
-        int id = registry.add("other", "AVRO", "{'type':'record','name':'R','fields':[{'name':'ts','type':'int'},"
-                + "{'name':'title','type':'string','default':'x'}]}");
+        int id = registry.add("other", "AVRO",
+                "{'type':'record','name':'R','fields':[{'name':'ts','type':'int'},"
+                        + "{'name':'title','type':'string','default':'x'}]}");
         FormatSpec spec = new FormatSpec(Format.AVRO, null, null, null, id, null);
         assertEquals(columns("`ts` INT, `title` STRING"), serdes.registeredColumns("t", false, spec));
 
@@ -231,16 +251,20 @@ class RegistryFormatsTest {
 
         addSchema("AVRO", "'long'");
         Serde<Row> serde = serdes.serde(spec, columns("ts INT"), false);
-        assertArrayEquals(FakeRegistry.frame(id, bytes("0x020278")), serde.serializer().serialize("t", new Row(1)));
+        assertArrayEquals(FakeRegistry.frame(id, bytes("0x020278")),
+                serde.serializer().serialize("t", new Row(1)));
         assertRefused("NULL", () -> serde.serializer().serialize("t", new Row((Object) null)));
 
-        assertRefused("has the type AVRO", () -> serdes.registeredColumns("t", false, spec.withFormat(Format.JSON_SR)));
+        assertRefused("has the type AVRO",
+                () -> serdes.registeredColumns("t", false, spec.withFormat(Format.JSON_SR)));
         assertRefused("not found",
-                () -> serdes.registeredColumns("t", false, new FormatSpec(Format.AVRO, null, null, null, 99, null)));
+                () -> serdes.registeredColumns("t", false,
+                        new FormatSpec(Format.AVRO, null, null, null, 99, null)));
     }
 
     private int addSchema(String format, String field) {
-        return format.equals("JSON_SR") ? registry.add("t-value", "JSON", "{'properties':{'myField':" + field + "}}")
+        return format.equals("JSON_SR")
+                ? registry.add("t-value", "JSON", "{'properties':{'myField':" + field + "}}")
                 : registry.add("t-value", "AVRO",
                         "{'type':'record','name':'R','fields':[{'name':'myField','type':" + field + "}]}");
     }
@@ -250,7 +274,9 @@ class RegistryFormatsTest {
     }
 
     private void assertStored(String format, String columns, String row, byte[] record) {
-        assertArrayEquals(record, serde(format, columns).serializer().serialize("t", Samples.row(columns, row)));
-        assertEquals(Samples.row(columns, row), serde(format, columns).deserializer().deserialize("t", record));
+        assertArrayEquals(record,
+                serde(format, columns).serializer().serialize("t", Samples.row(columns, row)));
+        assertEquals(Samples.row(columns, row),
+                serde(format, columns).deserializer().deserialize("t", record));
     }
 }

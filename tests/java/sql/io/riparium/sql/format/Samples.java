@@ -23,15 +23,22 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.function.Executable;
 
-/** The notation of the case tables. A row is the REST API's JSON array, and bytes are text, or hexadecimal after 0x. */
+/**
+ * The notation of the case tables. A row is the REST API's JSON array, and bytes are text, or hexadecimal
+ * after 0x.
+ */
 final class Samples {
     static final SerdeFactory NO_REGISTRY = new SerdeFactory(Map.of());
-    static final List<Column> ALL_TYPES = columns("""
-            b BOOLEAN, i INT, l BIGINT, d DOUBLE, n DECIMAL(9,8), s STRING, y BYTES, dt DATE, t TIME, ts TIMESTAMP,
-            a ARRAY<STRUCT<x INT>>, m MAP<STRING, DECIMAL(3,1)>, r STRUCT<x STRUCT<z STRING>>, r_x STRUCT<w INT>""");
-    static final Row ALL_VALUES = new Row(true, Integer.MIN_VALUE, Long.MAX_VALUE, -0.1, new BigDecimal("0.00000010"), "đơn \"😀",
-            ByteBuffer.wrap(new byte[]{9, 0, -1}, 1, 2), LocalDate.of(1969, 12, 31), LocalTime.of(23, 59, 59, 999_000_000),
-            Instant.ofEpochMilli(-1), List.of(List.of(1)), Map.of("k", new BigDecimal("2.5")), List.of(List.of("")), List.of(3));
+    static final List<Column> ALL_TYPES =
+            columns("""
+                    b BOOLEAN, i INT, l BIGINT, d DOUBLE, n DECIMAL(9,8), s STRING, y BYTES, dt DATE, t TIME, ts TIMESTAMP,
+                    a ARRAY<STRUCT<x INT>>, m MAP<STRING, DECIMAL(3,1)>, r STRUCT<x STRUCT<z STRING>>, r_x STRUCT<w INT>""");
+    static final Row ALL_VALUES =
+            new Row(true, Integer.MIN_VALUE, Long.MAX_VALUE, -0.1, new BigDecimal("0.00000010"), "đơn \"😀",
+                    ByteBuffer.wrap(new byte[]{9, 0, -1}, 1, 2), LocalDate.of(1969, 12, 31),
+                    LocalTime.of(23, 59, 59, 999_000_000),
+                    Instant.ofEpochMilli(-1), List.of(List.of(1)), Map.of("k", new BigDecimal("2.5")),
+                    List.of(List.of("")), List.of(3));
 
     private Samples() {}
 
@@ -51,14 +58,18 @@ final class Samples {
     }
 
     static byte[] bytes(String text) {
-        return text == null ? null : text.startsWith("0x") ? HexFormat.of().parseHex(text.substring(2)) : Utils.utf8(text);
+        return text == null ? null
+                : text.startsWith("0x") ? HexFormat.of().parseHex(text.substring(2)) : Utils.utf8(text);
     }
 
     /** Reads a format's name followed by any of the words bare, wrapped, TAB, OPTIONAL and WRAPPER. */
     static FormatSpec spec(String text) {
-        return new FormatSpec(Format.parse(text.split(" ")[0]), text.contains("TAB") ? FormatSpec.parseDelimiter("TAB") : null,
-                text.contains("bare") ? Boolean.FALSE : text.contains("wrapped") ? Boolean.TRUE : null, null, null,
-                text.contains("OPTIONAL") ? Nullable.OPTIONAL : text.contains("WRAPPER") ? Nullable.WRAPPER : null);
+        return new FormatSpec(Format.parse(text.split(" ")[0]),
+                text.contains("TAB") ? FormatSpec.parseDelimiter("TAB") : null,
+                text.contains("bare") ? Boolean.FALSE : text.contains("wrapped") ? Boolean.TRUE : null, null,
+                null,
+                text.contains("OPTIONAL") ? Nullable.OPTIONAL
+                        : text.contains("WRAPPER") ? Nullable.WRAPPER : null);
     }
 
     static void assertRefused(String messagePart, Executable action) {

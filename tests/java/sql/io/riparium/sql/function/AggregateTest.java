@@ -24,14 +24,16 @@ import org.junit.jupiter.api.TestFactory;
 
 class AggregateTest {
     private static final Set<String> RETRACTABLE =
-            Set.of("COUNT", "SUM", "AVG", "COLLECT_LIST", "HISTOGRAM", "STDDEV_SAMPLE", "STDDEV_SAMP", "CORRELATION");
+            Set.of("COUNT", "SUM", "AVG", "COLLECT_LIST", "HISTOGRAM", "STDDEV_SAMPLE", "STDDEV_SAMP",
+                    "CORRELATION");
 
     /** The arguments of a function for each row of a group. */
     private record Group(AggregateFunction function, List<Object[]> rows) {
         /** Adds a range of rows. As in a store, each state is serialized, and must fit into a record. */
         Object add(Object state, int from, int to) {
             for (int i = from; i < to; i++) {
-                byte[] stored = InternalSerde.ROW.serializer().serialize("", new Row(function.add(state, rows.get(i), i)));
+                byte[] stored = InternalSerde.ROW.serializer().serialize("",
+                        new Row(function.add(state, rows.get(i), i)));
                 assertTrue(stored.length <= Limits.MAX_STATE_SIZE);
                 state = InternalSerde.ROW.deserializer().deserialize("", stored).get(0);
             }
@@ -80,7 +82,8 @@ class AggregateTest {
     @Test
     void offsetsOrderTheValuesOfMergedSessions() {
         AggregateFunction latest =
-                FunctionRegistry.aggregate("LATEST_BY_OFFSET", List.of(new Argument.Value(Primitive.STRING, null)),
+                FunctionRegistry.aggregate("LATEST_BY_OFFSET",
+                        List.of(new Argument.Value(Primitive.STRING, null)),
                         FunctionConfig.DEFAULT);
         Object newer = latest.add(latest.init(), new Object[]{"newer"}, 9);
         Object older = latest.add(latest.init(), new Object[]{"older"}, 3);
@@ -91,7 +94,8 @@ class AggregateTest {
         return DynamicTest.stream(FunctionCases.load("aggregate.txt"), Case::sql, test -> {
             String[] parts = test.sql().split(" OVER ");
             Scope scope = expression -> {
-                if (!(expression instanceof Expression.Call call) || !FunctionRegistry.isAggregate(call.name())) {
+                if (!(expression instanceof Expression.Call call)
+                        || !FunctionRegistry.isAggregate(call.name())) {
                     return null;
                 }
 
@@ -108,14 +112,17 @@ class AggregateTest {
     private static Group group(Expression.Call call, Compiled array) {
         Compiled column = Compiled.column(((ArrayOf) array.type()).element(), 0);
         Scope scope = expression -> expression instanceof Expression.ColumnRef ? column : null;
-        List<Compiled> arguments = call.arguments().stream().map(part -> ExpressionCompiler.compile(part, scope)).toList();
+        List<Compiled> arguments =
+                call.arguments().stream().map(part -> ExpressionCompiler.compile(part, scope)).toList();
 
         List<Object[]> rows = new ArrayList<>();
         for (Object x : (List<?>) FunctionCases.evaluate(array)) {
             rows.add(arguments.stream().map(argument -> FunctionCases.evaluate(argument, x)).toArray());
         }
 
-        return new Group(FunctionRegistry.aggregate(call.name(), FunctionCases.arguments(call, scope), FunctionConfig.DEFAULT),
+        return new Group(
+                FunctionRegistry.aggregate(call.name(), FunctionCases.arguments(call, scope),
+                        FunctionConfig.DEFAULT),
                 rows);
     }
 }

@@ -20,9 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 class BoundedRegexTest {
-    private static final List<String> PARTS = List.of("a", "b", "1", ".", "(", "(", ")", ")", ")", "|", "?", "*", "+", "{2}",
-            "{0,1}", "^", "$", "\\b", "\\1", "\\z", "(?:", "(?=", "(?!", "(?<!", "(?<=", "(?>", "(?i)", "[", "[^", "]", "[a|)]",
-            "\\(", "\\Q(|\\E", "\\p{L}", "\\x{61}", "}");
+    private static final List<String> PARTS =
+            List.of("a", "b", "1", ".", "(", "(", ")", ")", ")", "|", "?", "*", "+", "{2}",
+                    "{0,1}", "^", "$", "\\b", "\\1", "\\z", "(?:", "(?=", "(?!", "(?<!", "(?<=", "(?>",
+                    "(?i)", "[", "[^", "]", "[a|)]",
+                    "\\(", "\\Q(|\\E", "\\p{L}", "\\x{61}", "}");
 
     private static Object matches(Matcher matcher) {
         return matcher.results().map(match -> IntStream.rangeClosed(0, match.groupCount())
@@ -40,8 +42,10 @@ class BoundedRegexTest {
     @TestFactory
     Stream<DynamicTest> stopsPatternsThatReadNothing() {
         Stream<String> repeated = Stream.of("()", "^", "\\G", "()\\1", "(?<n>)\\k<n>", "(?!a)", "(?<!a)", "",
-                "a{0}", "(\\Q\\E)", "(?x) #[\n( )", "[]a]?()").map(atom -> "(?:" + atom + "{2000000000}){2000000000}");
-        Stream<String> branching = Stream.of("(|)", "(a*|b*)", "^?", "(?<!a)?").map(atom -> atom.repeat(60) + "(?<=a)");
+                "a{0}", "(\\Q\\E)", "(?x) #[\n( )", "[]a]?()")
+                .map(atom -> "(?:" + atom + "{2000000000}){2000000000}");
+        Stream<String> branching =
+                Stream.of("(|)", "(a*|b*)", "^?", "(?<!a)?").map(atom -> atom.repeat(60) + "(?<=a)");
         return DynamicTest.stream(Stream.concat(repeated, branching), regex -> regex,
                 regex -> assertTimeoutPreemptively(Duration.ofSeconds(20),
                         () -> assertThrows(LimitExceededException.class,
@@ -65,7 +69,8 @@ class BoundedRegexTest {
         int valid = 0;
         for (int i = 0; i < 30_000; i++) {
             String regex =
-                    random.ints(random.nextInt(1, 9), 0, PARTS.size()).mapToObj(PARTS::get).collect(Collectors.joining());
+                    random.ints(random.nextInt(1, 9), 0, PARTS.size()).mapToObj(PARTS::get)
+                            .collect(Collectors.joining());
             try {
                 assertMatchesLikeJava(regex);
                 valid++;

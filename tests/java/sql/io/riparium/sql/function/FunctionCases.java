@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads and checks the tables of cases. An expected result is a SQL expression, TYPE 'text' as short for a CAST,
- * "rejected: MESSAGE" for an error in the statement, or "fails: MESSAGE" for an error in a row.
+ * Reads and checks the tables of cases. An expected result is a SQL expression, TYPE 'text' as short for a
+ * CAST, "rejected: MESSAGE" for an error in the statement, or "fails: MESSAGE" for an error in a row.
  */
 final class FunctionCases {
     record Case(String sql, String expected) {
@@ -58,8 +58,9 @@ final class FunctionCases {
 
     static List<Argument> arguments(Expression.Call call, Scope scope) {
         return call.arguments().stream()
-                .<Argument>map(argument -> new Argument.Value(ExpressionCompiler.compile(argument, scope).type(),
-                        argument instanceof Expression.Literal literal ? literal.value() : null))
+                .<Argument>map(
+                        argument -> new Argument.Value(ExpressionCompiler.compile(argument, scope).type(),
+                                argument instanceof Expression.Literal literal ? literal.value() : null))
                 .toList();
     }
 
@@ -79,7 +80,8 @@ final class FunctionCases {
             return;
         }
 
-        Compiled wanted = compile(expected.replaceFirst("^([A-Z]+|DECIMAL\\(.*\\)) ('.*')$", "CAST($2 AS $1)"), Scope.EMPTY);
+        Compiled wanted = compile(
+                expected.replaceFirst("^([A-Z]+|DECIMAL\\(.*\\)) ('.*')$", "CAST($2 AS $1)"), Scope.EMPTY);
         Object actual = evaluate(compiled);
         if (actual instanceof Double number) {
             assertEquals((Double) evaluate(wanted), number, 1e-6);

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.TestFactory;
 
 class FunctionTest {
     /** These can give a value for a NULL argument. Their cases say which. */
-    private static final Pattern NULL_AWARE = Pattern.compile("COALESCE|IFNULL|NULLIF|GREATEST|LEAST|ELT|FIELD|CONCAT(_WS)?|INSTR"
-            + "|GEO_DISTANCE|MASK|ARRAY_(CONTAINS|JOIN|CONCAT|REMOVE)|MAP_UNION|REDUCE"
-            + "|(IS|TO)_JSON_STRING|JSON_ARRAY_CONTAINS");
+    private static final Pattern NULL_AWARE =
+            Pattern.compile("COALESCE|IFNULL|NULLIF|GREATEST|LEAST|ELT|FIELD|CONCAT(_WS)?|INSTR"
+                    + "|GEO_DISTANCE|MASK|ARRAY_(CONTAINS|JOIN|CONCAT|REMOVE)|MAP_UNION|REDUCE"
+                    + "|(IS|TO)_JSON_STRING|JSON_ARRAY_CONTAINS");
 
     @TestFactory
     Stream<DynamicTest> callsGiveTheExpectedResults() throws IOException {
@@ -34,18 +35,22 @@ class FunctionTest {
 
     @TestFactory
     Stream<DynamicTest> aNullArgumentGivesNullAndNeverFails() throws IOException {
-        return DynamicTest.stream(FunctionCases.load("scalar.txt").filter(Case::succeeds), Case::sql, test -> {
-            if (Parser.expression(test.sql()) instanceof Expression.Call call && !FunctionRegistry.isTable(call.name())) {
-                call.arguments().stream().filter(argument -> !(argument instanceof Expression.Lambda))
-                        .forEach(argument -> checkWithNull(call, argument));
-            }
-        });
+        return DynamicTest.stream(FunctionCases.load("scalar.txt").filter(Case::succeeds), Case::sql,
+                test -> {
+                    if (Parser.expression(test.sql()) instanceof Expression.Call call
+                            && !FunctionRegistry.isTable(call.name())) {
+                        call.arguments().stream().filter(argument -> !(argument instanceof Expression.Lambda))
+                                .forEach(argument -> checkWithNull(call, argument));
+                    }
+                });
     }
 
     @Test
     void everyFunctionHasACase() throws IOException {
-        Set<String> untested = new TreeSet<>(FunctionRegistry.list().stream().map(FunctionInfo::name).toList());
-        Stream.concat(FunctionCases.load("scalar.txt"), FunctionCases.load("aggregate.txt")).filter(Case::succeeds)
+        Set<String> untested =
+                new TreeSet<>(FunctionRegistry.list().stream().map(FunctionInfo::name).toList());
+        Stream.concat(FunctionCases.load("scalar.txt"), FunctionCases.load("aggregate.txt"))
+                .filter(Case::succeeds)
                 .forEach(test -> untested.remove(test.sql().substring(0, test.sql().indexOf('('))));
         assertEquals(Set.of(), untested);
     }
@@ -57,13 +62,17 @@ class FunctionTest {
         List<String> rows = FunctionRegistry.list().stream()
                 .flatMap(function -> FunctionRegistry.describe(function.name()).stream())
                 .map(overload -> "| `" + overload.signature() + "` | " + overload.summary() + " |").toList();
-        assertEquals(List.of(), rows.stream().filter(row -> !guide.contains(row)).toList(), "Add to the guide");
-        assertEquals(List.of(), guide.stream().filter(row -> !rows.contains(row)).toList(), "Remove from the guide");
+        assertEquals(List.of(), rows.stream().filter(row -> !guide.contains(row)).toList(),
+                "Add to the guide");
+        assertEquals(List.of(), guide.stream().filter(row -> !rows.contains(row)).toList(),
+                "Remove from the guide");
     }
 
     private static void checkWithNull(Expression.Call call, Expression argument) {
-        Compiled typedNull = new Compiled(ExpressionCompiler.compile(argument, Scope.EMPTY).type(), row -> null);
-        Object result = FunctionCases.evaluate(ExpressionCompiler.compile(call, part -> part == argument ? typedNull : null));
+        Compiled typedNull =
+                new Compiled(ExpressionCompiler.compile(argument, Scope.EMPTY).type(), row -> null);
+        Object result = FunctionCases
+                .evaluate(ExpressionCompiler.compile(call, part -> part == argument ? typedNull : null));
         if (!NULL_AWARE.matcher(call.name()).matches()) {
             assertNull(result);
         }
@@ -74,8 +83,10 @@ class FunctionTest {
             return null;
         }
         TableFunction function =
-                FunctionRegistry.table(call.name(), FunctionCases.arguments(call, Scope.EMPTY), FunctionConfig.DEFAULT);
-        Object array = FunctionCases.evaluate(ExpressionCompiler.compile(call.arguments().get(0), Scope.EMPTY));
+                FunctionRegistry.table(call.name(), FunctionCases.arguments(call, Scope.EMPTY),
+                        FunctionConfig.DEFAULT);
+        Object array =
+                FunctionCases.evaluate(ExpressionCompiler.compile(call.arguments().get(0), Scope.EMPTY));
         return new Compiled(new ArrayOf(function.type()), row -> function.apply(new Object[]{array}));
     }
 }

@@ -26,33 +26,35 @@ class ParserTest {
     /** Each cell after the first is a part of the tree's text, without the positions. */
     private static Stream<DynamicTest> trees(String table) {
         return CaseTable.cases(table, cells -> {
-            String tree = parse(cells.get(0)).toString().replaceAll("\\w*[pP]osition=(line \\d+:\\d+|null), ", "");
+            String tree =
+                    parse(cells.get(0)).toString().replaceAll("\\w*[pP]osition=(line \\d+:\\d+|null), ", "");
             cells.stream().skip(1).forEach(part -> assertTrue(tree.contains(part), part + " in " + tree));
         });
     }
 
     @TestFactory
     Stream<DynamicTest> parsesDefinitions() {
-        return trees("""
-                create stream s (key varchar key, `a b` int) with (kafka_topic='T', 'partitions'=2);
-                    | table=false], name=S, orReplace=false, ifNotExists=false, readOnly=false
-                    | name=KEY, type=STRING, role=KEY | name=a b, type=INTEGER, role=VALUE
-                    | KAFKA_TOPIC, value=Literal[type=STRING, value=T] | PARTITIONS, value=Literal[type=INTEGER, value=2]
-                CREATE OR REPLACE SOURCE TABLE IF NOT EXISTS "t" (id BIGINT PRIMARY KEY) WITH (retention_ms=-1)
-                    | table=true], name=t, orReplace=true, ifNotExists=true, readOnly=true | role=PRIMARY_KEY | value=-1
-                CREATE STREAM s (h ARRAY<STRUCT<key STRING, value BYTES>> HEADERS, a BYTES HEADER('x')) WITH (a=true)
-                    | ARRAY<STRUCT<`KEY` STRING, `VALUE` BYTES>>, role=HEADERS | role=HEADER, headerKey=x
-                CREATE STREAM source (time TIME, date DATE, timestamp TIMESTAMP, type point, 1st VARCHAR(STRING)) WITH (a=1)
-                    | name=SOURCE | name=TIME, type=TIME | name=TYPE, type=STRUCT<`X` INTEGER> | name=1ST, type=STRING
-                CREATE TABLE t WITH (format='AVRO') AS SELECT * FROM s | CreateAsSelect | name=FORMAT
-                CREATE TYPE IF NOT EXISTS m AS MAP<STRING, DECIMAL(4,2)> | ifNotExists=true, type=MAP<STRING, DECIMAL(4, 2)>
-                DROP TYPE IF EXISTS m | DropType[name=M, ifExists=true]
-                DROP STREAM s | table=false], name=S, ifExists=false, deleteTopic=false
-                DROP TABLE IF EXISTS t DELETE TOPIC | table=true], name=T, ifExists=true, deleteTopic=true
-                ALTER STREAM s ADD COLUMN a INT, ADD b STRUCT<> | name=A, type=INTEGER | name=B, type=STRUCT<>
-                INSERT INTO s SELECT * FROM t | InsertSelect[target=S
-                INSERT INTO s (a, b) VALUES ('it''s', NULL) | columns=[A, B] | value=it's | type=NULL
-                """);
+        return trees(
+                """
+                        create stream s (key varchar key, `a b` int) with (kafka_topic='T', 'partitions'=2);
+                            | table=false], name=S, orReplace=false, ifNotExists=false, readOnly=false
+                            | name=KEY, type=STRING, role=KEY | name=a b, type=INTEGER, role=VALUE
+                            | KAFKA_TOPIC, value=Literal[type=STRING, value=T] | PARTITIONS, value=Literal[type=INTEGER, value=2]
+                        CREATE OR REPLACE SOURCE TABLE IF NOT EXISTS "t" (id BIGINT PRIMARY KEY) WITH (retention_ms=-1)
+                            | table=true], name=t, orReplace=true, ifNotExists=true, readOnly=true | role=PRIMARY_KEY | value=-1
+                        CREATE STREAM s (h ARRAY<STRUCT<key STRING, value BYTES>> HEADERS, a BYTES HEADER('x')) WITH (a=true)
+                            | ARRAY<STRUCT<`KEY` STRING, `VALUE` BYTES>>, role=HEADERS | role=HEADER, headerKey=x
+                        CREATE STREAM source (time TIME, date DATE, timestamp TIMESTAMP, type point, 1st VARCHAR(STRING)) WITH (a=1)
+                            | name=SOURCE | name=TIME, type=TIME | name=TYPE, type=STRUCT<`X` INTEGER> | name=1ST, type=STRING
+                        CREATE TABLE t WITH (format='AVRO') AS SELECT * FROM s | CreateAsSelect | name=FORMAT
+                        CREATE TYPE IF NOT EXISTS m AS MAP<STRING, DECIMAL(4,2)> | ifNotExists=true, type=MAP<STRING, DECIMAL(4, 2)>
+                        DROP TYPE IF EXISTS m | DropType[name=M, ifExists=true]
+                        DROP STREAM s | table=false], name=S, ifExists=false, deleteTopic=false
+                        DROP TABLE IF EXISTS t DELETE TOPIC | table=true], name=T, ifExists=true, deleteTopic=true
+                        ALTER STREAM s ADD COLUMN a INT, ADD b STRUCT<> | name=A, type=INTEGER | name=B, type=STRUCT<>
+                        INSERT INTO s SELECT * FROM t | InsertSelect[target=S
+                        INSERT INTO s (a, b) VALUES ('it''s', NULL) | columns=[A, B] | value=it's | type=NULL
+                        """);
     }
 
     @TestFactory
@@ -81,23 +83,24 @@ class ParserTest {
 
     @TestFactory
     Stream<DynamicTest> parsesQueries() {
-        return trees("""
-                SELECT *, a.*, b->*, c d, a.1x AS f FROM s a EMIT CHANGES LIMIT 0
-                    | AllColumns[qualifier=null], AllColumns[qualifier=A], AllFields | name=C], alias=D
-                    | qualifier=A, name=1X], alias=F | Relation[name=S, alias=A] | isFinal=false | count=0
-                SELECT a FROM s WHERE w GROUP BY g, h HAVING v EMIT FINAL
-                    | alias=S | name=W], groupBy | name=H]], partitionBy=[] | name=V], emit=Emit[isFinal=true]
-                SELECT a FROM s PARTITION BY p | name=P]], having=null, emit=null, limit=null
-                SELECT a FROM s WINDOW TUMBLING (SIZE 1 HOUR) | TUMBLING, size=PT1H, advance=null, retention=null, grace=null
-                SELECT a FROM s WINDOW HOPPING (SIZE 2 MINUTES, ADVANCE BY 5 SECONDS, RETENTION 1 DAY, GRACE PERIOD 0 DAYS)
-                    | HOPPING, size=PT2M, advance=PT5S, retention=PT24H, grace=PT0S
-                SELECT a FROM s WINDOW SESSION (1 MILLISECOND) | SESSION, size=PT0.001S
-                SELECT a FROM s JOIN t ON (x = y) LEFT OUTER JOIN u AS v ON x = z RIGHT JOIN w WITHIN 1 HOUR ON x = q
-                    | INNER, relation=Relation[name=T | LEFT, relation=Relation[name=U, alias=V], within=null
-                    | RIGHT | before=PT1H, after=PT1H, grace=null
-                SELECT a FROM s FULL JOIN t WITHIN (1 SECOND, 2 SECONDS) GRACE PERIOD 3 SECONDS ON x = y
-                    | FULL | before=PT1S, after=PT2S, grace=PT3S
-                """);
+        return trees(
+                """
+                        SELECT *, a.*, b->*, c d, a.1x AS f FROM s a EMIT CHANGES LIMIT 0
+                            | AllColumns[qualifier=null], AllColumns[qualifier=A], AllFields | name=C], alias=D
+                            | qualifier=A, name=1X], alias=F | Relation[name=S, alias=A] | isFinal=false | count=0
+                        SELECT a FROM s WHERE w GROUP BY g, h HAVING v EMIT FINAL
+                            | alias=S | name=W], groupBy | name=H]], partitionBy=[] | name=V], emit=Emit[isFinal=true]
+                        SELECT a FROM s PARTITION BY p | name=P]], having=null, emit=null, limit=null
+                        SELECT a FROM s WINDOW TUMBLING (SIZE 1 HOUR) | TUMBLING, size=PT1H, advance=null, retention=null, grace=null
+                        SELECT a FROM s WINDOW HOPPING (SIZE 2 MINUTES, ADVANCE BY 5 SECONDS, RETENTION 1 DAY, GRACE PERIOD 0 DAYS)
+                            | HOPPING, size=PT2M, advance=PT5S, retention=PT24H, grace=PT0S
+                        SELECT a FROM s WINDOW SESSION (1 MILLISECOND) | SESSION, size=PT0.001S
+                        SELECT a FROM s JOIN t ON (x = y) LEFT OUTER JOIN u AS v ON x = z RIGHT JOIN w WITHIN 1 HOUR ON x = q
+                            | INNER, relation=Relation[name=T | LEFT, relation=Relation[name=U, alias=V], within=null
+                            | RIGHT | before=PT1H, after=PT1H, grace=null
+                        SELECT a FROM s FULL JOIN t WITHIN (1 SECOND, 2 SECONDS) GRACE PERIOD 3 SECONDS ON x = y
+                            | FULL | before=PT1S, after=PT2S, grace=PT3S
+                        """);
     }
 
     @TestFactory
@@ -136,7 +139,8 @@ class ParserTest {
     @Test
     void rewritesColumnsButNotLambdaParameters() {
         Expression original = Parser.expression("F(x, x => x + y, CAST(STRUCT(a := x)->a AS INT))");
-        Expression rewritten = original.rewrite(new HashMap<>(Map.of(Parser.expression("x"), Parser.expression("s.x")))::get);
+        Expression rewritten = original
+                .rewrite(new HashMap<>(Map.of(Parser.expression("x"), Parser.expression("s.x")))::get);
         assertEquals(Parser.expression("F(s.x, x => x + y, CAST(STRUCT(a := s.x)->a AS INT))"), rewritten);
         assertNotEquals(original, rewritten);
         assertEquals(3, original.walk().filter(ColumnRef.class::isInstance).count());
@@ -144,14 +148,17 @@ class ParserTest {
 
     @Test
     void splitsAtSemicolonsOutsideQuotesAndComments() {
-        assertEquals(List.of(new StatementText("A ';\uD83D\uDE00' `;`;", 2, 2), new StatementText("B /*;*/ C", 2, 15)),
+        assertEquals(
+                List.of(new StatementText("A ';\uD83D\uDE00' `;`;", 2, 2),
+                        new StatementText("B /*;*/ C", 2, 15)),
                 Script.split("-- ;\n A ';\uD83D\uDE00' `;`;; B /*;*/ C -- ;"));
     }
 
     @Test
     void substitutesVariablesOnceAndKeepsThePositionsOfTheRequest() {
         Map<String, String> variables = Map.of("V", "it's ${v}", "list", "a,\nb", "two", "s; DROP STREAM s");
-        Function<String, ParsedStatement> parse = text -> Parser.parse(new StatementText(text, 3, 5), variables, TYPES);
+        Function<String, ParsedStatement> parse =
+                text -> Parser.parse(new StatementText(text, 3, 5), variables, TYPES);
         assertEquals("SELECT a,\nb, 'it''s ${v} ${w}' /* ${v} */ FROM s",
                 parse.apply("SELECT ${LIST}, '${v} ${w}' /* ${v} */ FROM s").text());
 

@@ -32,7 +32,8 @@ import org.apache.kafka.common.utils.Utils;
  *
  * <pre>
  * STATEMENT;                        starts in upper case, and may continue on indented lines
- * > topic key | value @time ^h=v    an input; time and headers are optional; ~N in a key is a big-endian int64
+ * > topic key | value @time ^h=v    an input; time and headers are optional; ~N in a key is a big-endian
+ * int64
  * < topic key | value @time         the next record that was written
  * = [a, b]                          the next row of the last SELECT, followed by "deleted" for a tombstone
  * ! text: reason                    the statement was rejected at this text, with this in its message
@@ -45,7 +46,8 @@ import org.apache.kafka.common.utils.Utils;
  * </pre>
  */
 final class CaseRunner {
-    private static final Pattern RECORD = Pattern.compile("(\\S+) (.*?) \\| (.*?)(?: @(\\d+))?((?: \\^\\w+=\\w+)*)");
+    private static final Pattern RECORD =
+            Pattern.compile("(\\S+) (.*?) \\| (.*?)(?: @(\\d+))?((?: \\^\\w+=\\w+)*)");
 
     private final SqlDriver sql;
     private List<ResultRow> rows = new ArrayList<>();
@@ -81,7 +83,8 @@ final class CaseRunner {
                 sql.subjects.put(subject[0], ((SqlType.Struct) Parser.type(subject[1])).fields());
             }
             case "sink" -> sql.sinkConfig.put(parts[1].split("=")[0], parts[1].split("=")[1]);
-            case "clock" -> sql.latest.driver.advanceWallClockTime(Duration.ofMillis(Long.parseLong(parts[1])));
+            case "clock" ->
+                sql.latest.driver.advanceWallClockTime(Duration.ofMillis(Long.parseLong(parts[1])));
             case "example" -> assertContains(sql.latest.diagnostics.drops().toString(), parts[1]);
             case "explain" -> assertContains(sql.latest.plan.explain(), parts[1]);
             case "columns", "topic", "queries", "drops", "rows", "time", "internal" ->
@@ -120,9 +123,11 @@ final class CaseRunner {
             case "topic" -> name + ": " + words(Stream.of(source.topic().name(), source.topic().partitions(),
                     source.topic().retentionMs(), source.cleanupPolicy()));
             case "queries" -> words(sql.catalog.queries().keySet().stream());
-            case "drops" -> words(query.diagnostics.drops().stream().map(drop -> drop.reason() + "=" + drop.count()));
+            case "drops" ->
+                words(query.diagnostics.drops().stream().map(drop -> drop.reason() + "=" + drop.count()));
             case "rows" -> query.diagnostics.rowsIn() + " " + query.diagnostics.rowsOut();
-            case "time" -> words(query.diagnostics.tasks().stream().map(t -> t.streamTimeMs() + " " + t.windowCloseMs()));
+            case "time" -> words(
+                    query.diagnostics.tasks().stream().map(t -> t.streamTimeMs() + " " + t.windowCloseMs()));
             default -> words(query.internalNames().stream());
         };
     }
@@ -163,7 +168,8 @@ final class CaseRunner {
         Arrays.stream(parts.group(5).split(" \\^")).skip(1).map(header -> header.split("="))
                 .forEach(header -> headers.add(header[0], Utils.utf8(header[1])));
         Long time = parts.group(4) == null ? defaultTime : Long.valueOf(parts.group(4));
-        return new ProducerRecord<>(parts.group(1), 0, time, bytes(parts.group(2)), bytes(parts.group(3)), headers);
+        return new ProducerRecord<>(parts.group(1), 0, time, bytes(parts.group(2)), bytes(parts.group(3)),
+                headers);
     }
 
     private static byte[] bytes(String text) {

@@ -19,12 +19,15 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Without the limits, each of these rows takes gigabytes or hours. */
 class HugeRowTest {
-    private static final String RECORD = "{\"s\":\"" + "a".repeat(500_000) + "\",\"a\":[" + repeat("{\"x\":1}", 50_000) + "]}";
+    private static final String RECORD =
+            "{\"s\":\"" + "a".repeat(500_000) + "\",\"a\":[" + repeat("{\"x\":1}", 50_000) + "]}";
 
     private final SqlDriver sql = new SqlDriver();
 
     HugeRowTest() {
-        sql.execute("CREATE STREAM s (s STRING, a ARRAY<STRUCT<x INT>>) WITH (KAFKA_TOPIC='s', FORMAT='JSON', PARTITIONS=1);");
+        sql.execute(
+                "CREATE STREAM s (s STRING, a ARRAY<STRUCT<x INT>>) WITH (KAFKA_TOPIC='s', FORMAT='JSON', "
+                        + "PARTITIONS=1);");
     }
 
     @AfterEach
@@ -34,7 +37,8 @@ class HugeRowTest {
 
     /** A # in the item stands for its number. */
     private static String repeat(String item, int count) {
-        return IntStream.range(0, count).mapToObj(i -> item.replace("#", "" + i)).collect(Collectors.joining(","));
+        return IntStream.range(0, count).mapToObj(i -> item.replace("#", "" + i))
+                .collect(Collectors.joining(","));
     }
 
     @TestFactory
@@ -57,7 +61,8 @@ class HugeRowTest {
                     assertTrue(drops.contains(entry.getValue()), drops);
 
                     rows.clear();
-                    sql.latest.process(new ProducerRecord<>("s", 0, 0L, null, Utils.utf8("{\"s\":\"a\",\"a\":[{}]}")));
+                    sql.latest.process(
+                            new ProducerRecord<>("s", 0, 0L, null, Utils.utf8("{\"s\":\"a\",\"a\":[{}]}")));
                     assertEquals(drops, sql.latest.diagnostics.drops().toString());
                     assertEquals(1, rows.size());
                 }));
@@ -79,7 +84,8 @@ class HugeRowTest {
 
     @Test
     void aLargeColumnThatIsOnlyReadCostsNoRows() {
-        List<ResultRow> rows = sql.push("SELECT LEN(s), EXPLODE(a)->x, s = s, LEN(s) AS again FROM s EMIT CHANGES;");
+        List<ResultRow> rows =
+                sql.push("SELECT LEN(s), EXPLODE(a)->x, s = s, LEN(s) AS again FROM s EMIT CHANGES;");
         sql.pipe("s", null, RECORD, 0);
         assertEquals(50_000, rows.size());
         assertEquals(List.of(500_000, 1, true, 500_000), List.of(rows.get(49_999).values().values()));
@@ -99,20 +105,24 @@ class HugeRowTest {
         sql.pipe("s", null, RECORD, 0);
         assertEquals(0, rows.size());
         assertEquals(List.of("UNWRITABLE_ROW 1"),
-                sql.latest.diagnostics.drops().stream().map(drop -> drop.reason() + " " + drop.count()).toList());
+                sql.latest.diagnostics.drops().stream().map(drop -> drop.reason() + " " + drop.count())
+                        .toList());
         assertEquals(0, sql.pull("SELECT EXPLODE(a), s FROM s;").size());
     }
 
     @Test
     void theArgumentsOfAllAggregatesShareOneLimit() {
-        sql.push("SELECT " + repeat("MAX(LPAD(s, 8000000 + #, 'x'))", 500) + " FROM s GROUP BY LEN(s) EMIT CHANGES;");
+        sql.push("SELECT " + repeat("MAX(LPAD(s, 8000000 + #, 'x'))", 500)
+                + " FROM s GROUP BY LEN(s) EMIT CHANGES;");
         sql.pipe("s", null, RECORD, 0);
         assertTrue(sql.latest.diagnostics.drops().toString().contains("row would be larger"));
     }
 
     @Test
     void anInsertIsRefused() {
-        String insert = "INSERT INTO s (s) VALUES (COALESCE(" + repeat("LPAD('', 8000000, 'x')", 2000) + "));";
-        assertTrue(assertThrows(SqlException.class, () -> sql.execute(insert)).getMessage().contains("of memory"));
+        String insert =
+                "INSERT INTO s (s) VALUES (COALESCE(" + repeat("LPAD('', 8000000, 'x')", 2000) + "));";
+        assertTrue(assertThrows(SqlException.class, () -> sql.execute(insert)).getMessage()
+                .contains("of memory"));
     }
 }

@@ -35,7 +35,8 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
     private final Path directory;
 
     /** The output is null for a persistent query. */
-    QueryDriver(QueryPlan plan, Map<String, String> overrides, Map<String, String> sinkConfig, Consumer<ResultRow> output) {
+    QueryDriver(QueryPlan plan, Map<String, String> overrides, Map<String, String> sinkConfig,
+            Consumer<ResultRow> output) {
         this.plan = plan;
         try {
             directory = Files.createTempDirectory("sql-test");
@@ -44,15 +45,18 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         }
 
         Properties properties = new Properties();
-        properties.putAll(Map.of("application.id", "test", "bootstrap.servers", "unused:1", "state.dir", directory.toString()));
+        properties.putAll(Map.of("application.id", "test", "bootstrap.servers", "unused:1", "state.dir",
+                directory.toString()));
         if (!overrides.containsKey("default.dsl.store")) {
-            properties.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+            properties.put("dsl.store.suppliers.class",
+                    BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
         }
         properties.putAll(overrides);
         properties.putAll(diagnostics.streamsConfig());
 
         StreamsConfig config = new StreamsConfig(properties);
-        topology = output == null ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, sinkConfig)
+        topology = output == null
+                ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, sinkConfig)
                 : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, output);
         driver = new TopologyTestDriver(topology, properties);
     }
@@ -61,15 +65,18 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
     List<ProducerRecord<byte[], byte[]>> process(ProducerRecord<byte[], byte[]> record) {
         if (plan.sources().stream().anyMatch(source -> source.topic().name().equals(record.topic()))) {
             driver.createInputTopic(record.topic(), new ByteArraySerializer(), new ByteArraySerializer())
-                    .pipeInput(new TestRecord<>(record.key(), record.value(), record.headers(), record.timestamp()));
+                    .pipeInput(new TestRecord<>(record.key(), record.value(), record.headers(),
+                            record.timestamp()));
         }
 
         if (plan.sink() == null) {
             return List.of();
         }
         String topic = plan.sink().topic().name();
-        return driver.createOutputTopic(topic, new ByteArrayDeserializer(), new ByteArrayDeserializer()).readRecordsToList()
-                .stream().map(out -> new ProducerRecord<>(topic, 0, out.timestamp(), out.key(), out.value())).toList();
+        return driver.createOutputTopic(topic, new ByteArrayDeserializer(), new ByteArrayDeserializer())
+                .readRecordsToList()
+                .stream().map(out -> new ProducerRecord<>(topic, 0, out.timestamp(), out.key(), out.value()))
+                .toList();
     }
 
     /** Returns the names of the stores and the repartition topics. */
@@ -91,7 +98,8 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         if (aggregate.window() == null) {
             return (T) driver.getTimestampedKeyValueStore(name);
         }
-        return (T) (aggregate.window().session() ? driver.getSessionStore(name) : driver.getTimestampedWindowStore(name));
+        return (T) (aggregate.window().session() ? driver.getSessionStore(name)
+                : driver.getTimestampedWindowStore(name));
     }
 
     @Override

@@ -10,7 +10,10 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the .cases files; see CaseRunner. A case starts with "== name". The lines before the first case begin every case. */
+/**
+ * Runs the .cases files; see CaseRunner. A case starts with "== name". The lines before the first case begin
+ * every case.
+ */
 class SemanticsTest {
     @TestFactory
     List<DynamicTest> cases() throws IOException {
@@ -20,7 +23,8 @@ class SemanticsTest {
                 String[] sections = Utils.utf8(input.readAllBytes()).replaceAll("\n +", " ").split("\n== ");
                 for (int i = 1; i < sections.length; i++) {
                     String[] nameAndLines = sections[i].split("\n", 2);
-                    tests.add(DynamicTest.dynamicTest(file + ": " + nameAndLines[0], () -> run(sections[0] + nameAndLines[1])));
+                    tests.add(DynamicTest.dynamicTest(file + ": " + nameAndLines[0],
+                            () -> run(sections[0] + nameAndLines[1])));
                 }
             }
         }
@@ -42,7 +46,8 @@ class SemanticsTest {
             runner.requireNothingPending();
             if (sql.latest != null) {
                 // A generated name contains a number that depends on the other steps.
-                assertFalse(sql.latest.internalNames().toString().contains("0000"), sql.latest.internalNames().toString());
+                assertFalse(sql.latest.internalNames().toString().contains("0000"),
+                        sql.latest.internalNames().toString());
             }
         }
     }

@@ -38,7 +38,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.utils.Utils;
 
-/** Executes statements without a broker. Queries see the records that arrive after they start, including each other's. */
+/**
+ * Executes statements without a broker. Queries see the records that arrive after they start, including each
+ * other's.
+ */
 public final class SqlDriver implements AutoCloseable, ClusterFacts {
     static final SerdeFactory SERDES = new SerdeFactory(Map.of());
 
@@ -91,10 +94,13 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
 
         if (plan.queryId() == null) {
             StreamReader reader = new StreamReader(plan, SERDES, diagnostics);
-            log.stream().filter(record -> record.topic().equals(plan.source().topic().name())).forEach(record -> reader.read(
-                    new ConsumerRecord<>(record.topic(), 0, 0, Objects.requireNonNullElse(record.timestamp(), 0L),
-                            TimestampType.CREATE_TIME, 0, 0, record.key(), record.value(), record.headers(), Optional.empty()),
-                    rows::add));
+            log.stream().filter(record -> record.topic().equals(plan.source().topic().name()))
+                    .forEach(record -> reader.read(
+                            new ConsumerRecord<>(record.topic(), 0, 0,
+                                    Objects.requireNonNullElse(record.timestamp(), 0L),
+                                    TimestampType.CREATE_TIME, 0, 0, record.key(), record.value(),
+                                    record.headers(), Optional.empty()),
+                            rows::add));
             return rows;
         }
 
@@ -128,7 +134,8 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
     @Override
     public List<Column> registeredColumns(String topic, boolean key, FormatSpec format) {
         return subjects.getOrDefault(
-                format.schemaId() == null ? topic + (key ? "-key" : "-value") : format.schemaId().toString(), List.of());
+                format.schemaId() == null ? topic + (key ? "-key" : "-value") : format.schemaId().toString(),
+                List.of());
     }
 
     @Override

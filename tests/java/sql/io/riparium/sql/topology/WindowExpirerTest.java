@@ -10,7 +10,8 @@ class WindowExpirerTest {
     void scanContinuesWithLaterRecords() {
         try (SqlDriver sql = new SqlDriver()) {
             sql.execute("CREATE SOURCE TABLE w (k STRING PRIMARY KEY, a INT)"
-                    + " WITH (KAFKA_TOPIC='w', VALUE_FORMAT='DELIMITED', WINDOW_TYPE='SESSION', PARTITIONS=1);");
+                    + " WITH (KAFKA_TOPIC='w', VALUE_FORMAT='DELIMITED', WINDOW_TYPE='SESSION', "
+                    + "PARTITIONS=1);");
 
             CaseRunner runner = new CaseRunner(sql);
             for (int key = 100; key < 250; key++) {

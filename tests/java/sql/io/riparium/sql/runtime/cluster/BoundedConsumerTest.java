@@ -32,13 +32,15 @@ class BoundedConsumerTest {
         Headers headers = new RecordHeaders().add("large", new byte[headerBytes]).add("empty", null);
         counter.deserialize("t", headers, ByteBuffer.allocate(keyBytes));
         counter.deserialize("t", headers, ByteBuffer.allocate(valueBytes));
-        assertThrows(SerializationException.class, () -> counter.deserialize("t", new RecordHeaders(), ByteBuffer.allocate(1)));
+        assertThrows(SerializationException.class,
+                () -> counter.deserialize("t", new RecordHeaders(), ByteBuffer.allocate(1)));
     }
 
     @Test
     void recordsWithOnlyHeadersEndThePollAndNoneIsLost() throws Exception {
         var partition = new TopicPartition("t", 0);
-        var large = new SimpleRecord(0, (byte[]) null, null, new RecordHeaders().add("h", new byte[5 << 20]).toArray());
+        var large = new SimpleRecord(0, (byte[]) null, null,
+                new RecordHeaders().add("h", new byte[5 << 20]).toArray());
 
         try (var consumer = new BoundedConsumer(Map.of("bootstrap.servers", "127.0.0.1:1"))) {
             consumer.assign(List.of(partition));
@@ -51,7 +53,8 @@ class BoundedConsumerTest {
                 assertEquals(0, consumer.poll(Duration.ZERO).count());
 
                 consumer.resume(List.of(partition));
-                assertEquals(offsets, consumer.poll(Duration.ZERO).records(partition).stream().map(it -> it.offset()).toList());
+                assertEquals(offsets, consumer.poll(Duration.ZERO).records(partition).stream()
+                        .map(it -> it.offset()).toList());
             }
         }
     }
@@ -62,16 +65,20 @@ class BoundedConsumerTest {
     }
 
     /** Buffers the records as a fetch response would. */
-    private static void receive(BoundedConsumer consumer, TopicPartition partition, MemoryRecords records) throws Exception {
+    private static void receive(BoundedConsumer consumer, TopicPartition partition, MemoryRecords records)
+            throws Exception {
         Object fetcher = read(read(consumer, "delegate"), "fetcher");
         var metrics =
-                Class.forName(CompletedFetch.class.getPackageName() + ".FetchMetricsAggregator").getDeclaredConstructors()[0];
+                Class.forName(CompletedFetch.class.getPackageName() + ".FetchMetricsAggregator")
+                        .getDeclaredConstructors()[0];
         var fetch = CompletedFetch.class.getDeclaredConstructors()[0];
         var add = FetchBuffer.class.getDeclaredMethod("add", CompletedFetch.class);
         List.of(metrics, fetch, add).forEach(member -> member.setAccessible(true));
 
-        add.invoke(read(fetcher, "fetchBuffer"), fetch.newInstance(read(fetcher, "log"), read(fetcher, "subscriptions"),
-                BufferSupplier.NO_CACHING, partition, new FetchResponseData.PartitionData().setRecords(records),
-                metrics.newInstance(read(fetcher, "metricsManager"), Set.of(partition)), 0L));
+        add.invoke(read(fetcher, "fetchBuffer"),
+                fetch.newInstance(read(fetcher, "log"), read(fetcher, "subscriptions"),
+                        BufferSupplier.NO_CACHING, partition,
+                        new FetchResponseData.PartitionData().setRecords(records),
+                        metrics.newInstance(read(fetcher, "metricsManager"), Set.of(partition)), 0L));
     }
 }

@@ -55,7 +55,8 @@ class CommandLogTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "[]", "{\"statement\":\"DROP STREAM s;\"}", "{\"ripariumPlanVersion\":1,\"validatedAt\":1}"})
+    @ValueSource(strings = {"", "[]", "{\"statement\":\"DROP STREAM s;\"}",
+            "{\"ripariumPlanVersion\":1,\"validatedAt\":1}"})
     void skipsAForeignRecord(String value) {
         log.apply(offset++, null, value.getBytes(StandardCharsets.UTF_8));
         assertEquals(CommandLog.Status.ERROR, log.outcome(1).orElseThrow().status());
@@ -64,9 +65,11 @@ class CommandLogTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"CREATE SOURCE CONNECTOR c WITH ('connector.class' = 'FileStreamSource');", "DROP CONNECTOR c;"})
+    @ValueSource(strings = {"CREATE SOURCE CONNECTOR c WITH ('connector.class' = 'FileStreamSource');",
+            "DROP CONNECTOR c;"})
     void skipsAConnectorStatement(String statement) {
-        CommandLog.Outcome outcome = append(new Command(Planner.VERSION, offset, statement, Map.of(), Map.of(), Map.of()));
+        CommandLog.Outcome outcome =
+                append(new Command(Planner.VERSION, offset, statement, Map.of(), Map.of(), Map.of()));
         assertEquals(CommandLog.Status.ERROR, outcome.status());
     }
 
@@ -74,7 +77,8 @@ class CommandLogTest {
     void skipsUnknownVersionsAndReservedProperties() {
         Map<String, String> facts = validate(COPY).facts();
         append(new Command(Planner.VERSION + 1, offset, COPY, Map.of(), facts, Map.of()));
-        append(new Command(Planner.VERSION, offset, COPY, Map.of("metric.reporters", "a.B"), facts, Map.of()));
+        append(new Command(Planner.VERSION, offset, COPY, Map.of("metric.reporters", "a.B"), facts,
+                Map.of()));
         assertEquals(Map.of(), log.state().queries());
         assertEquals(Set.of(), log.terminatedQueries());
     }
@@ -91,7 +95,8 @@ class CommandLogTest {
     @Test
     void runsNothingFromTheTopicOfAnEarlierBuild() {
         CommandLog earlier = new CommandLog();
-        Command command = new Command(Planner.VERSION - 1, 0, "CREATE TYPE t AS INT;", Map.of(), Map.of(), Map.of());
+        Command command =
+                new Command(Planner.VERSION - 1, 0, "CREATE TYPE t AS INT;", Map.of(), Map.of(), Map.of());
 
         earlier.apply(0, null, command.encode());
 

@@ -16,18 +16,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PropertyPolicyTest {
     @ParameterizedTest
-    @ValueSource(strings = {"bootstrap.servers", "sasl.jaas.config", "ssl.truststore.location", "security.providers", "state.dir",
-            "config.providers", "config.providers.file.class", "metric.reporters", "interceptor.classes", "rocksdb.config.setter",
-            "task.assignor.class", "default.client.supplier", "partition.assignment.strategy", "value.deserializer", "group.id",
-            "application.server", "transactional.id", "errors.dead.letter.queue.topic.name", "ksql.schema.registry.url"})
+    @ValueSource(strings = {"bootstrap.servers", "sasl.jaas.config", "ssl.truststore.location",
+            "security.providers", "state.dir",
+            "config.providers", "config.providers.file.class", "metric.reporters", "interceptor.classes",
+            "rocksdb.config.setter",
+            "task.assignor.class", "default.client.supplier", "partition.assignment.strategy",
+            "value.deserializer", "group.id",
+            "application.server", "transactional.id", "errors.dead.letter.queue.topic.name",
+            "ksql.schema.registry.url"})
     void refusesReservedPropertiesUnderEveryPrefix(String name) {
-        for (String prefix : List.of("", "ksql.streams.", "producer.", "ksql.streams.main.consumer.", "consumer.admin.")) {
-            assertThrows(ServerException.class, () -> PropertyPolicy.validate(Map.of(prefix + name, "java.lang.String")));
+        for (String prefix : List.of("", "ksql.streams.", "producer.", "ksql.streams.main.consumer.",
+                "consumer.admin.")) {
+            assertThrows(ServerException.class,
+                    () -> PropertyPolicy.validate(Map.of(prefix + name, "java.lang.String")));
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"auto.offset.reset,none", "commit.interval.ms,soon", "processing.guarantee,twice", "num.stream.threads,0",
+    @CsvSource({"auto.offset.reset,none", "commit.interval.ms,soon", "processing.guarantee,twice",
+            "num.stream.threads,0",
             "num.stream.threads,1000", "producer.batch.size,2000000000", "topic.x,${file:/etc/passwd:root}"})
     void refusesInvalidValues(String name, String value) {
         assertThrows(ServerException.class, () -> PropertyPolicy.validate(Map.of(name, value)));
@@ -42,7 +49,8 @@ class PropertyPolicyTest {
         ServerConfig server = server(Map.of());
         Exception error = assertThrows(ServerException.class, () -> server.requireOverridable(name, refused));
         assertTrue(error.getMessage().contains(name));
-        assertTrue(assertThrows(ConfigException.class, () -> server(Map.of(name, refused))).getMessage().contains(name));
+        assertTrue(assertThrows(ConfigException.class, () -> server(Map.of(name, refused))).getMessage()
+                .contains(name));
 
         if (accepted != null) {
             server.requireOverridable(name, accepted);
@@ -66,20 +74,25 @@ class PropertyPolicyTest {
     }
 
     private static ServerConfig server(Map<String, String> properties) {
-        Map<String, String> all = new HashMap<>(Map.of("bootstrap.servers", "unused:1", "state.dir", "unused"));
+        Map<String, String> all =
+                new HashMap<>(Map.of("bootstrap.servers", "unused:1", "state.dir", "unused"));
         all.putAll(properties);
         return new ServerConfig(all);
     }
 
     @Test
     void keepsOtherPropertiesUnderOneName() {
-        assertEquals(Map.of("auto.offset.reset", "earliest", "producer.linger.ms", "5", "unknown", "x"), PropertyPolicy.validate(
-                Map.of("consumer.auto.offset.reset", "EARLIEST", "ksql.streams.producer.linger.ms", "5", "unknown", "x")));
+        assertEquals(Map.of("auto.offset.reset", "earliest", "producer.linger.ms", "5", "unknown", "x"),
+                PropertyPolicy.validate(
+                        Map.of("consumer.auto.offset.reset", "EARLIEST", "ksql.streams.producer.linger.ms",
+                                "5", "unknown", "x")));
     }
 
     @ParameterizedTest
-    @CsvSource({"sasl.jaas.config,x,[hidden]", "ssl.keystore.key,x,[hidden]", "registry.basic.auth.user.info,x,[hidden]",
-            "registry.bearer.auth.token,x,[hidden]", "ksql.schema.registry.url,http://a:b@host,http://[hidden]@host",
+    @CsvSource({"sasl.jaas.config,x,[hidden]", "ssl.keystore.key,x,[hidden]",
+            "registry.basic.auth.user.info,x,[hidden]",
+            "registry.bearer.auth.token,x,[hidden]",
+            "ksql.schema.registry.url,http://a:b@host,http://[hidden]@host",
             "ksql.persistence.default.format.key,JSON,JSON"})
     void masksSecrets(String name, String value, String expected) {
         assertEquals(expected, PropertyPolicy.displayValue(name, value));

@@ -10,9 +10,10 @@ import org.junit.jupiter.api.Test;
 class DiagnosticsReportTest {
     @Test
     void sumsCountsAndKeepsErrorsAndTheLatestStreamTime() {
-        ObjectNode total = parse("""
-                {"state": "RUNNING", "error": "", "rowsIn": 3, "rowsOut": 1, "drops": [{"reason": "LATE", "count": 2}],
-                 "tasks": [{"partition": 10, "streamTimeMs": 5}]}""");
+        ObjectNode total =
+                parse("""
+                        {"state": "RUNNING", "error": "", "rowsIn": 3, "rowsOut": 1, "drops": [{"reason": "LATE", "count": 2}],
+                         "tasks": [{"partition": 10, "streamTimeMs": 5}]}""");
 
         DiagnosticsReport.merge(total, parse("""
                 {"state": "ERROR", "error": "x", "rowsIn": 4, "rowsOut": 2,
@@ -22,7 +23,8 @@ class DiagnosticsReportTest {
         assertEquals(parse("""
                 {"state": "ERROR", "error": "x", "rowsIn": 7, "rowsOut": 3,
                  "drops": [{"reason": "FILTERED", "count": 1}, {"reason": "LATE", "count": 3}],
-                 "tasks": [{"partition": 2, "streamTimeMs": 1}, {"partition": 10, "streamTimeMs": 9}]}""").toString(),
+                 "tasks": [{"partition": 2, "streamTimeMs": 1}, {"partition": 10, "streamTimeMs": 9}]}""")
+                .toString(),
                 total.toString());
     }
 

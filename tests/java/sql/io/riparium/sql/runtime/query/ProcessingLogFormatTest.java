@@ -22,19 +22,25 @@ class ProcessingLogFormatTest {
             SERIALIZATION     | false | serializationError                 | [3, [key, m, null, [c], t]]
             STREAMS_THREAD    | false | kafkaStreamsThreadError->cause     | [4, [c]]
             """)
-    void theStreamReadsEachKindOfEntry(ProcessingError.Type type, boolean includesRows, String field, String expected) {
+    void theStreamReadsEachKindOfEntry(ProcessingError.Type type, boolean includesRows, String field,
+            String expected) {
         Object data = type == ProcessingError.Type.DESERIALIZATION
                 ? new byte[]{1}
                 : new Row(null, Map.of("k", List.of(LocalDate.EPOCH)), 1);
-        ProcessingError error = new ProcessingError(type, "m", new IllegalStateException("c"), data, "t", true);
+        ProcessingError error =
+                new ProcessingError(type, "m", new IllegalStateException("c"), data, "t", true);
 
         try (SqlDriver sql = new SqlDriver()) {
-            sql.execute("CREATE STREAM topic (a INT) WITH (KAFKA_TOPIC = 'log', FORMAT = 'JSON', PARTITIONS = 1);");
+            sql.execute(
+                    "CREATE STREAM topic (a INT) WITH (KAFKA_TOPIC = 'log', FORMAT = 'JSON', "
+                            + "PARTITIONS = 1);");
             sql.execute(ProcessingLogFormat.createStream("LOG", "log"));
             sql.pipe("log", null, ProcessingLogFormat.entry("Q", error, includesRows, 5).toString(), 0);
 
-            assertEquals("[[processing.Q, ERROR, 5]]", sql.pull("SELECT logger, level, time FROM log;").toString());
-            assertEquals(expected, sql.pull("SELECT message->type, message->" + field + " FROM log;").get(0).toString());
+            assertEquals("[[processing.Q, ERROR, 5]]",
+                    sql.pull("SELECT logger, level, time FROM log;").toString());
+            assertEquals(expected,
+                    sql.pull("SELECT message->type, message->" + field + " FROM log;").get(0).toString());
         }
     }
 }

@@ -12,7 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The principal behind a connection, by the rules of engine/platform/peers.h. Any thread. Source: proc(5). */
+/**
+ * The principal behind a connection, by the rules of engine/platform/peers.h. Any thread. Source: proc(5).
+ */
 public enum PeerKind {
     OWNER,
     CONNECT_WORKER,
@@ -74,7 +76,8 @@ public enum PeerKind {
 
     /** Returns the process IDs or descriptors in a folder of /proc. */
     private static List<Long> newestFirst(String folder) {
-        return Stream.ofNullable(new File(folder).list()).flatMap(Stream::of).filter(name -> Character.isDigit(name.charAt(0)))
+        return Stream.ofNullable(new File(folder).list()).flatMap(Stream::of)
+                .filter(name -> Character.isDigit(name.charAt(0)))
                 .map(Long::valueOf).sorted(Comparator.reverseOrder()).toList();
     }
 }

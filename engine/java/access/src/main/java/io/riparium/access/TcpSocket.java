@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** An open TCP socket of this machine. Any thread. Source: Linux's Documentation/networking/proc_net_tcp.rst. */
+/**
+ * An open TCP socket of this machine. Any thread. Source: Linux's Documentation/networking/proc_net_tcp.rst.
+ */
 record TcpSocket(InetSocketAddress local, InetSocketAddress remote, int uid, long inode) {
     /** The kernel can skip a row if other sockets close while the table is read. */
     static final int ATTEMPTS = 3;
@@ -47,9 +49,11 @@ record TcpSocket(InetSocketAddress local, InetSocketAddress remote, int uid, lon
             rows.stream().filter(row -> row.contains(port))
                     .map(row -> SPACES.split(row.trim()))
                     .filter(row -> row[LOCAL_ADDRESS].endsWith(port))
-                    .filter(row -> !row[INODE].equals("0")) // A closed socket has no inode, and can be listed as root's.
-                    .forEach(row -> sockets.add(new TcpSocket(address(row[LOCAL_ADDRESS]), address(row[REMOTE_ADDRESS]),
-                            Integer.parseUnsignedInt(row[UID]), Long.parseLong(row[INODE]))));
+                    // A closed socket has no inode, and can be listed as root's.
+                    .filter(row -> !row[INODE].equals("0"))
+                    .forEach(row -> sockets
+                            .add(new TcpSocket(address(row[LOCAL_ADDRESS]), address(row[REMOTE_ADDRESS]),
+                                    Integer.parseUnsignedInt(row[UID]), Long.parseLong(row[INODE]))));
         }
         return sockets;
     }

@@ -1,2 +1,4 @@
-/** Authenticates the clients and servers of Kafka Connect workers and SQL servers. See .github/SECURITY.md. */
+/**
+ * Authenticates the clients and servers of Kafka Connect workers and SQL servers. See .github/SECURITY.md.
+ */
 package io.riparium.access;

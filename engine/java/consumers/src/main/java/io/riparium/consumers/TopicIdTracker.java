@@ -18,9 +18,10 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Timer;
 
 /**
- * Notices that a consumer's topic was deleted and created again. KafkaConsumer then keeps its position, and skips the first
- * records of the new topic. It fetches by topic ID (KIP-516), so its metadata has the new ID before poll() returns a new
- * record. No API exposes that metadata: check this class when upgrading Kafka. The consumer's thread only.
+ * Notices that a consumer's topic was deleted and created again. KafkaConsumer then keeps its position, and
+ * skips the first records of the new topic. It fetches by topic ID (KIP-516), so its metadata has the new ID
+ * before poll() returns a new record. No API exposes that metadata: check this class when upgrading Kafka.
+ * The consumer's thread only.
  */
 public final class TopicIdTracker {
     private static final long REFRESH_BACKOFF_MS = 50;
@@ -29,7 +30,10 @@ public final class TopicIdTracker {
     private final Metadata metadata;
     private final Map<String, Uuid> known;
 
-    /** The consumer must be a KafkaConsumer. A topic without an expected ID gets the first one that the consumer sees. */
+    /**
+     * The consumer must be a KafkaConsumer. A topic without an expected ID gets the first one that the
+     * consumer sees.
+     */
     public TopicIdTracker(Consumer<?, ?> consumer, Map<String, Uuid> expected) {
         this.consumer = consumer;
         Object delegate = read(KafkaConsumer.class, "delegate", consumer);
@@ -38,7 +42,10 @@ public final class TopicIdTracker {
         known.values().removeIf(Uuid.ZERO_UUID::equals); // Brokers before Kafka 2.8 have no IDs.
     }
 
-    /** Returns the topics whose ID has changed since the last call. Call it after each poll(), before using the records. */
+    /**
+     * Returns the topics whose ID has changed since the last call. Call it after each poll(), before using
+     * the records.
+     */
     public Set<String> takeRecreated() {
         Set<String> recreated = new TreeSet<>();
         metadata.topicIds().forEach((topic, id) -> {
@@ -55,15 +62,19 @@ public final class TopicIdTracker {
         return known.containsKey(topic) && !known.get(topic).equals(metadata.topicIds().get(topic));
     }
 
-    /** Whether the brokers have reported that this ID is gone. A consumer that reaches no broker forgets all IDs (KIP-899). */
+    /**
+     * Whether the brokers have reported that this ID is gone. A consumer that reaches no broker forgets all
+     * IDs (KIP-899).
+     */
     public boolean isKnownDeleted(String topic, String id) {
         return !id.isEmpty() && !metadata.fetch().isBootstrapConfigured()
                 && !id.equals(String.valueOf(metadata.topicIds().get(topic)));
     }
 
     /**
-     * Fetches the current IDs, and returns false if no broker responds in time. Otherwise a paused consumer notices a deletion only
-     * after metadata.max.age.ms. A rebalance listener may call this. A wakeup() stays pending.
+     * Fetches the current IDs, and returns false if no broker responds in time. Otherwise a paused consumer
+     * notices a deletion only after metadata.max.age.ms. A rebalance listener may call this. A wakeup() stays
+     * pending.
      */
     public boolean refresh(Duration timeout) {
         Timer timer = Time.SYSTEM.timer(timeout);
@@ -72,7 +83,8 @@ public final class TopicIdTracker {
         boolean isWoken = false;
         for (; metadata.updateVersion() == version && timer.notExpired(); timer.sleep(REFRESH_BACKOFF_MS)) {
             try {
-                consumer.listTopics(Duration.ofMillis(timer.remainingMs())); // The consumer sends the update only while a call waits.
+                // The consumer sends the update only while a call waits.
+                consumer.listTopics(Duration.ofMillis(timer.remainingMs()));
             } catch (WakeupException e) {
                 isWoken = true;
             } catch (KafkaException e) {
@@ -86,7 +98,10 @@ public final class TopicIdTracker {
         return metadata.updateVersion() != version && !metadata.fetch().isBootstrapConfigured();
     }
 
-    /** Returns the metadata for an offset commit, which names the topic's ID as in decision 0106. It is empty without an ID. */
+    /**
+     * Returns the metadata for an offset commit, which names the topic's ID as in decision 0106. It is empty
+     * without an ID.
+     */
     public String commitMetadata(String topic) {
         return known.containsKey(topic) ? commitPrefix() + known.get(topic) : "";
     }
@@ -97,8 +112,9 @@ public final class TopicIdTracker {
     }
 
     /**
-     * Takes the metadata of a partition's committed offset, and returns false if that offset is for another topic ID. Metadata
-     * without an ID, as from a reset, is accepted. If the consumer does not know the ID yet, takeRecreated() reports a difference.
+     * Takes the metadata of a partition's committed offset, and returns false if that offset is for another
+     * topic ID. Metadata without an ID, as from a reset, is accepted. If the consumer does not know the ID
+     * yet, takeRecreated() reports a difference.
      */
     public boolean resumeFrom(String topic, String commitMetadata) {
         if (!commitMetadata.matches(Pattern.quote(commitPrefix()) + "[\\w-]{22}")) {
@@ -121,7 +137,8 @@ public final class TopicIdTracker {
             field.setAccessible(true);
             return field.get(owner);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Unsupported version of Kafka's consumer: " + type + " has no field " + name, e);
+            throw new IllegalStateException(
+                    "Unsupported version of Kafka's consumer: " + type + " has no field " + name, e);
         }
     }
 }

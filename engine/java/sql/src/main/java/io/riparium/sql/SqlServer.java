@@ -19,7 +19,10 @@ import org.slf4j.LoggerFactory;
 public final class SqlServer {
     private SqlServer() {}
 
-    /** Takes the path of a properties file. If the start fails, the last line has the cause and the exit code is 1. */
+    /**
+     * Takes the path of a properties file. If the start fails, the last line has the cause and the exit code
+     * is 1.
+     */
     public static void main(String[] arguments) {
         if (arguments.length != 1) {
             System.err.println("Usage: java io.riparium.sql.SqlServer FILE.properties");
@@ -45,7 +48,8 @@ public final class SqlServer {
         // SLF4J prints warnings if two threads initialize it at once.
         LoggerFactory.getILoggerFactory();
         try (StateDirectory directory = new StateDirectory(config.stateDirectory())) {
-            CompletableFuture<RestServer> binding = CompletableFuture.supplyAsync(() -> new RestServer(config));
+            CompletableFuture<RestServer> binding =
+                    CompletableFuture.supplyAsync(() -> new RestServer(config));
             SqlEngine engine = new SqlEngine(config, directory, () -> binding.join().address());
             Runtime.getRuntime().addShutdownHook(new Thread(engine::stop, "sql-shutdown"));
 
@@ -53,7 +57,8 @@ public final class SqlServer {
             binding.join().serve(engine);
 
             HostInfo address = binding.join().address();
-            System.out.println("SQL server is ready at http://" + Utils.formatAddress(address.host(), address.port()));
+            System.out.println(
+                    "SQL server is ready at http://" + Utils.formatAddress(address.host(), address.port()));
             Thread.currentThread().join();
         }
     }

@@ -28,9 +28,11 @@ public final class CloudWatchLogsSourceTask extends BaseSourceTask {
     @Override
     protected List<String> discover() {
         List<String> wanted = settings.getList("aws.cloudwatch.log.streams");
-        List<String> streams = client.describeLogStreamsPaginator(request -> request.logGroupName(group)).logStreams()
-                .stream().map(stream -> stream.logStreamName()).filter(name -> wanted.isEmpty() || wanted.contains(name))
-                .toList();
+        List<String> streams =
+                client.describeLogStreamsPaginator(request -> request.logGroupName(group)).logStreams()
+                        .stream().map(stream -> stream.logStreamName())
+                        .filter(name -> wanted.isEmpty() || wanted.contains(name))
+                        .toList();
         hasStreams = !streams.isEmpty();
         return streams;
     }
@@ -42,13 +44,15 @@ public final class CloudWatchLogsSourceTask extends BaseSourceTask {
 
     @Override
     protected String status() {
-        return hasStreams ? null : group + " has no matching log stream yet. Check aws.cloudwatch.log.streams.";
+        return hasStreams ? null
+                : group + " has no matching log stream yet. Check aws.cloudwatch.log.streams.";
     }
 
     @Override
     protected RuntimeException explain(RuntimeException error) {
         String action = "read the log group " + group;
-        return error instanceof SdkException aws ? CloudWatchLogsSourceConnector.AWS.explain(action, aws) : error;
+        return error instanceof SdkException aws ? CloudWatchLogsSourceConnector.AWS.explain(action, aws)
+                : error;
     }
 
     @Override

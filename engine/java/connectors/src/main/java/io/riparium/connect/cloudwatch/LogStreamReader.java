@@ -16,8 +16,8 @@ import software.amazon.awssdk.services.cloudwatchlogs.model.InvalidParameterExce
 import software.amazon.awssdk.services.cloudwatchlogs.model.ResourceNotFoundException;
 
 /**
- * Follows one log stream. Page tokens expire after a day, so an offset is a timestamp and the number of events that
- * were read with that timestamp.
+ * Follows one log stream. Page tokens expire after a day, so an offset is a timestamp and the number of
+ * events that were read with that timestamp.
  */
 final class LogStreamReader implements SourceReader {
     private final CloudWatchLogsClient client;
@@ -32,12 +32,14 @@ final class LogStreamReader implements SourceReader {
     private long toSkip;
     private String token;
 
-    LogStreamReader(CloudWatchLogsClient client, Settings settings, String stream, OffsetStorageReader offsets) {
+    LogStreamReader(CloudWatchLogsClient client, Settings settings, String stream,
+            OffsetStorageReader offsets) {
         this.client = client;
         this.stream = stream;
         group = settings.getString("aws.cloudwatch.log.group");
         topic = Topics.legalName(
-                settings.getString("kafka.topic.format").replace("${log-group}", group).replace("${log-stream}", stream));
+                settings.getString("kafka.topic.format").replace("${log-group}", group)
+                        .replace("${log-stream}", stream));
         idleMs = settings.getLong("aws.poll.interval.ms");
 
         partition = Map.of("stream", group + ":" + stream);
@@ -57,7 +59,8 @@ final class LogStreamReader implements SourceReader {
                     .startFromHead(true).startTime(queryStartMs).nextToken(token)));
         } catch (InvalidParameterException | ResourceNotFoundException e) {
             if (token == null && e instanceof InvalidParameterException) throw e;
-            token = null; // The token has expired, or the stream was deleted and the next discovery removes it.
+            // The token has expired, or the stream was deleted and the next discovery removes it.
+            token = null;
             return new Page(List.of(), idleMs);
         }
     }
@@ -73,7 +76,8 @@ final class LogStreamReader implements SourceReader {
             }
             if (event.timestamp() == timestamp) count++;
 
-            records.add(new SourceRecord(partition, Map.of("timestamp", timestamp, "count", count), topic, null,
+            records.add(new SourceRecord(partition, Map.of("timestamp", timestamp, "count", count), topic,
+                    null,
                     Schema.STRING_SCHEMA, stream, Schema.STRING_SCHEMA, event.message(), event.timestamp()));
         }
 

@@ -18,8 +18,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /**
- * Gives a sink task retries, the dead letter queue and a notice. Connect does the waiting between retries, so the task
- * stays in its consumer group and can be stopped. Everything runs on the task's thread.
+ * Gives a sink task retries, the dead letter queue and a notice. Connect does the waiting between retries, so
+ * the task stays in its consumer group and can be stopped. Everything runs on the task's thread.
  */
 public abstract class BaseSinkTask extends SinkTask {
     private static final long MAX_BACKOFF_MS = 30_000;
@@ -49,7 +49,10 @@ public abstract class BaseSinkTask extends SinkTask {
 
     protected abstract RetryPolicy retryPolicy();
 
-    /** Completes or rejects each record, or throws RetriableException to be called again with the remaining ones. */
+    /**
+     * Completes or rejects each record, or throws RetriableException to be called again with the remaining
+     * ones.
+     */
     protected abstract void write(List<SinkRecord> records);
 
     /** Returns the notice to show while nothing fails, or null. */
@@ -102,7 +105,8 @@ public abstract class BaseSinkTask extends SinkTask {
     }
 
     /** Riparium's worker calls this before start(), because Connect's API has no topic IDs. */
-    public final void trackTopics(UnaryOperator<String> ids, BiPredicate<String, String> isDeleted, BooleanSupplier refresh) {
+    public final void trackTopics(UnaryOperator<String> ids, BiPredicate<String, String> isDeleted,
+            BooleanSupplier refresh) {
         topicIds = ids;
         deletedTopics = isDeleted;
         topicRefresh = refresh;
@@ -136,11 +140,13 @@ public abstract class BaseSinkTask extends SinkTask {
     /** Sends a record to the errant record reporter (KIP-610), or fails the task if there is none. */
     protected final void reject(SinkRecord record, String reason) {
         String message = "Cannot write the record at topic " + record.originalTopic() + ", partition "
-                + record.originalKafkaPartition() + ", offset " + record.originalKafkaOffset() + ". " + reason;
+                + record.originalKafkaPartition() + ", offset " + record.originalKafkaOffset() + ". "
+                + reason;
         ErrantRecordReporter reporter = context.errantRecordReporter();
         if (reporter == null) {
             throw new DataException(message
-                    + " To skip such records, set errors.tolerance=all and errors.deadletterqueue.topic.name.");
+                    + " To skip such records, set errors.tolerance=all and "
+                    + "errors.deadletterqueue.topic.name.");
         }
 
         reporter.report(record, new DataException(message));

@@ -7,7 +7,10 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.SourceConnector;
 
-/** A source connector whose tasks all get its configuration, and divide the work by {@link Settings#isAssigned}. */
+/**
+ * A source connector whose tasks all get its configuration, and divide the work by {@link
+ * Settings#isAssigned}.
+ */
 public abstract class BaseSourceConnector extends SourceConnector {
     private final Options options;
     private final Class<? extends Task> taskClass;

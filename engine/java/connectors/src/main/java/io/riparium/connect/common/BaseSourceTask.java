@@ -11,7 +11,10 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
-/** Discovers a connector's inputs, polls those of this task in turn, and retries transient errors without limit. */
+/**
+ * Discovers a connector's inputs, polls those of this task in turn, and retries transient errors without
+ * limit.
+ */
 public abstract class BaseSourceTask extends SourceTask {
     /** Connect can pause or stop a task only between polls. */
     private static final long MAX_SLEEP_MS = 250;
@@ -75,7 +78,8 @@ public abstract class BaseSourceTask extends SourceTask {
 
         try {
             if (nowMs() >= discoveryDueMs) refreshInputs();
-            var next = inputs.entrySet().stream().min(Comparator.comparingLong(each -> each.getValue().dueMs));
+            var next =
+                    inputs.entrySet().stream().min(Comparator.comparingLong(each -> each.getValue().dueMs));
             boolean isDue = sleepUntil(next.map(each -> each.getValue().dueMs).orElse(discoveryDueMs));
             var records = isDue && next.isPresent() ? read(next.get().getKey(), next.get().getValue()) : null;
 

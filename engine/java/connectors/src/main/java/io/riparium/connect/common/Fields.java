@@ -8,7 +8,10 @@ import org.apache.kafka.connect.errors.DataException;
 public final class Fields {
     private Fields() {}
 
-    /** Follows a path such as after.id. If a field is missing, the DataException refers to the configuration key. */
+    /**
+     * Follows a path such as after.id. If a field is missing, the DataException refers to the configuration
+     * key.
+     */
     public static Object get(Object value, String path, String key) {
         for (String name : path.split("\\.")) {
             if (value instanceof Struct struct && struct.schema().field(name) != null) {
@@ -16,7 +19,8 @@ public final class Fields {
             } else if (value instanceof Map<?, ?> map && map.containsKey(name)) {
                 value = map.get(name);
             } else if (value != null) {
-                throw new DataException("Its value has no field " + path + ". Check " + key + " and value.converter.");
+                throw new DataException(
+                        "Its value has no field " + path + ". Check " + key + " and value.converter.");
             }
         }
         return value;

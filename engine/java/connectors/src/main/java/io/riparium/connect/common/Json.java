@@ -22,7 +22,8 @@ public final class Json {
     /** {@code decimalFormat} is BASE64 or NUMERIC. */
     public Json(String decimalFormat) {
         converter.configure(
-                Map.of("schemas.enable", false, "replace.null.with.default", false, "decimal.format", decimalFormat),
+                Map.of("schemas.enable", false, "replace.null.with.default", false, "decimal.format",
+                        decimalFormat),
                 false);
     }
 
@@ -39,11 +40,15 @@ public final class Json {
         return converter.toConnectData("", json);
     }
 
-    /** Returns one JSON value on one line. Text that is a JSON object or array is kept, and other text is quoted. */
+    /**
+     * Returns one JSON value on one line. Text that is a JSON object or array is kept, and other text is
+     * quoted.
+     */
     public String embeddable(Schema schema, Object value) {
         String text = text(schema, value);
         if (!(value instanceof String || value instanceof byte[])) return text;
-        return isContainer(text) ? text.replace('\n', ' ').replace('\r', ' ').trim() : new TextNode(text).toString();
+        return isContainer(text) ? text.replace('\n', ' ').replace('\r', ' ').trim()
+                : new TextNode(text).toString();
     }
 
     /** Returns a string as it is, bytes as UTF-8 text, and anything else as JSON. */

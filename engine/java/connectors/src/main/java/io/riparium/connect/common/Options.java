@@ -89,7 +89,8 @@ public final class Options {
     }
 
     public Options millis(String key, long fallback, long min, String label, String help) {
-        var range = ConfigDef.Range.between(min, Long.MAX_VALUE / 2); // A time plus this value cannot overflow.
+        // A time plus this value cannot overflow.
+        var range = ConfigDef.Range.between(min, Long.MAX_VALUE / 2);
         return define(key, Type.LONG, fallback, range, null, label + " (ms)", help);
     }
 
@@ -137,10 +138,12 @@ public final class Options {
         return result;
     }
 
-    private Options define(String key, Type type, Object fallback, ConfigDef.Validator validator, Choices choices,
+    private Options define(String key, Type type, Object fallback, ConfigDef.Validator validator,
+            Choices choices,
             String label, String help) {
         definition.define(key, type, fallback, validator, importance, help, group, definition.names().size(),
                 ConfigDef.Width.MEDIUM, label, choices);
-        return fallback == REQUIRED ? rejectIf(key, settings -> !settings.has(key), "Set " + key + ".") : this;
+        return fallback == REQUIRED ? rejectIf(key, settings -> !settings.has(key), "Set " + key + ".")
+                : this;
     }
 }

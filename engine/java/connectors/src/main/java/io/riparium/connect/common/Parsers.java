@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Parsers for configuration values. They throw IllegalArgumentException without the value, which may be secret. */
+/**
+ * Parsers for configuration values. They throw IllegalArgumentException without the value, which may be
+ * secret.
+ */
 public final class Parsers {
     private Parsers() {}
 
@@ -24,14 +27,16 @@ public final class Parsers {
 
     /** Parses comma-separated base URLs, and removes their trailing slashes. */
     public static List<String> urls(String text) {
-        return Stream.of(text.split(",", -1)).map(each -> url(each).toString().replaceAll("/+$", "")).toList();
+        return Stream.of(text.split(",", -1)).map(each -> url(each).toString().replaceAll("/+$", ""))
+                .toList();
     }
 
     /** Parses text such as "a:1,b:2". Names may repeat. */
     public static List<Map.Entry<String, String>> pairs(String text, String separator, char assignment) {
         return Stream.of(text.split(Pattern.quote(separator))).filter(pair -> !pair.isBlank()).map(pair -> {
             int at = pair.indexOf(assignment);
-            if (at < 1) throw new IllegalArgumentException("Write each entry as name" + assignment + "value.");
+            if (at < 1)
+                throw new IllegalArgumentException("Write each entry as name" + assignment + "value.");
             return Map.entry(pair.substring(0, at).trim(), pair.substring(at + 1).trim());
         }).toList();
     }

@@ -46,7 +46,10 @@ public final class Settings extends AbstractConfig {
         return Objects.toString(originals().get(key), fallback);
     }
 
-    /** Returns whether the connector replaces another vendor's class, and must follow it. See the extension's KeyTable. */
+    /**
+     * Returns whether the connector replaces another vendor's class, and must follow it. See the extension's
+     * KeyTable.
+     */
     public boolean isCompatible() {
         return originals().containsKey("riparium.compatible");
     }

@@ -11,8 +11,8 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /**
- * Reads a stream of Kinesis or DynamoDB. A shard starts only when its parents have ended, which keeps the order of each
- * key across splits and merges.
+ * Reads a stream of Kinesis or DynamoDB. A shard starts only when its parents have ended, which keeps the
+ * order of each key across splits and merges.
  */
 public final class ShardReader implements SourceReader {
     /** The member of a source offset that holds the sequence number. */
@@ -75,7 +75,8 @@ public final class ShardReader implements SourceReader {
             batch = new Batch(List.of(), null, false); // The shard has expired since the round began.
         }
 
-        for (SourceRecord record : batch.records) position.sequence = (String) record.sourceOffset().get(SEQUENCE);
+        for (SourceRecord record : batch.records)
+            position.sequence = (String) record.sourceOffset().get(SEQUENCE);
         position.iterator = batch.nextIterator;
         position.hasEnded = batch.nextIterator == null;
 

@@ -31,7 +31,8 @@ public final class TaskNotice implements TaskNoticeMBean {
             try {
                 name = new ObjectName("io.riparium.connect:type=task,connector="
                         + ObjectName.quote(settings.raw("name", "")) + ",task=" + settings.taskId());
-                if (OWNERS.put(name, this) != null) ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
+                if (OWNERS.put(name, this) != null)
+                    ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
                 ManagementFactory.getPlatformMBeanServer().registerMBean(this, name);
             } catch (JMException e) {
                 LOG.info("Cannot register the MBean {}", name, e);
@@ -42,7 +43,8 @@ public final class TaskNotice implements TaskNoticeMBean {
     void unregister() {
         synchronized (OWNERS) {
             try {
-                if (OWNERS.remove(name, this)) ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
+                if (OWNERS.remove(name, this))
+                    ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
             } catch (JMException e) {
                 LOG.info("Cannot unregister the MBean {}", name, e);
             }

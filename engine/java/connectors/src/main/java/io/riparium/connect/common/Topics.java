@@ -14,7 +14,8 @@ public final class Topics {
     /** Throws IllegalArgumentException for an illegal name. */
     public static void check(String name) {
         if (!legalName(name).equals(name)) {
-            throw new IllegalArgumentException("Use at most 249 letters, digits, dots, hyphens and underscores.");
+            throw new IllegalArgumentException(
+                    "Use at most 249 letters, digits, dots, hyphens and underscores.");
         }
     }
 }

@@ -17,10 +17,11 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 /** Builds the records of one table. Items have no common schema, so keys and images are JSON text. */
 record ChangeEvents(String table, String topic, List<String> keyNames) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final Schema ENVELOPE = SchemaBuilder.struct().name("io.riparium.connect.dynamodb.Envelope")
-            .field("op", Schema.STRING_SCHEMA).field("before", Schema.OPTIONAL_STRING_SCHEMA)
-            .field("after", Schema.OPTIONAL_STRING_SCHEMA).field("table", Schema.STRING_SCHEMA)
-            .field("ts_ms", Schema.INT64_SCHEMA).build();
+    private static final Schema ENVELOPE =
+            SchemaBuilder.struct().name("io.riparium.connect.dynamodb.Envelope")
+                    .field("op", Schema.STRING_SCHEMA).field("before", Schema.OPTIONAL_STRING_SCHEMA)
+                    .field("after", Schema.OPTIONAL_STRING_SCHEMA).field("table", Schema.STRING_SCHEMA)
+                    .field("ts_ms", Schema.INT64_SCHEMA).build();
 
     /** {@code op} is r, c, u or d, as in Debezium. A missing image is empty. */
     record Change(String op, Map<String, AttributeValue> keys, Map<String, AttributeValue> before,
@@ -31,7 +32,8 @@ record ChangeEvents(String table, String topic, List<String> keyNames) {
         keyNames.forEach(name -> key.set(name, json(change.keys.get(name))));
         Struct value = new Struct(ENVELOPE).put("op", change.op).put("before", image(change.before))
                 .put("after", image(change.after)).put("table", table).put("ts_ms", change.timeMs);
-        return new SourceRecord(partition, offset, topic, Schema.STRING_SCHEMA, key.toString(), ENVELOPE, value);
+        return new SourceRecord(partition, offset, topic, Schema.STRING_SCHEMA, key.toString(), ENVELOPE,
+                value);
     }
 
     private static String image(Map<String, AttributeValue> item) {

@@ -43,7 +43,8 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
                 table.keySchema().stream().map(key -> key.attributeName()).toList());
 
         OffsetStorageReader offsets = context.offsetStorageReader();
-        var snapshot = new SnapshotReader(tables, events, limit("dynamodb.snapshot.max.poll.records"), offsets);
+        var snapshot =
+                new SnapshotReader(tables, events, limit("dynamodb.snapshot.max.poll.records"), offsets);
         if (settings.is(MODE, "SNAPSHOT")) return snapshot;
 
         if (table.streamSpecification() == null || !table.streamSpecification().streamEnabled()) {
@@ -52,10 +53,12 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
         }
 
         boolean hasSnapshot = !settings.is(MODE, "CDC");
-        var shards = new StreamShards(streams, table.latestStreamArn(), events, limit("dynamodb.cdc.max.poll.records"),
+        var shards = new StreamShards(streams, table.latestStreamArn(), events,
+                limit("dynamodb.cdc.max.poll.records"),
                 () -> hasSnapshot ? snapshot.coveredUntilMs() : 0);
         var partitions = shards.shards().stream().map(shard -> shards.partition(shard.id())).toList();
-        if (offsets.offsets(partitions).values().stream().anyMatch(Objects::nonNull)) snapshot.onStreamResumed();
+        if (offsets.offsets(partitions).values().stream().anyMatch(Objects::nonNull))
+            snapshot.onStreamResumed();
 
         var changes = new ShardReader(shards, offsets, settings.getLong("poll.linger.ms"));
         return () -> hasSnapshot && !snapshot.isDone() ? snapshot.read() : changes.read();

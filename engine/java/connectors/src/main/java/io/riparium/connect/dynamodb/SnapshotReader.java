@@ -43,7 +43,8 @@ final class SnapshotReader implements SourceReader {
 
         if (hasOffset && !isDone) {
             lastKey = new HashMap<>();
-            events.keyNames().forEach(name -> lastKey.put(name, parseKey(String.valueOf(offset.get("key." + name)))));
+            events.keyNames()
+                    .forEach(name -> lastKey.put(name, parseKey(String.valueOf(offset.get("key." + name)))));
         }
     }
 
@@ -52,8 +53,9 @@ final class SnapshotReader implements SourceReader {
     }
 
     /**
-     * Call this if the stream was read before. An empty snapshot stores no offset, so a restart repeats it. The new one
-     * cannot replace any change, because it does not show which of the items sent earlier were deleted.
+     * Call this if the stream was read before. An empty snapshot stores no offset, so a restart repeats it.
+     * The new one cannot replace any change, because it does not show which of the items sent earlier were
+     * deleted.
      */
     void onStreamResumed() {
         keepsChanges |= !hasOffset;
@@ -69,7 +71,8 @@ final class SnapshotReader implements SourceReader {
         if (isDone) return new Page(List.of(), Integer.MAX_VALUE);
 
         var page = client.scan(
-                request -> request.tableName(events.table()).consistentRead(true).limit(limit).exclusiveStartKey(lastKey));
+                request -> request.tableName(events.table()).consistentRead(true).limit(limit)
+                        .exclusiveStartKey(lastKey));
         lastKey = page.lastEvaluatedKey();
         isDone = lastKey.isEmpty();
 
@@ -99,7 +102,8 @@ final class SnapshotReader implements SourceReader {
             case "S" -> AttributeValue.fromS(parts[1]);
             case "N" -> AttributeValue.fromN(parts[1]);
             case "B" -> AttributeValue.fromB(SdkBytes.fromByteArray(Base64.getDecoder().decode(parts[1])));
-            default -> throw new ConnectException("The offset does not match the table's key. Reset the offsets.");
+            default ->
+                throw new ConnectException("The offset does not match the table's key. Reset the offsets.");
         };
     }
 }

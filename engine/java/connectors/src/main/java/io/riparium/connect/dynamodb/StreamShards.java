@@ -16,7 +16,8 @@ import software.amazon.awssdk.services.dynamodb.model.TrimmedDataAccessException
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** The shards of a table's stream. Changes before {@code startMs} are skipped. */
-record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents events, int limit, LongSupplier startMs)
+record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents events, int limit,
+        LongSupplier startMs)
         implements
             ShardReader.Api {
     private static final int MAX_LIMIT = 1000;
@@ -30,12 +31,14 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
             var page = client.describeStream(request -> request.streamArn(arn).exclusiveStartShardId(after))
                     .streamDescription();
             if (page.streamStatus() == StreamStatus.DISABLED) {
-                throw new ConnectException("The stream of the table " + events.table() + " was disabled. Enable it, "
-                        + "and reset the connector's offsets to take a new snapshot.");
+                throw new ConnectException(
+                        "The stream of the table " + events.table() + " was disabled. Enable it, "
+                                + "and reset the connector's offsets to take a new snapshot.");
             }
 
             page.shards().forEach(shard -> shards
-                    .add(new ShardReader.Shard(shard.shardId(), Collections.singletonList(shard.parentShardId()))));
+                    .add(new ShardReader.Shard(shard.shardId(),
+                            Collections.singletonList(shard.parentShardId()))));
             last = page.lastEvaluatedShardId();
         } while (last != null);
 
@@ -49,24 +52,31 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
 
     @Override
     public String iterator(String shard, String afterSequence) {
-        var type = afterSequence == null ? ShardIteratorType.TRIM_HORIZON : ShardIteratorType.AFTER_SEQUENCE_NUMBER;
+        var type = afterSequence == null ? ShardIteratorType.TRIM_HORIZON
+                : ShardIteratorType.AFTER_SEQUENCE_NUMBER;
         try {
-            return client.getShardIterator(request -> request.streamArn(arn).shardId(shard).shardIteratorType(type)
-                    .sequenceNumber(afterSequence)).shardIterator();
+            return client
+                    .getShardIterator(request -> request.streamArn(arn).shardId(shard).shardIteratorType(type)
+                            .sequenceNumber(afterSequence))
+                    .shardIterator();
         } catch (TrimmedDataAccessException e) {
             // This is normal for a shard that was read to its end a day ago, so it must not fail the task.
             if (afterSequence == null) throw e;
-            LoggerFactory.getLogger(StreamShards.class).warn("The offset in {} of the table {} has expired. If the "
-                    + "connector was stopped for over 24 hours, reset its offsets.", shard, events.table());
+            LoggerFactory.getLogger(StreamShards.class)
+                    .warn("The offset in {} of the table {} has expired. If the "
+                            + "connector was stopped for over 24 hours, reset its offsets.", shard,
+                            events.table());
             return iterator(shard, null);
         }
     }
 
     @Override
     public ShardReader.Batch records(String shard, String iterator) {
-        var page = client.getRecords(request -> request.shardIterator(iterator).limit(Math.min(limit, MAX_LIMIT)));
+        var page = client
+                .getRecords(request -> request.shardIterator(iterator).limit(Math.min(limit, MAX_LIMIT)));
         List<SourceRecord> records = page.records().stream()
-                .filter(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli() >= startMs.getAsLong())
+                .filter(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli() >= startMs
+                        .getAsLong())
                 .map(record -> convert(shard, record)).toList();
         return new ShardReader.Batch(records, page.nextShardIterator(), !page.records().isEmpty());
     }

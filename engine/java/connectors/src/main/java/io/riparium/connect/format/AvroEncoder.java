@@ -34,8 +34,9 @@ final class AvroEncoder {
 
     byte[] encode(Schema schema, Object value) throws IOException {
         if (schema == null) {
-            throw new DataException("Avro and Parquet need a schema. Use a converter with schemas, such as Avro or "
-                    + "JSON with schemas.enable=true, or use JsonFormat.");
+            throw new DataException(
+                    "Avro and Parquet need a schema. Use a converter with schemas, such as Avro or "
+                            + "JSON with schemas.enable=true, or use JsonFormat.");
         }
 
         try {
@@ -45,7 +46,8 @@ final class AvroEncoder {
                     .write(mapping.convert(value), EncoderFactory.get().directBinaryEncoder(out, null));
             return out.toByteArray();
         } catch (AvroRuntimeException | ClassCastException | IllegalArgumentException e) {
-            throw new DataException("Avro cannot hold it: " + e.getMessage() + " Fix its schema or use JsonFormat.");
+            throw new DataException(
+                    "Avro cannot hold it: " + e.getMessage() + " Fix its schema or use JsonFormat.");
         }
     }
 }

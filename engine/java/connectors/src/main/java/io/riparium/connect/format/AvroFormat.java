@@ -35,7 +35,8 @@ public final class AvroFormat implements Format {
     public void write(Schema schema, Cursor<byte[]> records, OutputStream out) throws IOException {
         try (var writer = new DataFileWriter<>(new GenericDatumWriter<>())) {
             writer.setCodec(CodecFactory.fromString(codec)).create(encoder.mapping(schema).schema(), out);
-            for (byte[] record; (record = records.next()) != null;) writer.appendEncoded(ByteBuffer.wrap(record));
+            for (byte[] record; (record = records.next()) != null;)
+                writer.appendEncoded(ByteBuffer.wrap(record));
         }
     }
 

@@ -77,7 +77,8 @@ public final class DelimitedFormat implements Format {
 
     @Override
     public Cursor<SchemaAndValue> read(TempFile file) throws IOException {
-        InputStream in = new BufferedInputStream(gzipLevel == null ? file.input() : new GZIPInputStream(file.input()));
+        InputStream in =
+                new BufferedInputStream(gzipLevel == null ? file.input() : new GZIPInputStream(file.input()));
 
         return () -> {
             for (byte[] record; (record = readRecord(in)) != null;) {
@@ -97,7 +98,8 @@ public final class DelimitedFormat implements Format {
             buffer[size++] = (byte) next;
 
             int end = size - separator.length;
-            if (separator.length > 0 && end >= 0 && Arrays.equals(buffer, end, size, separator, 0, separator.length)) {
+            if (separator.length > 0 && end >= 0
+                    && Arrays.equals(buffer, end, size, separator, 0, separator.length)) {
                 return Arrays.copyOf(buffer, end);
             }
         }

@@ -6,8 +6,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * A file format. Writing has two steps, so that a bad record is found on arrival and waiting records need no memory.
- * An instance belongs to one thread.
+ * A file format. Writing has two steps, so that a bad record is found on arrival and waiting records need no
+ * memory. An instance belongs to one thread.
  */
 public interface Format {
     /** A sequence that ends with null. */

@@ -46,7 +46,8 @@ final class FromAvro {
 
         var logical = avro.getLogicalType();
         if (logical instanceof LogicalTypes.Decimal decimal) {
-            return Decimal.builder(decimal.getScale()).parameter(ToAvro.PRECISION, "" + decimal.getPrecision());
+            return Decimal.builder(decimal.getScale()).parameter(ToAvro.PRECISION,
+                    "" + decimal.getPrecision());
         }
         if (logical instanceof LogicalTypes.Date) return Date.builder();
         if (logical instanceof LogicalTypes.TimeMillis) return Time.builder();
@@ -63,11 +64,13 @@ final class FromAvro {
             case STRING, ENUM -> SchemaBuilder.string().name(name);
             case BYTES, FIXED -> SchemaBuilder.bytes().name(name);
             case ARRAY -> SchemaBuilder.array(schema(avro.getElementType(), depth + 1).build());
-            case MAP -> SchemaBuilder.map(Schema.STRING_SCHEMA, schema(avro.getValueType(), depth + 1).build());
+            case MAP ->
+                SchemaBuilder.map(Schema.STRING_SCHEMA, schema(avro.getValueType(), depth + 1).build());
             case UNION -> avro.isNullable() ? union(avro, depth).optional() : union(avro, depth);
             case RECORD -> {
                 SchemaBuilder struct = SchemaBuilder.struct().name(avro.getFullName());
-                avro.getFields().forEach(each -> struct.field(each.name(), schema(each.schema(), depth + 1).build()));
+                avro.getFields()
+                        .forEach(each -> struct.field(each.name(), schema(each.schema(), depth + 1).build()));
                 yield struct;
             }
         };
@@ -100,7 +103,8 @@ final class FromAvro {
             case MAP -> {
                 Map<String, Object> map = new LinkedHashMap<>();
                 ((Map<?, ?>) datum).forEach(
-                        (key, each) -> map.put(key.toString(), value(avro.getValueType(), schema.valueSchema(), each)));
+                        (key, each) -> map.put(key.toString(),
+                                value(avro.getValueType(), schema.valueSchema(), each)));
                 yield map;
             }
             case ARRAY -> ((Collection<?>) datum).stream()

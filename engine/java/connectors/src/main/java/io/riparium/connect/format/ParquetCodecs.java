@@ -56,7 +56,8 @@ final class ParquetCodecs implements CompressionCodecFactory {
                 case UNCOMPRESSED -> compressed;
                 case ZSTD -> Zstd.decompress(compressed, size);
                 case SNAPPY -> {
-                    if (Snappy.uncompressedLength(compressed) != size) throw new IOException("A page is corrupt");
+                    if (Snappy.uncompressedLength(compressed) != size)
+                        throw new IOException("A page is corrupt");
                     yield Snappy.uncompress(compressed);
                 }
                 case GZIP -> gunzip(compressed, size);
@@ -65,7 +66,8 @@ final class ParquetCodecs implements CompressionCodecFactory {
         }
 
         @Override
-        public void decompress(ByteBuffer in, int compressedSize, ByteBuffer out, int size) throws IOException {
+        public void decompress(ByteBuffer in, int compressedSize, ByteBuffer out, int size)
+                throws IOException {
             out.put(bytes(decompress(BytesInput.from(in.slice(in.position(), compressedSize)), size)));
         }
 
@@ -78,7 +80,8 @@ final class ParquetCodecs implements CompressionCodecFactory {
         public void release() {}
 
         private IOException unsupported() {
-            return new IOException("The Parquet codec " + name + " is not supported. Use snappy, gzip or zstd");
+            return new IOException(
+                    "The Parquet codec " + name + " is not supported. Use snappy, gzip or zstd");
         }
     }
 

@@ -30,7 +30,8 @@ public final class ParquetFormat implements Format {
 
     /** {@code codec} applies to writing, and is none, snappy, gzip or zstd. */
     public ParquetFormat(String codec) {
-        this.codec = codec.equals("none") ? CompressionCodecName.UNCOMPRESSED : CompressionCodecName.fromConf(codec);
+        this.codec = codec.equals("none") ? CompressionCodecName.UNCOMPRESSED
+                : CompressionCodecName.fromConf(codec);
     }
 
     @Override
@@ -84,7 +85,8 @@ public final class ParquetFormat implements Format {
         try {
             TypeUtil.checkValidWriteSchema(new AvroSchemaConverter(configuration()).convert(avro));
         } catch (InvalidSchemaException e) {
-            throw new DataException("Parquet cannot hold a struct without fields. Remove it with ReplaceField.");
+            throw new DataException(
+                    "Parquet cannot hold a struct without fields. Remove it with ReplaceField.");
         }
     }
 }

@@ -16,8 +16,9 @@ import org.apache.commons.io.output.CloseShieldOutputStream;
 /** A temporary file that the operating system removes even after kill -9. Its streams share one position. */
 public record TempFile(FileChannel channel) implements Closeable {
     public static TempFile create() throws IOException {
-        return new TempFile(FileChannel.open(Files.createTempFile("riparium-s3-", null), StandardOpenOption.READ,
-                StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
+        return new TempFile(
+                FileChannel.open(Files.createTempFile("riparium-s3-", null), StandardOpenOption.READ,
+                        StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
     }
 
     /** Closing the stream leaves the file open. */
@@ -28,7 +29,8 @@ public record TempFile(FileChannel channel) implements Closeable {
     /** Returns an unbuffered stream over a range of bytes. Closing it leaves the file open. */
     public InputStream input(long start, long length) {
         try {
-            return BoundedInputStream.builder().setInputStream(Channels.newInputStream(channel.position(start)))
+            return BoundedInputStream.builder()
+                    .setInputStream(Channels.newInputStream(channel.position(start)))
                     .setMaxCount(length).setPropagateClose(false).get();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

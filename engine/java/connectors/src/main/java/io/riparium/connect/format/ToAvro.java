@@ -25,7 +25,9 @@ import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Maps one Connect schema and its values to Avro's generic data. What Avro cannot hold gives a DataException. */
+/**
+ * Maps one Connect schema and its values to Avro's generic data. What Avro cannot hold gives a DataException.
+ */
 final class ToAvro {
     static final String PRECISION = "connect.decimal.precision";
     static final int MAX_DEPTH = 64;
@@ -74,8 +76,9 @@ final class ToAvro {
                     value -> Date.fromLogical(schema, (java.util.Date) value));
             case Time.LOGICAL_NAME -> new Mapping(LogicalTypes.timeMillis().addToSchema(primitive(Type.INT)),
                     value -> Time.fromLogical(schema, (java.util.Date) value));
-            case Timestamp.LOGICAL_NAME -> new Mapping(LogicalTypes.timestampMillis().addToSchema(primitive(Type.LONG)),
-                    value -> ((java.util.Date) value).getTime());
+            case Timestamp.LOGICAL_NAME ->
+                new Mapping(LogicalTypes.timestampMillis().addToSchema(primitive(Type.LONG)),
+                        value -> ((java.util.Date) value).getTime());
             default -> physical(schema, depth);
         };
     }
@@ -88,7 +91,8 @@ final class ToAvro {
             case FLOAT64 -> scalar(schema, Type.DOUBLE, value -> value);
             case BOOLEAN -> scalar(schema, Type.BOOLEAN, value -> value);
             case STRING -> scalar(schema, Type.STRING, value -> value);
-            case BYTES -> scalar(schema, Type.BYTES, value -> value instanceof byte[] b ? ByteBuffer.wrap(b) : value);
+            case BYTES ->
+                scalar(schema, Type.BYTES, value -> value instanceof byte[] b ? ByteBuffer.wrap(b) : value);
             case ARRAY -> array(nested(schema.valueSchema(), depth));
             case MAP -> map(schema, depth);
             case STRUCT -> struct(schema, depth);
@@ -106,16 +110,18 @@ final class ToAvro {
         String declared = schema.parameters().get(PRECISION);
         int precision = Math.max(scale, declared == null ? DEFAULT_PRECISION : Integer.parseInt(declared));
 
-        return new Mapping(LogicalTypes.decimal(precision, scale).addToSchema(primitive(Type.BYTES)), value -> {
-            BigDecimal number = ((BigDecimal) value).stripTrailingZeros();
-            long integerDigits = number.signum() == 0 ? 0 : (long) number.precision() - number.scale();
-            if (number.scale() > scale || integerDigits > precision - scale) {
-                throw new DataException("A number does not fit decimal(" + precision + ", " + scale
-                        + "). Correct the scale or " + PRECISION + " in its schema.");
-            }
+        return new Mapping(LogicalTypes.decimal(precision, scale).addToSchema(primitive(Type.BYTES)),
+                value -> {
+                    BigDecimal number = ((BigDecimal) value).stripTrailingZeros();
+                    long integerDigits =
+                            number.signum() == 0 ? 0 : (long) number.precision() - number.scale();
+                    if (number.scale() > scale || integerDigits > precision - scale) {
+                        throw new DataException("A number does not fit decimal(" + precision + ", " + scale
+                                + "). Correct the scale or " + PRECISION + " in its schema.");
+                    }
 
-            return ByteBuffer.wrap(number.setScale(scale).unscaledValue().toByteArray());
-        });
+                    return ByteBuffer.wrap(number.setScale(scale).unscaledValue().toByteArray());
+                });
     }
 
     private static Mapping array(Mapping item) {
@@ -129,8 +135,10 @@ final class ToAvro {
             Schema entry = SchemaBuilder.struct().name("MapEntry").field("key", schema.keySchema())
                     .field("value", schema.valueSchema()).build();
             Mapping entries = array(nested(entry, depth));
-            return new Mapping(entries.schema, value -> entries.convert.apply(((Map<?, ?>) value).entrySet().stream()
-                    .map(each -> new Struct(entry).put("key", each.getKey()).put("value", each.getValue())).toList()));
+            return new Mapping(entries.schema, value -> entries.convert.apply(((Map<?, ?>) value).entrySet()
+                    .stream()
+                    .map(each -> new Struct(entry).put("key", each.getKey()).put("value", each.getValue()))
+                    .toList()));
         }
 
         Mapping item = nested(schema.valueSchema(), depth);
@@ -162,7 +170,8 @@ final class ToAvro {
         for (int number = 1;; number++) {
             var fields = schema.fields().stream().map(field -> new org.apache.avro.Schema.Field(
                     identifier(field.name()), members.get(field.index()).schema, field.schema().doc(),
-                    field.schema().isOptional() ? org.apache.avro.Schema.Field.NULL_DEFAULT_VALUE : null)).toList();
+                    field.schema().isOptional() ? org.apache.avro.Schema.Field.NULL_DEFAULT_VALUE : null))
+                    .toList();
             String unique = number == 1 ? name : name + number;
             var avro = org.apache.avro.Schema.createRecord(unique, schema.doc(), null, false, fields);
 

@@ -12,7 +12,10 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.LoggerFactory;
 
-/** Sends the records of each poll in order and in batches. Nothing stays buffered, so any offset can be committed. */
+/**
+ * Sends the records of each poll in order and in batches. Nothing stays buffered, so any offset can be
+ * committed.
+ */
 public abstract class BatchingSinkTask extends BaseSinkTask {
     private static final int MAX_BATCH_BYTES = 5 << 20;
 
@@ -52,7 +55,8 @@ public abstract class BatchingSinkTask extends BaseSinkTask {
         if (settings.is(key, "fail")) {
             reject(record, reason + " Correct the data, or change " + key + ".");
         } else if (!settings.is(key, "ignore")) {
-            LoggerFactory.getLogger(getClass()).warn("Skipped offset {} of {}-{}. {}", record.originalKafkaOffset(),
+            LoggerFactory.getLogger(getClass()).warn("Skipped offset {} of {}-{}. {}",
+                    record.originalKafkaOffset(),
                     record.originalTopic(), record.originalKafkaPartition(), reason);
         }
         complete(record);
@@ -67,7 +71,8 @@ public abstract class BatchingSinkTask extends BaseSinkTask {
             if (item == null) continue;
 
             if (!batch.isEmpty() && (batch.size() == settings.getInt(batchSizeKey) || bytes >= MAX_BATCH_BYTES
-                    || !item.target.equals(batch.get(0).target) || !item.batchKey.equals(batch.get(0).batchKey))) {
+                    || !item.target.equals(batch.get(0).target)
+                    || !item.batchKey.equals(batch.get(0).batchKey))) {
                 drain(batch);
                 bytes = 0;
             }

@@ -25,7 +25,10 @@ import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 
-/** Sends blocking requests with bounded time and memory. Errors name only the host, as a path can hold a secret. */
+/**
+ * Sends blocking requests with bounded time and memory. Errors name only the host, as a path can hold a
+ * secret.
+ */
 public final class HttpSender {
     private static final int MAX_RESPONSE_BYTES = 16 << 20;
     private static final int MAX_QUOTED_CHARS = 300;
@@ -49,7 +52,8 @@ public final class HttpSender {
         }
 
         public String describe() {
-            String quote = body.substring(0, Math.min(body.length(), MAX_QUOTED_CHARS)).replaceAll("\\s+", " ").trim();
+            String quote = body.substring(0, Math.min(body.length(), MAX_QUOTED_CHARS))
+                    .replaceAll("\\s+", " ").trim();
             return host + " returned HTTP " + status + (quote.isEmpty() ? "." : ": " + quote + ".");
         }
     }
@@ -66,7 +70,8 @@ public final class HttpSender {
     HttpSender(Keys keys, HttpClient.Builder builder, long connectTimeoutMs, long requestTimeoutMs) {
         this.keys = keys;
         timeoutMs = requestTimeoutMs;
-        client = builder.version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofMillis(connectTimeoutMs)).build();
+        client = builder.version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(Duration.ofMillis(connectTimeoutMs)).build();
     }
 
     public static boolean isTransient(int status) {
@@ -78,13 +83,15 @@ public final class HttpSender {
         try {
             HttpRequest.newBuilder().header(name, value);
         } catch (IllegalArgumentException e) {
-            throw new ConnectException("The header " + name + " is reserved or has illegal characters. Correct it.");
+            throw new ConnectException(
+                    "The header " + name + " is reserved or has illegal characters. Correct it.");
         }
         headers.put(name, value);
     }
 
     public void basicAuth(String user, String password) {
-        header("Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
+        header("Authorization",
+                "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
     }
 
     /** Throws RetriableException if no complete response arrives. */
@@ -95,14 +102,16 @@ public final class HttpSender {
     /** A header of all requests replaces one of {@code moreHeaders}, which must be valid. */
     Response send(String method, String url, List<Map.Entry<String, String>> moreHeaders, byte[] body) {
         URI uri = URI.create(url);
-        var request = HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        var request =
+                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         moreHeaders.forEach(header -> request.header(header.getKey(), header.getValue()));
         headers.forEach(request::setHeader);
 
         var received = new ByteArrayOutputStream();
-        var response = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArrayConsumer(chunk -> {
-            if (received.size() < MAX_RESPONSE_BYTES) chunk.ifPresent(received::writeBytes);
-        }));
+        var response =
+                client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArrayConsumer(chunk -> {
+                    if (received.size() < MAX_RESPONSE_BYTES) chunk.ifPresent(received::writeBytes);
+                }));
 
         try {
             int status = response.get(timeoutMs, TimeUnit.MILLISECONDS).statusCode();
@@ -121,15 +130,18 @@ public final class HttpSender {
 
     /** Explains a response that no single record caused. It is a RetriableException if waiting can help. */
     public ConnectException explain(Response response) {
-        if (isTransient(response.status)) return new RetriableException(response.describe() + " Check the server.");
+        if (isTransient(response.status))
+            return new RetriableException(response.describe() + " Check the server.");
         boolean isDenied = response.status == 401 || response.status == 403;
-        return new ConnectException(response.describe() + " Check " + (isDenied ? keys.credentials : keys.url) + ".");
+        return new ConnectException(
+                response.describe() + " Check " + (isDenied ? keys.credentials : keys.url) + ".");
     }
 
     private ConnectException noResponse(URI uri, Throwable error) {
         String message = "No response from " + uri.getAuthority() + ": " + error + ". ";
         if (ExceptionUtils.indexOfType(error, CertificateException.class) >= 0) {
-            return new ConnectException(message + "Check the host name, and add its CA to " + keys.trustStore + ".");
+            return new ConnectException(
+                    message + "Check the host name, and add its CA to " + keys.trustStore + ".");
         }
         return new RetriableException(message + "Check that the server is running, and " + keys.url + ".");
     }

@@ -26,8 +26,9 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Sends each batch as one request. An item's target is the method and the URL. In place of Confluent's connector, it also forwards
- * the records' headers, prints values as that one does, and applies behavior.on.error to whole requests.
+ * Sends each batch as one request. An item's target is the method and the URL. In place of Confluent's
+ * connector, it also forwards the records' headers, prints values as that one does, and applies
+ * behavior.on.error to whole requests.
  */
 public final class HttpSinkTask extends BatchingSinkTask {
     private static final String NULL_VALUES = "behavior.on.null.values";
@@ -54,7 +55,8 @@ public final class HttpSinkTask extends BatchingSinkTask {
         for (String range : text.split(",")) {
             if (range.isBlank()) continue;
             Matcher parts = Pattern.compile("(\\d{3})(-(\\d{3})?)?").matcher(range.trim());
-            if (!parts.matches()) throw new IllegalArgumentException("Write codes and ranges such as 429,502-504,520-");
+            if (!parts.matches())
+                throw new IllegalArgumentException("Write codes and ranges such as 429,502-504,520-");
 
             int first = Integer.parseInt(parts.group(1));
             int last = parts.group(2) == null ? first : MAX_STATUS;
@@ -106,14 +108,16 @@ public final class HttpSinkTask extends BatchingSinkTask {
         }
 
         if (settings.is(NULL_VALUES, "delete")) {
-            if (!url.contains("${key}")) url = url.replaceFirst("/?(?=\\?|$)", Matcher.quoteReplacement("/${key}"));
+            if (!url.contains("${key}"))
+                url = url.replaceFirst("/?(?=\\?|$)", Matcher.quoteReplacement("/${key}"));
             return item(record, "DELETE", url, new byte[0]);
         }
 
         if (!settings.is(NULL_VALUES, "fail")) {
             applyBehavior(NULL_VALUES, record, "It is a tombstone.");
         } else if (settings.isCompatible()) {
-            giveUp(List.of(new Item(record, "- " + url, new byte[0])), null, "It is a tombstone. Change " + NULL_VALUES + ".");
+            giveUp(List.of(new Item(record, "- " + url, new byte[0])), null,
+                    "It is a tombstone. Change " + NULL_VALUES + ".");
         } else {
             throw new DataException("It is a tombstone. Change " + NULL_VALUES + ".");
         }
@@ -135,7 +139,8 @@ public final class HttpSinkTask extends BatchingSinkTask {
 
         int status = response.status();
         if (response.isSuccess() || (isDelete(batch) && status == 404)) {
-            reporter.report(Reporter.RESULT, batch.stream().map(Item::record).toList(), response.body(), Map.of());
+            reporter.report(Reporter.RESULT, batch.stream().map(Item::record).toList(), response.body(),
+                    Map.of());
             return;
         }
 
@@ -145,7 +150,8 @@ public final class HttpSinkTask extends BatchingSinkTask {
 
         // These would reject every record, so skipping would lose the whole topic.
         boolean isWrongUrl = status == 404 && !settings.getString("http.api.url").contains("${");
-        if (!settings.isCompatible() && (status < 400 || isWrongUrl || Set.of(401, 403, 405).contains(status))) {
+        if (!settings.isCompatible()
+                && (status < 400 || isWrongUrl || Set.of(401, 403, 405).contains(status))) {
             throw sender.explain(response);
         }
 
@@ -161,7 +167,8 @@ public final class HttpSinkTask extends BatchingSinkTask {
     }
 
     private HttpSender newSender(HttpSender.Keys keys) {
-        HttpClient.Builder client = HttpClient.newBuilder().sslContext(HttpSinkConnector.TLS.context(settings, true));
+        HttpClient.Builder client =
+                HttpClient.newBuilder().sslContext(HttpSinkConnector.TLS.context(settings, true));
         if (settings.has("http.proxy.host")) {
             client.proxy(ProxySelector.of(
                     InetSocketAddress.createUnresolved(settings.getString("http.proxy.host"),
@@ -173,19 +180,23 @@ public final class HttpSinkTask extends BatchingSinkTask {
 
     private Item item(SinkRecord record, String method, String url, byte[] payload) {
         String batchKey = templates.fill(settings.getString("batch.key.pattern"), record, text -> text);
-        return new Item(record, method + " " + templates.url(url, record), payload, List.of(batchKey, headers(record)));
+        return new Item(record, method + " " + templates.url(url, record), payload,
+                List.of(batchKey, headers(record)));
     }
 
     private List<Map.Entry<String, String>> headers(SinkRecord record) {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
         for (Header header : record.headers()) {
-            if (!settings.isCompatible() || header.value() == null || RESERVED_HEADER.matcher(header.key()).matches()) continue;
+            if (!settings.isCompatible() || header.value() == null
+                    || RESERVED_HEADER.matcher(header.key()).matches())
+                continue;
 
             String value = Values.convertToString(header.schema(), header.value());
             try {
                 HttpRequest.newBuilder().header(header.key(), value);
             } catch (IllegalArgumentException e) {
-                throw new DataException("One of its headers is not valid in HTTP. Remove it with the transform DropHeaders.");
+                throw new DataException(
+                        "One of its headers is not valid in HTTP. Remove it with the transform DropHeaders.");
             }
             headers.add(Map.entry(header.key(), value));
         }
@@ -197,7 +208,8 @@ public final class HttpSinkTask extends BatchingSinkTask {
     private HttpSender.Response request(List<Item> batch) {
         String[] target = batch.get(0).target().split(" ", 2);
         byte[] body = isDelete(batch) ? new byte[0] : body(batch);
-        HttpSender.Response response = sender.send(target[0], target[1], headers(batch.get(0).record()), body);
+        HttpSender.Response response =
+                sender.send(target[0], target[1], headers(batch.get(0).record()), body);
         if (oauth == null || response.status() != 401) return response;
         renewToken();
         return sender.send(target[0], target[1], headers(batch.get(0).record()), body);
@@ -237,10 +249,13 @@ public final class HttpSinkTask extends BatchingSinkTask {
     private byte[] payload(SinkRecord record) {
         Schema schema = record.valueSchema();
         Object value = record.value();
-        if (isJson) return settings.isCompatible() ? json.encode(schema, value) : json.embeddable(schema, value).getBytes(UTF_8);
+        if (isJson)
+            return settings.isCompatible() ? json.encode(schema, value)
+                    : json.embeddable(schema, value).getBytes(UTF_8);
         if (value instanceof byte[] bytes && !templates.replacesText()) return bytes;
         // People write regex.patterns for Java's form of a value, such as Struct{id=1}.
-        String text = settings.isCompatible() && !(value instanceof byte[]) ? value.toString() : json.text(schema, value);
+        String text = settings.isCompatible() && !(value instanceof byte[]) ? value.toString()
+                : json.text(schema, value);
         return templates.replace(text, record).getBytes(UTF_8);
     }
 

@@ -10,8 +10,10 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /** Gets access tokens with the client credentials grant (RFC 6749, section 4.4). */
 final class OAuth2 {
-    private static final String URL = "oauth2.token.url", ID = "oauth2.client.id", SECRET = "oauth2.client.secret";
-    static final HttpSender.Keys KEYS = new HttpSender.Keys(URL, ID + " and " + SECRET, "https.ssl.truststore.location");
+    private static final String URL = "oauth2.token.url", ID = "oauth2.client.id",
+            SECRET = "oauth2.client.secret";
+    static final HttpSender.Keys KEYS =
+            new HttpSender.Keys(URL, ID + " and " + SECRET, "https.ssl.truststore.location");
 
     private final Settings settings;
     private final HttpSender sender;
@@ -19,15 +21,21 @@ final class OAuth2 {
 
     static void define(Options options) {
         options.advanced()
-                .text(URL, "", "Token URL", "For OAUTH2, which uses the client credentials grant.", Parsers::url)
+                .text(URL, "", "Token URL", "For OAUTH2, which uses the client credentials grant.",
+                        Parsers::url)
                 .text(ID, "", "Client ID", "For OAUTH2.")
                 .password(SECRET, null, "Client secret", "For OAUTH2.")
                 .text("oauth2.client.scope", "any", "Scope", "The scope to ask for.")
-                .choice("oauth2.client.auth.mode", "Client authentication", "url sends the secret in the form.", "header", "url")
-                .text("oauth2.token.property", "access_token", "Token property", "The member of the response with the token.")
-                .password("oauth2.client.headers", null, "Token request headers", "Such as Accept:application/json.")
-                .text("oauth2.client.header.separator", "|", "Token header separator", "Separates these headers.")
-                .rejectIf(URL, s -> s.is("auth.type", "OAUTH2") && !(s.has(URL) && s.has(ID) && s.has(SECRET)),
+                .choice("oauth2.client.auth.mode", "Client authentication",
+                        "url sends the secret in the form.", "header", "url")
+                .text("oauth2.token.property", "access_token", "Token property",
+                        "The member of the response with the token.")
+                .password("oauth2.client.headers", null, "Token request headers",
+                        "Such as Accept:application/json.")
+                .text("oauth2.client.header.separator", "|", "Token header separator",
+                        "Separates these headers.")
+                .rejectIf(URL,
+                        s -> s.is("auth.type", "OAUTH2") && !(s.has(URL) && s.has(ID) && s.has(SECRET)),
                         "Set " + URL + ", " + ID + " and " + SECRET + " for OAUTH2.");
     }
 
@@ -35,7 +43,8 @@ final class OAuth2 {
         this.settings = settings;
         this.sender = sender;
 
-        Parsers.pairs(settings.secret("oauth2.client.headers"), settings.getString("oauth2.client.header.separator"), ':')
+        Parsers.pairs(settings.secret("oauth2.client.headers"),
+                settings.getString("oauth2.client.header.separator"), ':')
                 .forEach(header -> sender.header(header.getKey(), header.getValue()));
         sender.header("Content-Type", "application/x-www-form-urlencoded");
 
@@ -53,7 +62,8 @@ final class OAuth2 {
         HttpSender.Response response = sender.send("POST", settings.getString(URL), form.getBytes(UTF_8));
         if (!response.isSuccess()) throw sender.explain(response);
         String token = response.json().path(settings.getString("oauth2.token.property")).asText();
-        if (token.isEmpty()) throw new ConnectException(response.host() + " returned no token. Check oauth2.token.property.");
+        if (token.isEmpty())
+            throw new ConnectException(response.host() + " returned no token. Check oauth2.token.property.");
         return token;
     }
 

@@ -15,7 +15,9 @@ import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Fills the HTTP sink's URL and regex replacements from a record. An unsuitable record gives a DataException. */
+/**
+ * Fills the HTTP sink's URL and regex replacements from a record. An unsuitable record gives a DataException.
+ */
 final class RecordTemplates {
     static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^{}:]+)}");
     private static final Pattern KEY_OR_TOPIC = Pattern.compile("\\$\\{(key|topic)}");
@@ -25,11 +27,15 @@ final class RecordTemplates {
     private final List<String> replacements;
 
     static void define(Options options) {
-        options.text("regex.patterns", "", "Patterns", "Regular expressions to replace in each record of a string body.")
-                .text("regex.replacements", "", "Replacements", "One for each pattern. It can contain $1, ${topic} and ${key}.")
-                .text("regex.separator", "~", "Pattern separator", "Separates the patterns, and the replacements.")
+        options.text("regex.patterns", "", "Patterns",
+                "Regular expressions to replace in each record of a string body.")
+                .text("regex.replacements", "", "Replacements",
+                        "One for each pattern. It can contain $1, ${topic} and ${key}.")
+                .text("regex.separator", "~", "Pattern separator",
+                        "Separates the patterns, and the replacements.")
                 .rejectIf("regex.patterns", RecordTemplates::isInvalid,
-                        "Give valid regex.patterns, as many regex.replacements, and request.body.format=string.");
+                        "Give valid regex.patterns, as many regex.replacements, and "
+                                + "request.body.format=string.");
     }
 
     RecordTemplates(Settings settings, Json json) {
@@ -44,7 +50,8 @@ final class RecordTemplates {
 
     String replace(String text, SinkRecord record) {
         for (int i = 0; i < patterns.size(); i++) {
-            text = patterns.get(i).matcher(text).replaceAll(fill(replacements.get(i), record, Matcher::quoteReplacement));
+            text = patterns.get(i).matcher(text)
+                    .replaceAll(fill(replacements.get(i), record, Matcher::quoteReplacement));
         }
         return text;
     }
@@ -67,14 +74,17 @@ final class RecordTemplates {
 
     private String value(String name, SinkRecord record) {
         if (name.equals("topic")) return record.topic();
-        if (name.equals("key")) return record.key() == null ? "" : json.text(record.keySchema(), record.key());
+        if (name.equals("key"))
+            return record.key() == null ? "" : json.text(record.keySchema(), record.key());
         Object field = Fields.get(record.value(), name, "http.api.url");
-        return field instanceof java.util.Date time ? time.toInstant().toString() : field == null ? "" : field.toString();
+        return field instanceof java.util.Date time ? time.toInstant().toString()
+                : field == null ? "" : field.toString();
     }
 
     private static List<String> split(Settings settings, String key) {
         return !settings.has("regex.patterns") ? List.of()
-                : List.of(settings.raw(key, "").split(Pattern.quote(settings.getString("regex.separator")), -1));
+                : List.of(settings.raw(key, "").split(Pattern.quote(settings.getString("regex.separator")),
+                        -1));
     }
 
     private static boolean isInvalid(Settings settings) {

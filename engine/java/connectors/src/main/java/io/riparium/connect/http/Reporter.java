@@ -26,8 +26,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Writes the outcome of each record's request to a result topic or an error topic. A failure is a ConnectException.
- * Source: "Connect Reporter" in Confluent's documentation.
+ * Writes the outcome of each record's request to a result topic or an error topic. A failure is a
+ * ConnectException. Source: "Connect Reporter" in Confluent's documentation.
  */
 final class Reporter implements AutoCloseable {
     static final String RESULT = "reporter.result.topic.", ERROR = "reporter.error.topic.";
@@ -41,17 +41,23 @@ final class Reporter implements AutoCloseable {
 
     static void define(Options options) {
         options.group("Reports").advanced()
-                .text(SERVERS, "", "Bootstrap servers", "Enables reports. reporter.producer.* and reporter.admin.* also apply.")
-                .choice("report.errors.as", "Error report", "A description, or the response.", "error_string", "http_response");
+                .text(SERVERS, "", "Bootstrap servers",
+                        "Enables reports. reporter.producer.* and reporter.admin.* also apply.")
+                .choice("report.errors.as", "Error report", "A description, or the response.", "error_string",
+                        "http_response");
 
         for (String kind : List.of(RESULT, ERROR)) {
             String label = kind.equals(RESULT) ? "Result" : "Error";
-            options.text(kind + "name", kind.equals(RESULT) ? "${connector}-success" : "${connector}-error", label + " topic",
+            options.text(kind + "name", kind.equals(RESULT) ? "${connector}-success" : "${connector}-error",
+                    label + " topic",
                     "It is created if it is missing. If empty, these reports are off.")
                     .integer(kind + "partitions", 1, 1, label + " partitions", "For a new topic.")
-                    .integer(kind + "replication.factor", 3, -1, label + " replication factor", "For a new topic.")
-                    .choice(kind + "key.format", label + " key format", "The key is that of the record.", "json", "string")
-                    .choice(kind + "value.format", label + " value format", "json quotes the text.", "json", "string");
+                    .integer(kind + "replication.factor", 3, -1, label + " replication factor",
+                            "For a new topic.")
+                    .choice(kind + "key.format", label + " key format", "The key is that of the record.",
+                            "json", "string")
+                    .choice(kind + "value.format", label + " value format", "json quotes the text.", "json",
+                            "string");
         }
     }
 
@@ -59,23 +65,29 @@ final class Reporter implements AutoCloseable {
         this.settings = settings;
         if (!settings.has(SERVERS)) return;
 
-        try (Admin admin = Admin.create(clientConfig("reporter.admin.", Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS)))) {
+        try (Admin admin = Admin.create(
+                clientConfig("reporter.admin.", Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS)))) {
             for (String kind : List.of(RESULT, ERROR)) {
                 if (settings.has(kind + "name")) createTopic(admin, kind);
             }
 
-            producer = new KafkaProducer<>(clientConfig("reporter.producer.", Map.of("linger.ms", 0)), new ByteArraySerializer(),
+            producer = new KafkaProducer<>(clientConfig("reporter.producer.", Map.of("linger.ms", 0)),
+                    new ByteArraySerializer(),
                     new ByteArraySerializer());
         } catch (KafkaException | ExecutionException | InterruptedException e) {
             throw failure(e);
         }
     }
 
-    /** Returns when the brokers have the reports, so that no offset is committed before them. {@code kind} is RESULT or ERROR. */
+    /**
+     * Returns when the brokers have the reports, so that no offset is committed before them. {@code kind} is
+     * RESULT or ERROR.
+     */
     void report(String kind, List<SinkRecord> records, String text, Map<String, Object> details) {
         if (producer == null || !settings.has(kind + "name")) return;
 
-        byte[] value = (settings.is(kind + "value.format", "json") ? new TextNode(text).toString() : text).getBytes(UTF_8);
+        byte[] value = (settings.is(kind + "value.format", "json") ? new TextNode(text).toString() : text)
+                .getBytes(UTF_8);
         List<Future<?>> writes = new ArrayList<>();
         try {
             for (SinkRecord record : records) {
@@ -88,7 +100,8 @@ final class Reporter implements AutoCloseable {
                 headers.put("input_record_topic", record.originalTopic());
                 headers.putAll(details);
                 headers.forEach(
-                        (name, each) -> report.headers().add(name, each == null ? null : each.toString().getBytes(UTF_8)));
+                        (name, each) -> report.headers().add(name,
+                                each == null ? null : each.toString().getBytes(UTF_8)));
 
                 writes.add(producer.send(report));
             }
@@ -134,7 +147,9 @@ final class Reporter implements AutoCloseable {
 
     private static ConnectException failure(Exception error) {
         if (error instanceof InterruptedException) Thread.currentThread().interrupt();
-        return new ConnectException("Cannot write reports: " + (error.getCause() == null ? error : error.getCause())
-                + ". Check " + SERVERS + ", and the names and replication factors of the reporter's topics.", error);
+        return new ConnectException("Cannot write reports: "
+                + (error.getCause() == null ? error : error.getCause())
+                + ". Check " + SERVERS + ", and the names and replication factors of the reporter's topics.",
+                error);
     }
 }

@@ -19,7 +19,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 /**
  * The configuration keys of a connector's TLS settings, and the context that they give.
  *
- * @param prefix replaces "ssl." in the keys of Kafka's clients, or is empty if the connector has only a trust store
+ * @param prefix replaces "ssl." in the keys of Kafka's clients, or is empty if the connector has only a trust
+ * store
  */
 public record Tls(String prefix, String pathKey, String passwordKey) {
     public Tls(String prefix) {
@@ -28,17 +29,23 @@ public record Tls(String prefix, String pathKey, String passwordKey) {
 
     public void define(Options options) {
         options.group("TLS").advanced()
-                .text(pathKey, "", "Trust store", "A JKS or PKCS #12 file. If empty, Java's CA certificates apply.")
+                .text(pathKey, "", "Trust store",
+                        "A JKS or PKCS #12 file. If empty, Java's CA certificates apply.")
                 .password(passwordKey, null, "Trust store password", "The password of the file.");
 
         if (prefix.isEmpty()) return;
         options.text(prefix + "truststore.type", "JKS", "Trust store type", "JKS, PKCS12 or PEM.")
-                .text(prefix + "truststore.certificates", "", "CA certificates", "PEM text, instead of a file.")
-                .text(prefix + "keystore.location", "", "Key store", "A file with the client's certificate and key.")
-                .password(prefix + "keystore.password", null, "Key store password", "The password of the file.")
+                .text(prefix + "truststore.certificates", "", "CA certificates",
+                        "PEM text, instead of a file.")
+                .text(prefix + "keystore.location", "", "Key store",
+                        "A file with the client's certificate and key.")
+                .password(prefix + "keystore.password", null, "Key store password",
+                        "The password of the file.")
                 .text(prefix + "keystore.type", "JKS", "Key store type", "JKS, PKCS12 or PEM.")
-                .text(prefix + "keystore.certificate.chain", "", "Client certificate", "PEM text, instead of a file.")
-                .password(prefix + "keystore.key", null, "Client key", "PKCS #8 in PEM text, instead of a file.")
+                .text(prefix + "keystore.certificate.chain", "", "Client certificate",
+                        "PEM text, instead of a file.")
+                .password(prefix + "keystore.key", null, "Client key",
+                        "PKCS #8 in PEM text, instead of a file.")
                 .password(prefix + "key.password", null, "Key password", "The password of the client's key.")
                 .text(prefix + "protocol", "TLSv1.3", "Protocol", "The highest version of TLS.");
     }
@@ -55,7 +62,8 @@ public record Tls(String prefix, String pathKey, String passwordKey) {
     /** Without {@code validate}, any certificate is accepted for any host, and the client presents none. */
     public SSLContext context(Settings settings, boolean validate) {
         Map<String, Object> config = new HashMap<>();
-        if (!prefix.isEmpty()) settings.originalsWithPrefix(prefix).forEach((key, value) -> config.put("ssl." + key, value));
+        if (!prefix.isEmpty())
+            settings.originalsWithPrefix(prefix).forEach((key, value) -> config.put("ssl." + key, value));
         config.put("ssl.truststore.location", settings.getString(pathKey));
         config.put("ssl.truststore.password", settings.has(pathKey) ? settings.secret(passwordKey) : "");
         config.values().removeIf(""::equals);

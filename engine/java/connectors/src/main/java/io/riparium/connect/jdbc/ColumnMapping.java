@@ -6,10 +6,15 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Selects a mode's columns: for each table by the entries REGEX:[A|B] of {@code key}, or for all by {@code plainKey}. */
+/**
+ * Selects a mode's columns: for each table by the entries REGEX:[A|B] of {@code key}, or for all by {@code
+ * plainKey}.
+ */
 record ColumnMapping(String key, String plainKey) {
-    static final ColumnMapping INCREMENTING = new ColumnMapping("incrementing.column.mapping", "incrementing.column.name");
-    static final ColumnMapping TIMESTAMP = new ColumnMapping("timestamp.columns.mapping", "timestamp.column.name");
+    static final ColumnMapping INCREMENTING =
+            new ColumnMapping("incrementing.column.mapping", "incrementing.column.name");
+    static final ColumnMapping TIMESTAMP =
+            new ColumnMapping("timestamp.columns.mapping", "timestamp.column.name");
     static final List<ColumnMapping> ALL = List.of(INCREMENTING, TIMESTAMP);
 
     boolean isInvalid(Settings settings) {
@@ -31,10 +36,12 @@ record ColumnMapping(String key, String plainKey) {
         if (!settings.has(key)) return List.of(settings.raw(plainKey, "").trim().split("\\s*,\\s*"));
 
         List<String> entries = settings.getList(key).stream()
-                .filter(entry -> pattern(entry).matcher(relation.partition().get("table")).matches()).toList();
+                .filter(entry -> pattern(entry).matcher(relation.partition().get("table")).matches())
+                .toList();
         if (entries.size() != 1) {
-            throw new ConnectException("Cannot read " + relation.label() + ": " + entries.size() + " entries of " + key
-                    + " match it. Make exactly one match.");
+            throw new ConnectException(
+                    "Cannot read " + relation.label() + ": " + entries.size() + " entries of " + key
+                            + " match it. Make exactly one match.");
         }
 
         String names = entries.get(0).substring(entries.get(0).lastIndexOf(':') + 1);

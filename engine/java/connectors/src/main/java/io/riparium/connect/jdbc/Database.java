@@ -35,8 +35,9 @@ final class Database {
 
     static void checkUrl(String url) {
         if (!url.startsWith("jdbc:postgresql:") && !url.startsWith("jdbc:mysql:")) {
-            throw new IllegalArgumentException("Use jdbc:postgresql://HOST/DATABASE or jdbc:mysql://HOST/DATABASE. "
-                    + "There are no other drivers in this plugin.");
+            throw new IllegalArgumentException(
+                    "Use jdbc:postgresql://HOST/DATABASE or jdbc:mysql://HOST/DATABASE. "
+                            + "There are no other drivers in this plugin.");
         }
     }
 
@@ -79,7 +80,8 @@ final class Database {
 
     Calendar calendar() {
         return new java.util.GregorianCalendar(TimeZone.getTimeZone(
-                ZoneId.of(settings.has("db.timezone") ? settings.getString("db.timezone") : "UTC", ZoneId.SHORT_IDS)));
+                ZoneId.of(settings.has("db.timezone") ? settings.getString("db.timezone") : "UTC",
+                        ZoneId.SHORT_IDS)));
     }
 
     String quote(String identifier) {
@@ -93,7 +95,8 @@ final class Database {
         Map<String, Relation> tables = new HashMap<>();
         try (Connection connection = connect();
                 ResultSet rows = connection.getMetaData().getTables(
-                        settings.has("catalog.pattern") ? settings.getString("catalog.pattern") : connection.getCatalog(),
+                        settings.has("catalog.pattern") ? settings.getString("catalog.pattern")
+                                : connection.getCatalog(),
                         settings.has("schema.pattern") ? settings.getString("schema.pattern") : null, "%",
                         settings.getList("table.types").toArray(String[]::new))) {
             while (rows.next()) {
@@ -101,7 +104,8 @@ final class Database {
                 String table = rows.getString("TABLE_NAME");
                 String name = schema + "." + table;
 
-                Predicate<String> isIn = key -> !Collections.disjoint(settings.getList(key), List.of(table, name));
+                Predicate<String> isIn =
+                        key -> !Collections.disjoint(settings.getList(key), List.of(table, name));
                 if (settings.has("table.whitelist") && !isIn.test("table.whitelist")) continue;
                 if (isIn.test("table.blacklist")) continue;
 
@@ -109,7 +113,8 @@ final class Database {
                 if (settings.has("table.include.list") && !matches.test("table.include.list")) continue;
                 if (matches.test("table.exclude.list")) continue;
 
-                tables.put(name, new Relation(table, quote(schema) + "." + quote(table), Map.of("table", name)));
+                tables.put(name,
+                        new Relation(table, quote(schema) + "." + quote(table), Map.of("table", name)));
             }
             return tables;
         } catch (SQLException e) {
@@ -120,9 +125,11 @@ final class Database {
     /** Classifies by SQLSTATE. The cause is left out, because drivers quote URLs with their passwords. */
     ConnectException explain(String action, SQLException error) {
         String state = Objects.toString(error.getSQLState(), "unknown");
-        String detail = String.valueOf(error.getMessage()).replace(settings.getString("connection.url"), "(hidden)");
-        String message = "Cannot " + action + ": " + detail.lines().findFirst().orElse("") + " (SQLSTATE " + state
-                + "). ";
+        String detail =
+                String.valueOf(error.getMessage()).replace(settings.getString("connection.url"), "(hidden)");
+        String message =
+                "Cannot " + action + ": " + detail.lines().findFirst().orElse("") + " (SQLSTATE " + state
+                        + "). ";
 
         if (state.startsWith("28") || state.equals("08004")) {
             return new ConnectException(message + "Check connection.user and connection.password.");
@@ -134,6 +141,7 @@ final class Database {
         }
 
         return new ConnectException(message + (hasConnected
-                ? "Check the names of tables and columns, and that the user may SELECT them." : "Check connection.url."));
+                ? "Check the names of tables and columns, and that the user may SELECT them."
+                : "Check connection.url."));
     }
 }

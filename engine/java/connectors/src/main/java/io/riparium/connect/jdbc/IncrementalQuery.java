@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Selects the rows after a position, in the order of the mode's columns. Its statements end with the connection. */
+/**
+ * Selects the rows after a position, in the order of the mode's columns. Its statements end with the
+ * connection.
+ */
 final class IncrementalQuery {
     private record Column(String name, int type, boolean isNullable, boolean isAutoIncrement) {}
 
@@ -39,8 +42,10 @@ final class IncrementalQuery {
 
         List<Column> columns = columns();
         if (settings.choice("mode").contains("incrementing")) {
-            idColumn = find(columns, "incrementing.column.name", ColumnMapping.INCREMENTING.columns(settings, relation).get(0),
-                    Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DECIMAL));
+            idColumn = find(columns, "incrementing.column.name",
+                    ColumnMapping.INCREMENTING.columns(settings, relation).get(0),
+                    Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC,
+                            Types.DECIMAL));
             requireNotNull(List.of(idColumn));
         }
 
@@ -61,7 +66,8 @@ final class IncrementalQuery {
 
     ResultSet execute(Position after) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(
-                "SELECT * FROM " + relation.sql() + clauses(after) + " " + settings.getString("query.suffix"));
+                "SELECT * FROM " + relation.sql() + clauses(after) + " "
+                        + settings.getString("query.suffix"));
         statement.setFetchSize(database.fetchSize());
 
         if (!timeColumns.isEmpty()) {
@@ -89,10 +95,12 @@ final class IncrementalQuery {
         String id = idColumn == null ? null : database.quote(idColumn.name);
         String isNewId = id + (after.id() == null ? " IS NOT NULL" : " > " + after.id());
         if (timeColumns.isEmpty()) return id == null ? "" : " WHERE " + isNewId + " ORDER BY " + id;
-        String time = timeColumns.stream().map(each -> database.quote(each.name)).collect(Collectors.joining(", "));
+        String time =
+                timeColumns.stream().map(each -> database.quote(each.name)).collect(Collectors.joining(", "));
         if (timeColumns.size() > 1) time = "COALESCE(" + time + ")";
         if (id == null) return " WHERE %1$s < ? AND %1$s > ? ORDER BY %1$s".formatted(time);
-        return " WHERE %1$s < ? AND %1$s >= ? AND (%1$s > ? OR %2$s) ORDER BY %1$s, %3$s".formatted(time, isNewId, id);
+        return " WHERE %1$s < ? AND %1$s >= ? AND (%1$s > ? OR %2$s) ORDER BY %1$s, %3$s".formatted(time,
+                isNewId, id);
     }
 
     private Instant databaseTime() throws SQLException {
@@ -102,8 +110,9 @@ final class IncrementalQuery {
     }
 
     private List<Column> columns() throws SQLException {
-        ResultSetMetaData metadata = connection.prepareStatement("SELECT * FROM " + relation.sql() + " LIMIT 0")
-                .executeQuery().getMetaData();
+        ResultSetMetaData metadata =
+                connection.prepareStatement("SELECT * FROM " + relation.sql() + " LIMIT 0")
+                        .executeQuery().getMetaData();
         List<Column> columns = new ArrayList<>();
         for (int i = 1; i <= metadata.getColumnCount(); i++) {
             columns.add(new Column(metadata.getColumnLabel(i), metadata.getColumnType(i),
@@ -116,8 +125,10 @@ final class IncrementalQuery {
         List<Column> suitable = columns.stream().filter(column -> types.contains(column.type)).toList();
         return suitable.stream()
                 .filter(each -> name.isEmpty() ? each.isAutoIncrement : each.name.equalsIgnoreCase(name))
-                .findFirst().orElseThrow(() -> new ConnectException("Cannot read " + relation.label() + ": it has no "
-                        + (name.isEmpty() ? "auto-increment column" : "suitable column " + name) + ". Change mode, or set "
+                .findFirst()
+                .orElseThrow(() -> new ConnectException("Cannot read " + relation.label() + ": it has no "
+                        + (name.isEmpty() ? "auto-increment column" : "suitable column " + name)
+                        + ". Change mode, or set "
                         + key + " to one of " + suitable.stream().map(Column::name).toList() + "."));
     }
 
@@ -125,7 +136,8 @@ final class IncrementalQuery {
         if (relation.table() == null || !settings.getBoolean("validate.non.null")) return;
         if (columns.stream().allMatch(Column::isNullable)) {
             throw new ConnectException("Cannot read " + relation.label() + ": rows would be missed where "
-                    + columns.get(0).name + " is null. Make the column NOT NULL, or set validate.non.null=false.");
+                    + columns.get(0).name
+                    + " is null. Make the column NOT NULL, or set validate.non.null=false.");
         }
     }
 }

@@ -17,7 +17,8 @@ public final class JdbcSourceTask extends BaseSourceTask {
     @Override
     protected Intervals configure() {
         database = new Database(settings);
-        return new Intervals(settings.getLong("table.poll.interval.ms"), settings.getLong("connection.backoff.ms"));
+        return new Intervals(settings.getLong("table.poll.interval.ms"),
+                settings.getLong("connection.backoff.ms"));
     }
 
     @Override

@@ -12,14 +12,16 @@ record Position(Instant time, Long id) {
         long millis = Offsets.number(offset, "timestamp", 0);
         long nanos = Offsets.number(offset, "timestamp_nanos", Math.floorMod(millis, 1000) * 1_000_000L);
         return new Position(
-                offset.containsKey("timestamp") ? Instant.ofEpochSecond(Math.floorDiv(millis, 1000), nanos) : null,
+                offset.containsKey("timestamp") ? Instant.ofEpochSecond(Math.floorDiv(millis, 1000), nanos)
+                        : null,
                 offset.containsKey("incrementing") ? Offsets.number(offset, "incrementing", 0) : null);
     }
 
     Map<String, Object> toOffset() {
         Map<String, Object> offset = new HashMap<>();
         if (id != null) offset.put("incrementing", id);
-        if (time != null) offset.putAll(Map.of("timestamp", time.toEpochMilli(), "timestamp_nanos", time.getNano()));
+        if (time != null)
+            offset.putAll(Map.of("timestamp", time.toEpochMilli(), "timestamp_nanos", time.getNano()));
         return offset;
     }
 }

@@ -51,7 +51,8 @@ final class RelationReader implements SourceReader {
             ConnectException error = database.explain("read " + relation.label(), e);
 
             // The next discovery removes a dropped table.
-            boolean isDropped = relation.table() != null && Objects.toString(e.getSQLState()).matches("42P01|42S02");
+            boolean isDropped =
+                    relation.table() != null && Objects.toString(e.getSQLState()).matches("42P01|42S02");
             throw isDropped ? new RetriableException(error.getMessage()) : error;
         }
     }
@@ -72,7 +73,8 @@ final class RelationReader implements SourceReader {
         query = new IncrementalQuery(database, settings, relation, connection);
         position = query.initial(position);
         rows = query.execute(position);
-        mapper = new RowMapper(rows.getMetaData(), relation, settings.choice("numeric.mapping"), database.calendar());
+        mapper = new RowMapper(rows.getMetaData(), relation, settings.choice("numeric.mapping"),
+                database.calendar());
         hasRow = rows.next();
     }
 
@@ -87,7 +89,8 @@ final class RelationReader implements SourceReader {
 
             // Rows can share a timestamp. Only the last of them advances the offset, so a restart loses none.
             if (!hasRow || !query.position(rows).equals(current)) reached = current;
-            records.add(new SourceRecord(relation.partition(), reached.toOffset(), topic, value.schema(), value));
+            records.add(
+                    new SourceRecord(relation.partition(), reached.toOffset(), topic, value.schema(), value));
         }
 
         position = reached;

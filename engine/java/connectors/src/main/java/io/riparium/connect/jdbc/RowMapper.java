@@ -19,7 +19,10 @@ import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Maps the rows of a result to structs. A type that Connect lacks, such as JSON, UUID or an array, becomes text. */
+/**
+ * Maps the rows of a result to structs. A type that Connect lacks, such as JSON, UUID or an array, becomes
+ * text.
+ */
 final class RowMapper {
     private static final long DAY_MS = 86_400_000;
     private static final int MAX_INT64_DIGITS = 18;
@@ -44,12 +47,14 @@ final class RowMapper {
         for (int i = 1; i <= columns.getColumnCount(); i++) {
             String name = columns.getColumnLabel(i);
             if (struct.field(name) != null) {
-                throw new ConnectException("The query has two columns named " + name + ". Rename one with AS.");
+                throw new ConnectException(
+                        "The query has two columns named " + name + ". Rename one with AS.");
             }
 
             Mapping mapping = mapping(columns, i);
             // An outer join gives nulls even for columns that the driver reports as NOT NULL.
-            boolean isRequired = relation.table() != null && columns.isNullable(i) == ResultSetMetaData.columnNoNulls;
+            boolean isRequired =
+                    relation.table() != null && columns.isNullable(i) == ResultSetMetaData.columnNoNulls;
             struct.field(name, (isRequired ? mapping.schema : mapping.schema.optional()).build());
             getters.add(mapping.getter);
         }
@@ -78,14 +83,16 @@ final class RowMapper {
             case Types.INTEGER -> integer(isSigned ? 9 : 10);
             case Types.BIGINT -> isSigned ? integer(MAX_INT64_DIGITS) : numeric(20, 0);
             case Types.REAL -> new Mapping(SchemaBuilder.float32(), ResultSet::getFloat);
-            case Types.FLOAT, Types.DOUBLE -> columns.getColumnTypeName(column).equals("money") ? text() : float64();
+            case Types.FLOAT, Types.DOUBLE ->
+                columns.getColumnTypeName(column).equals("money") ? text() : float64();
             case Types.NUMERIC, Types.DECIMAL -> numeric(precision, columns.getScale(column));
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB ->
                 new Mapping(SchemaBuilder.bytes(), ResultSet::getBytes);
             case Types.DATE -> new Mapping(Date.builder(),
                     (row, i) -> new java.util.Date(row.getObject(i, LocalDate.class).toEpochDay() * DAY_MS));
             case Types.TIME -> new Mapping(Time.builder(),
-                    (row, i) -> new java.util.Date(Math.floorMod(row.getTime(i, calendar).getTime(), DAY_MS)));
+                    (row, i) -> new java.util.Date(
+                            Math.floorMod(row.getTime(i, calendar).getTime(), DAY_MS)));
             case Types.TIMESTAMP -> new Mapping(Timestamp.builder(),
                     (row, i) -> new java.util.Date(row.getTimestamp(i, calendar).getTime()));
             default -> text();
@@ -98,7 +105,8 @@ final class RowMapper {
         if (isSmall && numericMapping.equals("best_fit")) return float64();
         if ((scale > 0 || precision == 0) && numericMapping.equals("best_fit_eager_double")) return float64();
         if (precision == 0) return text(); // PostgreSQL's unconstrained NUMERIC has no fixed scale.
-        return new Mapping(Decimal.builder(scale).parameter("connect.decimal.precision", Integer.toString(precision)),
+        return new Mapping(
+                Decimal.builder(scale).parameter("connect.decimal.precision", Integer.toString(precision)),
                 (row, i) -> row.getBigDecimal(i).setScale(scale, RoundingMode.HALF_UP));
     }
 

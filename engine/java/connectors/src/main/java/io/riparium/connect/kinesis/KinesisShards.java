@@ -36,7 +36,8 @@ final class KinesisShards implements ShardReader.Api {
             case "at_timestamp" -> settings.getLong("kinesis.shard.timestamp.ms");
             default -> 0;
         };
-        startMs = offsets.offsets(shards().stream().map(shard -> partition(shard.id())).toList()).values().stream()
+        startMs = offsets.offsets(shards().stream().map(shard -> partition(shard.id())).toList()).values()
+                .stream()
                 .filter(offset -> offset != null && offset.get(START) instanceof Number)
                 .mapToLong(offset -> ((Number) offset.get(START)).longValue()).min().orElse(configuredMs);
     }
@@ -46,9 +47,11 @@ final class KinesisShards implements ShardReader.Api {
         List<ShardReader.Shard> shards = new ArrayList<>();
         ListShardsResponse page = client.listShards(request -> request.streamName(stream));
         while (true) {
-            page.shards().stream().filter(shard -> shard.shardId().matches(settings.getString("kinesis.shard.id")))
+            page.shards().stream()
+                    .filter(shard -> shard.shardId().matches(settings.getString("kinesis.shard.id")))
                     .forEach(shard -> shards.add(new ShardReader.Shard(
-                            shard.shardId(), Arrays.asList(shard.parentShardId(), shard.adjacentParentShardId()))));
+                            shard.shardId(),
+                            Arrays.asList(shard.parentShardId(), shard.adjacentParentShardId()))));
 
             String token = page.nextToken();
             if (token == null) return shards;
@@ -68,7 +71,8 @@ final class KinesisShards implements ShardReader.Api {
             if (afterSequence != null) {
                 request.shardIteratorType(ShardIteratorType.AFTER_SEQUENCE_NUMBER);
             } else if (startMs > 0) {
-                request.shardIteratorType(ShardIteratorType.AT_TIMESTAMP).timestamp(Instant.ofEpochMilli(startMs));
+                request.shardIteratorType(ShardIteratorType.AT_TIMESTAMP)
+                        .timestamp(Instant.ofEpochMilli(startMs));
             } else {
                 request.shardIteratorType(ShardIteratorType.TRIM_HORIZON);
             }
@@ -85,10 +89,12 @@ final class KinesisShards implements ShardReader.Api {
 
     private SourceRecord convert(String shard, Record record) {
         SourceRecord result = new SourceRecord(partition(shard),
-                Map.of(ShardReader.SEQUENCE, record.sequenceNumber(), START, startMs), settings.getString("kafka.topic"),
+                Map.of(ShardReader.SEQUENCE, record.sequenceNumber(), START, startMs),
+                settings.getString("kafka.topic"),
                 null, Schema.OPTIONAL_STRING_SCHEMA, record.partitionKey(), Schema.BYTES_SCHEMA,
                 record.data().asByteArray(), record.approximateArrivalTimestamp().toEpochMilli());
-        result.headers().addString("kinesis.shard", shard).addString("kinesis.sequence", record.sequenceNumber());
+        result.headers().addString("kinesis.shard", shard).addString("kinesis.sequence",
+                record.sequenceNumber());
         return result;
     }
 }

@@ -18,13 +18,19 @@ public final class KinesisSourceConnector extends BaseSourceConnector {
             .choice("kinesis.position", "Starting position", "Applies while the connector has no offsets.",
                     "TRIM_HORIZON", "LATEST", "AT_TIMESTAMP")
             .advanced()
-            .millis("kinesis.shard.timestamp.ms", 0, 0, "Starting time", "For AT_TIMESTAMP: the time since 1970.")
-            .text("kinesis.shard.id", ".*", "Shards", "A regular expression for the shard IDs to read.", Pattern::compile)
-            .integer("kinesis.record.limit", 500, 1, "Records per request", "The limit of GetRecords, up to 10,000.")
-            .millis("kinesis.empty.records.backoff.ms", 1000, 0, "Poll interval", "The delay when no shard has records.")
-            .millis("kinesis.throughput.exceeded.backoff.ms", 10_000, 1, "Retry backoff", "The delay after an error.")
+            .millis("kinesis.shard.timestamp.ms", 0, 0, "Starting time",
+                    "For AT_TIMESTAMP: the time since 1970.")
+            .text("kinesis.shard.id", ".*", "Shards", "A regular expression for the shard IDs to read.",
+                    Pattern::compile)
+            .integer("kinesis.record.limit", 500, 1, "Records per request",
+                    "The limit of GetRecords, up to 10,000.")
+            .millis("kinesis.empty.records.backoff.ms", 1000, 0, "Poll interval",
+                    "The delay when no shard has records.")
+            .millis("kinesis.throughput.exceeded.backoff.ms", 10_000, 1, "Retry backoff",
+                    "The delay after an error.")
             .with(AWS::define)
-            .rejectIf("kinesis.record.limit", s -> s.getInt("kinesis.record.limit") > 10_000, "Use at most 10000.");
+            .rejectIf("kinesis.record.limit", s -> s.getInt("kinesis.record.limit") > 10_000,
+                    "Use at most 10000.");
 
     public KinesisSourceConnector() {
         super(OPTIONS, KinesisSourceTask.class);

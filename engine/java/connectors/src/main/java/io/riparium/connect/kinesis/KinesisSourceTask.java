@@ -18,7 +18,8 @@ public final class KinesisSourceTask extends BaseSourceTask {
 
     @Override
     protected Intervals configure() {
-        // AWS accepts JSON and CBOR, but the emulator only JSON. The SDK has no such setting for a single client.
+        // AWS accepts JSON and CBOR, but the emulator only JSON. The SDK has no such setting for a single
+        // client.
         System.getProperties().putIfAbsent("aws.cborEnabled", "false");
         client = KinesisSourceConnector.AWS.client(KinesisClient.builder(), settings);
         return new Intervals(Integer.MAX_VALUE, settings.getLong("kinesis.throughput.exceeded.backoff.ms"));

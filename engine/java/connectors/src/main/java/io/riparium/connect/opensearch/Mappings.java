@@ -7,7 +7,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 
-/** Derives an index mapping from a Connect schema. Source: "Supported field types" in OpenSearch's documentation. */
+/**
+ * Derives an index mapping from a Connect schema. Source: "Supported field types" in OpenSearch's
+ * documentation.
+ */
 final class Mappings {
     /** A dynamic mapping has the same limit. */
     private static final int MAX_KEYWORD_LENGTH = 256;
@@ -33,7 +36,8 @@ final class Mappings {
             case FLOAT64 -> mapping.put("type", "double");
             case BYTES -> mapping.put("type", "binary");
             case STRING -> {
-                mapping.putObject("fields").putObject("keyword").put("type", "keyword").put("ignore_above", MAX_KEYWORD_LENGTH);
+                mapping.putObject("fields").putObject("keyword").put("type", "keyword").put("ignore_above",
+                        MAX_KEYWORD_LENGTH);
                 yield mapping.put("type", "text");
             }
             case ARRAY -> of(schema.valueSchema());

@@ -26,8 +26,9 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Writes each topic to the index of its name. Every document has an ID, so a retry creates no duplicates. An offset is no
- * version, and by default not the whole ID, because offsets repeat in a re-created topic or a truncated log.
+ * Writes each topic to the index of its name. Every document has an ID, so a retry creates no duplicates. An
+ * offset is no version, and by default not the whole ID, because offsets repeat in a re-created topic or a
+ * truncated log.
  */
 public final class OpenSearchSinkTask extends BatchingSinkTask {
     private static final String NULL_VALUES = "behavior.on.null.values";
@@ -45,15 +46,18 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     @Override
     protected void configure() {
         Tls tls = OpenSearchSinkConnector.TLS;
-        var keys = new HttpSender.Keys("connection.url", "connection.username and connection.password", tls.pathKey());
+        var keys = new HttpSender.Keys("connection.url", "connection.username and connection.password",
+                tls.pathKey());
         SSLContext context = settings.is("elastic.security.protocol", "SSL")
-                ? tls.context(settings, !settings.getBoolean("connection.trust.all.certificates")) : Tls.defaultContext();
+                ? tls.context(settings, !settings.getBoolean("connection.trust.all.certificates"))
+                : Tls.defaultContext();
         sender = new HttpSender(keys, context, settings.getLong("connection.timeout.ms"),
                 settings.getLong("read.timeout.ms"));
 
         sender.header("Content-Type", "application/x-ndjson");
         if (settings.has("connection.username")) {
-            sender.basicAuth(settings.getString("connection.username"), settings.secret("connection.password"));
+            sender.basicAuth(settings.getString("connection.username"),
+                    settings.secret("connection.password"));
         }
 
         Parsers.pairs(settings.getString("topic.index.map"), ",", ':')
@@ -95,8 +99,9 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
             JsonNode error = results.path(i).findPath("error");
             SinkRecord record = batch.get(i).record();
             if (!error.isMissingNode()) {
-                handleError(record, new HttpSender.Response(response.host(), results.path(i).findPath("status").asInt(),
-                        error.path("type").asText() + ": " + error.path("reason").asText()));
+                handleError(record,
+                        new HttpSender.Response(response.host(), results.path(i).findPath("status").asInt(),
+                                error.path("type").asText() + ": " + error.path("reason").asText()));
             }
             complete(record);
         }
@@ -106,7 +111,8 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     private void createMapping(SinkRecord record) {
         if (record.valueSchema() == null || record.valueSchema().type() != Schema.Type.STRUCT
                 || settings.getBoolean("schema.ignore")
-                || settings.getList("topic.schema.ignore").contains(record.topic()) || mappedIndexes.contains(index(record))) {
+                || settings.getList("topic.schema.ignore").contains(record.topic())
+                || mappedIndexes.contains(index(record))) {
             return;
         }
 
@@ -119,7 +125,8 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
         } else if (response.isSuccess() && response.json().findPath("mappings").isEmpty()) {
             response = sender.send("PUT", url + "/_mapping", mapping.getBytes(UTF_8));
         }
-        if (!response.isSuccess() && !response.body().contains("resource_already_exists")) throw sender.explain(response);
+        if (!response.isSuccess() && !response.body().contains("resource_already_exists"))
+            throw sender.explain(response);
 
         mappedIndexes.add(index(record));
     }
@@ -134,8 +141,10 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
         }
         if (error.status() == 404 && record.value() == null) return;
 
-        if (error.status() == 404 || error.body().matches("(?s)(invalid_index_name|index_closed|validation)_.*")) {
-            throw new ConnectException(error.describe() + " Create or open the index, or rename it with RegexRouter.");
+        if (error.status() == 404
+                || error.body().matches("(?s)(invalid_index_name|index_closed|validation)_.*")) {
+            throw new ConnectException(
+                    error.describe() + " Create or open the index, or rename it with RegexRouter.");
         }
         if (error.status() != 400) throw sender.explain(error);
         applyBehavior("behavior.on.malformed.documents", record, error.describe());
@@ -158,20 +167,25 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     private String id(SinkRecord record) {
         String strategy = ignoresKey(record) ? settings.getString("key.ignore.id.strategy") : "record.key";
         if (!strategy.equalsIgnoreCase("record.key")) {
-            String position = record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset();
+            String position = record.originalTopic() + "+" + record.originalKafkaPartition() + "+"
+                    + record.originalKafkaOffset();
             return !strategy.equalsIgnoreCase("unique") ? position
-                    : position + "+" + record.timestamp() + (topicId(record).isEmpty() ? "" : "+" + topicId(record));
+                    : position + "+" + record.timestamp()
+                            + (topicId(record).isEmpty() ? "" : "+" + topicId(record));
         }
 
-        String id = record.key() instanceof String || record.key() instanceof Number ? record.key().toString() : "";
+        String id = record.key() instanceof String || record.key() instanceof Number ? record.key().toString()
+                : "";
         if (id.isEmpty() || id.getBytes(UTF_8).length > MAX_ID_BYTES) {
-            throw new DataException("Its key must be a number or a string of 1 to 512 bytes. Set key.ignore=true, or "
-                    + "use the ExtractField$Key transform.");
+            throw new DataException(
+                    "Its key must be a number or a string of 1 to 512 bytes. Set key.ignore=true, or "
+                            + "use the ExtractField$Key transform.");
         }
         return id;
     }
 
     private boolean ignoresKey(SinkRecord record) {
-        return settings.getBoolean("key.ignore") || settings.getList("topic.key.ignore").contains(record.topic());
+        return settings.getBoolean("key.ignore")
+                || settings.getList("topic.key.ignore").contains(record.topic());
     }
 }

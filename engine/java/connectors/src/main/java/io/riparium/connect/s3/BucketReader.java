@@ -24,8 +24,8 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Lists a bucket repeatedly, and reads each new or replaced object. Every object has its own offset, so a new one is
- * found wherever its key sorts.
+ * Lists a bucket repeatedly, and reads each new or replaced object. Every object has its own offset, so a new
+ * one is found wherever its key sorts.
  */
 final class BucketReader implements SourceReader {
     private static final Logger LOG = LoggerFactory.getLogger(BucketReader.class);
@@ -69,7 +69,8 @@ final class BucketReader implements SourceReader {
             IOUtils.closeQuietly(object);
         }
 
-        return new Page(records, queue.isEmpty() && listToken == null ? settings.getLong("s3.poll.interval.ms") : 0);
+        return new Page(records,
+                queue.isEmpty() && listToken == null ? settings.getLong("s3.poll.interval.ms") : 0);
     }
 
     @Override
@@ -89,18 +90,22 @@ final class BucketReader implements SourceReader {
             return object.read(settings, records);
         } catch (IOException | RuntimeException e) {
             String message = "Cannot parse s3://" + bucket + "/" + object.key() + ": "
-                    + Objects.requireNonNullElse(e.getCause(), e).toString().lines().findFirst().orElse("") + ".";
+                    + Objects.requireNonNullElse(e.getCause(), e).toString().lines().findFirst().orElse("")
+                    + ".";
             if (settings.is("behavior.on.error", "fail")) {
-                throw new ConnectException(message + " Check format.class, or set behavior.on.error=log to skip it.");
+                throw new ConnectException(
+                        message + " Check format.class, or set behavior.on.error=log to skip it.");
             }
-            if (settings.is("behavior.on.error", "log")) LOG.warn("{} The rest of the object is skipped.", message);
+            if (settings.is("behavior.on.error", "log"))
+                LOG.warn("{} The rest of the object is skipped.", message);
             return false;
         }
     }
 
     private void listPage() {
         var page = client.listObjectsV2(
-                request -> request.bucket(bucket).prefix(S3Options.prefix(settings)).continuationToken(listToken));
+                request -> request.bucket(bucket).prefix(S3Options.prefix(settings))
+                        .continuationToken(listToken));
 
         long startMs = settings.getLong("file.discovery.starting.timestamp");
         List<S3Object> objects = page.contents().stream().filter(object -> object.size() > 0
@@ -127,11 +132,13 @@ final class BucketReader implements SourceReader {
     /** Returns null for an object that is not to be read. */
     private String topic(String key) {
         if (settings.is("mode", "GENERIC")) {
-            return routes.stream().filter(route -> route.keys.matcher(key).matches()).map(Route::topic).findFirst()
+            return routes.stream().filter(route -> route.keys.matcher(key).matches()).map(Route::topic)
+                    .findFirst()
                     .orElse(null);
         }
         String path = key.substring(S3Options.prefix(settings).length());
         int end = path.indexOf(settings.getString("directory.delim"));
-        return end < 1 || KEYS_OR_HEADERS.matcher(key).find() ? null : Topics.legalName(path.substring(0, end));
+        return end < 1 || KEYS_OR_HEADERS.matcher(key).find() ? null
+                : Topics.legalName(path.substring(0, end));
     }
 }

@@ -74,13 +74,17 @@ final class ObjectReader implements Closeable {
             file = copy;
         } catch (IOException e) {
             throw new RetriableException("Cannot download s3://" + bucket + "/" + key() + ": " + e
-                    + ". Check the endpoint, and the free space in " + System.getProperty("java.io.tmpdir") + ".");
+                    + ". Check the endpoint, and the free space in " + System.getProperty("java.io.tmpdir")
+                    + ".");
         } finally {
             if (file == null) IOUtils.closeQuietly(copy);
         }
     }
 
-    /** Adds a batch to {@code records}, and returns whether more follow. Records before a parse error are added. */
+    /**
+     * Adds a batch to {@code records}, and returns whether more follow. Records before a parse error are
+     * added.
+     */
     boolean read(Settings settings, List<SourceRecord> records) throws IOException {
         if (cursor == null) {
             cursor = format(settings).read(file);

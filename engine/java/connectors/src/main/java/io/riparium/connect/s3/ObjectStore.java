@@ -7,7 +7,8 @@ import java.util.function.Predicate;
 
 /** What the sink needs from a bucket. Calls block, and throw RetriableException while it is unavailable. */
 interface ObjectStore {
-    record Upload(String key, TempFile content, Map<String, String> metadata, long firstOffset, long lastOffset,
+    record Upload(String key, TempFile content, Map<String, String> metadata, long firstOffset,
+            long lastOffset,
             int records) {}
 
     /**
@@ -16,7 +17,10 @@ interface ObjectStore {
      */
     void put(Upload upload, Predicate<Map<String, String>> keepsStored) throws IOException;
 
-    /** Returns an object's user metadata, or an empty map if there is no such object. Fails for another program's object. */
+    /**
+     * Returns an object's user metadata, or an empty map if there is no such object. Fails for another
+     * program's object.
+     */
     Map<String, String> metadata(String key);
 
     default void close() {}

@@ -8,15 +8,19 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Divides one Kafka partition into batches of consecutive records, and uploads each batch as one object per folder.
+ * Divides one Kafka partition into batches of consecutive records, and uploads each batch as one object per
+ * folder.
  *
- * <p>Offsets are committed only between batches. After a crash, batches that were uploaded but not committed are
- * replayed. The first object of each has the batch's last offset in its metadata, so the replay ends at the same record
- * and replaces the same objects, even if a timer ended the batch. One thread.
+ * <p>Offsets are committed only between batches. After a crash, batches that were uploaded but not committed
+ * are replayed. The first object of each has the batch's last offset in its metadata, so the replay ends at
+ * the same record and replaces the same objects, even if a timer ended the batch. One thread.
  */
 final class PartitionWriter implements Closeable {
     static final String LAST_OFFSET = "batch-last-offset";
-    /** These two distinguish the objects of an earlier topic with the same name. Old brokers have no topic IDs. */
+    /**
+     * These two distinguish the objects of an earlier topic with the same name. Old brokers have no topic
+     * IDs.
+     */
     private static final String TOPIC_ID = "topic-id";
     private static final String FIRST_TIMESTAMP = "batch-first-timestamp";
 
@@ -30,7 +34,8 @@ final class PartitionWriter implements Closeable {
         int records;
         Long replayEnd; // The last offset, if the batch was uploaded before.
         boolean isSealed; // Its upload has begun, so it must not grow.
-        boolean isCutShort; // Its topic was deleted, so it may have fewer records than an earlier upload of it.
+        // Its topic was deleted, so it may have fewer records than an earlier upload of it.
+        boolean isCutShort;
     }
 
     private final RecordEncoder encoder;
@@ -78,11 +83,13 @@ final class PartitionWriter implements Closeable {
         if (encoded == null) return;
         if (batch != null && startsNewBatch(encoded)) {
             upload();
-            encoded = encoder.encode(record, nowMs, spool::schema); // A replay cannot see the previous batch's schema.
+            // A replay cannot see the previous batch's schema.
+            encoded = encoder.encode(record, nowMs, spool::schema);
         }
 
         for (RecordEncoder.Entry entry : encoded.entries()) {
-            if (spool.startsObject(entry)) checkReplaceable(entry.objectKey(), String.valueOf(record.timestamp()));
+            if (spool.startsObject(entry))
+                checkReplaceable(entry.objectKey(), String.valueOf(record.timestamp()));
         }
 
         if (batch == null) batch = startBatch(record, encoded, nowMs);
@@ -100,10 +107,14 @@ final class PartitionWriter implements Closeable {
         if (isDue || batch.isSealed || spool.isFull()) upload();
     }
 
-    /** Takes the consumed offset, which includes filtered records. Returns the offset to commit, or -1 for none. */
+    /**
+     * Takes the consumed offset, which includes filtered records. Returns the offset to commit, or -1 for
+     * none.
+     */
     long checkpoint(long consumed) {
         // During a retry, Connect's position lags and can lie inside a batch that is already uploaded.
-        if (consumed < position) return batch != null && batch.firstOffset <= consumed ? batch.firstOffset : -1;
+        if (consumed < position)
+            return batch != null && batch.firstOffset <= consumed ? batch.firstOffset : -1;
         position = consumed;
         return batch == null ? consumed : batch.firstOffset;
     }
@@ -130,7 +141,10 @@ final class PartitionWriter implements Closeable {
                 || (encoded.timeFolder() != null && !encoded.timeFolder().equals(batch.timeFolder));
     }
 
-    /** The key has the first record's offset, so an object with another ID or first timestamp is another topic's. */
+    /**
+     * The key has the first record's offset, so an object with another ID or first timestamp is another
+     * topic's.
+     */
     private void checkReplaceable(String key, String timestamp) {
         Map<String, String> earlier = store.metadata(key);
         String storedTimestamp = earlier.getOrDefault(Spool.OBJECT_TIMESTAMP, timestamp);
@@ -149,8 +163,10 @@ final class PartitionWriter implements Closeable {
     }
 
     private static ConnectException collision(String key) {
-        return new ConnectException("The object " + key + " has the records of another topic with this name, and would be "
-                + "overwritten. Move the topic's whole folder or set another topics.dir, and restart the task.");
+        return new ConnectException("The object " + key
+                + " has the records of another topic with this name, and would be "
+                + "overwritten. Move the topic's whole folder or set another topics.dir, and "
+                + "restart the task.");
     }
 
     private Batch startBatch(SinkRecord record, RecordEncoder.Encoded encoded, long nowMs) {

@@ -12,7 +12,9 @@ import org.joda.time.format.DateTimeFormat;
 import org.joda.time.format.DateTimeFormatter;
 import org.joda.time.format.ISODateTimeFormat;
 
-/** Chooses a record's folder below that of its topic. A record without the needed field gives a DataException. */
+/**
+ * Chooses a record's folder below that of its topic. A record without the needed field gives a DataException.
+ */
 final class Partitioner {
     private static final String CLASS = "partitioner.class";
     private static final String PACKAGE = "io.confluent.connect.storage.partitioner.";
@@ -28,20 +30,27 @@ final class Partitioner {
     static void define(Options options) {
         options.group("Partitioning")
                 .choice(CLASS, "Partitioner", "Creates folders by Kafka partition, by fields or by time.",
-                        PACKAGE + "DefaultPartitioner", PACKAGE + "FieldPartitioner", PACKAGE + "TimeBasedPartitioner",
+                        PACKAGE + "DefaultPartitioner", PACKAGE + "FieldPartitioner",
+                        PACKAGE + "TimeBasedPartitioner",
                         PACKAGE + "DailyPartitioner", PACKAGE + "HourlyPartitioner")
-                .list("partition.field.name", "", "Partition fields", "For FieldPartitioner, such as after.country.")
+                .list("partition.field.name", "", "Partition fields",
+                        "For FieldPartitioner, such as after.country.")
                 .text("path.format", "", "Path format",
-                        "For TimeBasedPartitioner: a Joda-Time pattern such as 'year'=YYYY/'month'=MM/'day'=dd.",
+                        "For TimeBasedPartitioner: a Joda-Time pattern such as "
+                                + "'year'=YYYY/'month'=MM/'day'=dd.",
                         DateTimeFormat::forPattern)
                 .millis("partition.duration.ms", -1, -1, "Partition duration", "The time span of one folder.")
-                .choice("timestamp.extractor", "Timestamp source", "With Wallclock, a crash can cause duplicates.",
+                .choice("timestamp.extractor", "Timestamp source",
+                        "With Wallclock, a crash can cause duplicates.",
                         "Wallclock", "Record", "RecordField")
                 .advanced()
-                .text("timestamp.field", "timestamp", "Timestamp field", "For RecordField, such as source.ts_ms.")
-                .text("timezone", "UTC", "Time zone", "Applies to folders and scheduled rotation.", DateTimeZone::forID)
+                .text("timestamp.field", "timestamp", "Timestamp field",
+                        "For RecordField, such as source.ts_ms.")
+                .text("timezone", "UTC", "Time zone", "Applies to folders and scheduled rotation.",
+                        DateTimeZone::forID)
                 .text("locale", "en-US", "Locale", "The language of month and day names.")
-                .rejectIf("partition.field.name", s -> s.is(CLASS, "FieldPartitioner") && !s.has("partition.field.name"),
+                .rejectIf("partition.field.name",
+                        s -> s.is(CLASS, "FieldPartitioner") && !s.has("partition.field.name"),
                         "Set partition.field.name for FieldPartitioner.")
                 .rejectIf("path.format", s -> s.is(CLASS, "TimeBasedPartitioner") && !s.has("path.format"),
                         "Set path.format for TimeBasedPartitioner, such as 'year'=YYYY/'month'=MM/'day'=dd.")
@@ -51,7 +60,8 @@ final class Partitioner {
     }
 
     static DateTimeZone zone(Settings settings) {
-        return settings.has("timezone") ? DateTimeZone.forID(settings.getString("timezone")) : DateTimeZone.UTC;
+        return settings.has("timezone") ? DateTimeZone.forID(settings.getString("timezone"))
+                : DateTimeZone.UTC;
     }
 
     Partitioner(Settings settings) {
@@ -67,10 +77,12 @@ final class Partitioner {
             case "timebasedpartitioner" -> settings.getString("path.format");
             default -> null;
         };
-        durationMs = kind.equals("timebasedpartitioner") ? settings.getLong("partition.duration.ms") : HOUR_MS;
+        durationMs =
+                kind.equals("timebasedpartitioner") ? settings.getLong("partition.duration.ms") : HOUR_MS;
 
         Locale locale = Locale.forLanguageTag(settings.getString("locale").replace('_', '-'));
-        pathFormat = pattern == null ? null : DateTimeFormat.forPattern(pattern).withZone(zone).withLocale(locale);
+        pathFormat =
+                pattern == null ? null : DateTimeFormat.forPattern(pattern).withZone(zone).withLocale(locale);
     }
 
     boolean usesTime() {
@@ -81,18 +93,23 @@ final class Partitioner {
         if (usesTime()) {
             try {
                 long localStart = Math.floorDiv(zone.convertUTCToLocal(timeMs), durationMs) * durationMs;
-                return pathFormat.print(zone.convertLocalToUTC(localStart, false, timeMs)).replaceAll("^/|/$", "");
+                return pathFormat.print(zone.convertLocalToUTC(localStart, false, timeMs)).replaceAll("^/|/$",
+                        "");
             } catch (ArithmeticException | IllegalArgumentException e) {
-                throw new DataException("Its time is out of range. Check timestamp.extractor and timestamp.field.");
+                throw new DataException(
+                        "Its time is out of range. Check timestamp.extractor and timestamp.field.");
             }
         }
 
         if (kind.equals("defaultpartitioner")) return "partition=" + record.originalKafkaPartition();
-        return settings.getList("partition.field.name").stream().map(name -> name + "=" + fieldText(record, name))
+        return settings.getList("partition.field.name").stream()
+                .map(name -> name + "=" + fieldText(record, name))
                 .collect(Collectors.joining(delimiter));
     }
 
-    /** Returns the time that timestamp.extractor selects. A tombstone has no fields, so its timestamp applies. */
+    /**
+     * Returns the time that timestamp.extractor selects. A tombstone has no fields, so its timestamp applies.
+     */
     long time(SinkRecord record, long nowMs) {
         if (settings.is("timestamp.extractor", "Wallclock")) return nowMs;
         if (settings.is("timestamp.extractor", "Record") || record.value() == null) {
@@ -114,8 +131,10 @@ final class Partitioner {
     /** Escapes as Hive does, so that a value cannot add folders. */
     private static String fieldText(SinkRecord record, String name) {
         Object value = Fields.get(record.value(), name, "partition.field.name");
-        if (value != null && !(value instanceof String || value instanceof Number || value instanceof Boolean)) {
-            throw new DataException(name + " is not a string, number or boolean. Change partition.field.name.");
+        if (value != null
+                && !(value instanceof String || value instanceof Number || value instanceof Boolean)) {
+            throw new DataException(
+                    name + " is not a string, number or boolean. Change partition.field.name.");
         }
 
         StringBuilder text = new StringBuilder();

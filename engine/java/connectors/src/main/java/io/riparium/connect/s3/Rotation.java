@@ -9,9 +9,11 @@ import org.joda.time.DateTimeZone;
 record Rotation(int flushSize, long intervalMs, long scheduleMs, DateTimeZone zone) {
     static void define(Options options) {
         options.group("Rotation")
-                .integer("flush.size", 1000, 1, "Flush size", "Upload when a partition has this many records.")
+                .integer("flush.size", 1000, 1, "Flush size",
+                        "Upload when a partition has this many records.")
                 .millis("rotate.schedule.interval.ms", -1, -1, "Scheduled rotation",
-                        "Upload at this interval, counted from midnight, even if no record arrives. -1 disables it.")
+                        "Upload at this interval, counted from midnight, even if no record arrives. -1 "
+                                + "disables it.")
                 .advanced()
                 .millis("rotate.interval.ms", -1, -1, "Rotation interval",
                         "Upload when a record's time is this much after the first one's. -1 disables it.");

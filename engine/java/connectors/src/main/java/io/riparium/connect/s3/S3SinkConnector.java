@@ -12,8 +12,10 @@ public final class S3SinkConnector extends BaseSinkConnector {
             .with(Partitioner::define)
             .with(S3ObjectStore::define)
             .millis("retry.backoff.ms", 5000, 1, "Retry backoff", "The first delay after S3 was unavailable.")
-            .millis("s3.retry.backoff.ms", 100, 1, "Request backoff", "The first delay before the AWS SDK repeats a request.")
-            .flag("report.null.values.to.dlq", false, "Report tombstones", "Send ignored ones to the dead letter queue.");
+            .millis("s3.retry.backoff.ms", 100, 1, "Request backoff",
+                    "The first delay before the AWS SDK repeats a request.")
+            .flag("report.null.values.to.dlq", false, "Report tombstones",
+                    "Send ignored ones to the dead letter queue.");
 
     public S3SinkConnector() {
         super(OPTIONS, S3SinkTask.class);

@@ -76,7 +76,8 @@ public final class S3SinkTask extends BaseSinkTask {
         }
 
         // The timeout makes Connect call put() at the deadline even if no record arrives.
-        if (buffered() > 0) context.timeout(Math.max(1, rotation.deadline(nowMs) - System.currentTimeMillis()));
+        if (buffered() > 0)
+            context.timeout(Math.max(1, rotation.deadline(nowMs) - System.currentTimeMillis()));
     }
 
     @Override
@@ -96,10 +97,12 @@ public final class S3SinkTask extends BaseSinkTask {
 
     @Override
     public void close(Collection<TopicPartition> partitions) {
-        long buffered = partitions.stream().filter(writers::containsKey).mapToLong(each -> writers.get(each).buffered()).sum();
+        long buffered = partitions.stream().filter(writers::containsKey)
+                .mapToLong(each -> writers.get(each).buffered()).sum();
         if (buffered > 0 && !refreshTopics()) {
             LOG.warn(
-                    "No broker responded. The {} buffered records of {} are not committed, and are read again unless their topic "
+                    "No broker responded. The {} buffered records of {} are not committed, and are read "
+                            + "again unless their topic "
                             + "was deleted.",
                     buffered, partitions);
         }
@@ -122,7 +125,9 @@ public final class S3SinkTask extends BaseSinkTask {
     public void stop() {
         close(List.copyOf(writers.keySet()));
         for (Orphan orphan : orphans) {
-            LOG.error("Up to {} buffered records of {} are lost, because the topic was deleted and their upload failed.",
+            LOG.error(
+                    "Up to {} buffered records of {} are lost, because the topic was deleted and their "
+                            + "upload failed.",
                     orphan.writer().buffered(), orphan.partition());
             IOUtils.closeQuietly(orphan.writer());
         }
@@ -154,7 +159,8 @@ public final class S3SinkTask extends BaseSinkTask {
 
     private void append(SinkRecord record, long nowMs) throws IOException {
         try {
-            PartitionWriter writer = writer(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
+            PartitionWriter writer =
+                    writer(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
             writer.setTopicId(topicId(record));
             writer.append(record, nowMs);
 
@@ -166,8 +172,10 @@ public final class S3SinkTask extends BaseSinkTask {
     }
 
     private boolean reportsTombstones() {
-        return settings.is("behavior.on.null.values", "ignore") && settings.getBoolean("report.null.values.to.dlq")
-                && settings.raw("errors.tolerance", "").trim().equalsIgnoreCase("all") && context.errantRecordReporter() != null;
+        return settings.is("behavior.on.null.values", "ignore")
+                && settings.getBoolean("report.null.values.to.dlq")
+                && settings.raw("errors.tolerance", "").trim().equalsIgnoreCase("all")
+                && context.errantRecordReporter() != null;
     }
 
     private PartitionWriter writer(TopicPartition partition) {

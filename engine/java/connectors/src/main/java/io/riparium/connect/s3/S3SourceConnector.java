@@ -10,17 +10,22 @@ public final class S3SourceConnector extends BaseSourceConnector {
     static final Options OPTIONS = new Options()
             .with(S3Options::define)
             .group("Objects")
-            .choice("format.class", "Format", "JSON and strings have one record per line, and can be in .gz files.",
+            .choice("format.class", "Format",
+                    "JSON and strings have one record per line, and can be in .gz files.",
                     S3Options.JSON, S3Options.AVRO, S3Options.PARQUET, S3Options.BYTES,
                     "io.confluent.connect.s3.format.string.StringFormat")
-            .choice("mode", "Mode", "RESTORE_BACKUP takes the topic from the S3 sink's folders. GENERIC uses patterns.",
+            .choice("mode", "Mode",
+                    "RESTORE_BACKUP takes the topic from the S3 sink's folders. GENERIC uses patterns.",
                     "RESTORE_BACKUP", "GENERIC")
             .text("topic.regex.list", "", "Topic patterns",
-                    "For GENERIC: topics with regular expressions for object keys, such as orders:.*\\.json,rest:.*",
+                    "For GENERIC: topics with regular expressions for object keys, such as "
+                            + "orders:.*\\.json,rest:.*",
                     BucketReader::parseRoutes)
-            .millis("s3.poll.interval.ms", 60_000, 1, "Poll interval", "The delay between listings of the bucket.")
+            .millis("s3.poll.interval.ms", 60_000, 1, "Poll interval",
+                    "The delay between listings of the bucket.")
             .advanced()
-            .integer("record.batch.max.size", 200, 1, "Batch size", "The maximum number of records in one poll.")
+            .integer("record.batch.max.size", 200, 1, "Batch size",
+                    "The maximum number of records in one poll.")
             .choice("behavior.on.error", "Unreadable objects", "ignore and log skip the rest of the object.",
                     "fail", "ignore", "log")
             .millis("file.discovery.starting.timestamp", 0, 0, "Starting time", "Older objects are skipped.")

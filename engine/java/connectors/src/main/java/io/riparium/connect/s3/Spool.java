@@ -15,8 +15,8 @@ import java.util.function.BiPredicate;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Holds the entries of a batch in one temporary file until they are uploaded. The entries of each object form a linked
- * list in the file, so memory does not grow with the number of records. One thread.
+ * Holds the entries of a batch in one temporary file until they are uploaded. The entries of each object form
+ * a linked list in the file, so memory does not grow with the number of records. One thread.
  */
 final class Spool implements Closeable {
     /** The metadata key for the timestamp of an object's first record. */
@@ -77,14 +77,19 @@ final class Spool implements Closeable {
         object.lastOffset = offset;
 
         byte[] bytes = entry.bytes();
-        write(ByteBuffer.allocate(HEADER_BYTES + bytes.length).putLong(-1).putInt(bytes.length).put(bytes), size);
+        write(ByteBuffer.allocate(HEADER_BYTES + bytes.length).putLong(-1).putInt(bytes.length).put(bytes),
+                size);
         size += HEADER_BYTES + bytes.length;
     }
 
-    /** Uploads the objects in the order of their first records. After an error, another call uploads the rest. */
-    void upload(ObjectStore store, Map<String, String> batchMetadata, BiPredicate<String, Map<String, String>> keepsStored)
+    /**
+     * Uploads the objects in the order of their first records. After an error, another call uploads the rest.
+     */
+    void upload(ObjectStore store, Map<String, String> batchMetadata,
+            BiPredicate<String, Map<String, String>> keepsStored)
             throws IOException {
-        for (Iterator<OpenObject> remaining = objects.values().iterator(); remaining.hasNext(); remaining.remove()) {
+        for (Iterator<OpenObject> remaining = objects.values().iterator(); remaining.hasNext(); remaining
+                .remove()) {
             OpenObject object = remaining.next();
             Map<String, String> metadata = new HashMap<>(batchMetadata);
             metadata.put(OBJECT_TIMESTAMP, String.valueOf(object.firstTimestamp));

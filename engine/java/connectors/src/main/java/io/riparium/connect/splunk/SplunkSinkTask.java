@@ -45,7 +45,8 @@ public final class SplunkSinkTask extends BatchingSinkTask {
         Tls tls = SplunkSinkConnector.TLS;
         long timeoutMs = 1000L * settings.getInt("splunk.hec.socket.timeout");
         sender = new HttpSender(new HttpSender.Keys("splunk.hec.uri", "splunk.hec.token", tls.pathKey()),
-                tls.context(settings, settings.getBoolean("splunk.hec.ssl.validate.certs")), timeoutMs, timeoutMs);
+                tls.context(settings, settings.getBoolean("splunk.hec.ssl.validate.certs")), timeoutMs,
+                timeoutMs);
         sender.header("Authorization", "Splunk " + settings.secret("splunk.hec.token"));
         sender.header("X-Splunk-Request-Channel", UUID.randomUUID().toString());
         urls.addAll(Parsers.urls(settings.getString("splunk.hec.uri")));
@@ -87,11 +88,13 @@ public final class SplunkSinkTask extends BatchingSinkTask {
             }
 
             if (code == INCORRECT_INDEX) {
-                throw new ConnectException(response.describe() + " Set splunk.indexes to indexes of the token.");
+                throw new ConnectException(
+                        response.describe() + " Set splunk.indexes to indexes of the token.");
             }
 
             int bad = result.path("invalid-event-number").asInt(-1);
-            if (!BAD_EVENT_CODES.contains(code) || bad < 0 || bad >= rest.size()) throw sender.explain(response);
+            if (!BAD_EVENT_CODES.contains(code) || bad < 0 || bad >= rest.size())
+                throw sender.explain(response);
             reject(rest.remove(bad).record(), response.describe());
             if (needsAck) continue; // HEC took the events before the bad one, but will not acknowledge them.
 
@@ -135,11 +138,13 @@ public final class SplunkSinkTask extends BatchingSinkTask {
 
     private void awaitAck(JsonNode id) {
         if (!id.isIntegralNumber()) {
-            throw new ConnectException("Splunk returned no ackId. Enable indexer acknowledgment for the token, or set "
-                    + "splunk.hec.ack.enabled=false.");
+            throw new ConnectException(
+                    "Splunk returned no ackId. Enable indexer acknowledgment for the token, or set "
+                            + "splunk.hec.ack.enabled=false.");
         }
 
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.getInt("splunk.hec.event.timeout"));
+        long deadline =
+                System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.getInt("splunk.hec.event.timeout"));
         long maxDelayMs = 1000L * settings.getInt("splunk.hec.ack.poll.interval");
 
         try {
@@ -155,8 +160,9 @@ public final class SplunkSinkTask extends BatchingSinkTask {
             Thread.currentThread().interrupt();
         }
 
-        throw new RetriableException("Splunk did not acknowledge a batch in time. Check its indexers, or raise "
-                + "splunk.hec.event.timeout.");
+        throw new RetriableException(
+                "Splunk did not acknowledge a batch in time. Check its indexers, or raise "
+                        + "splunk.hec.event.timeout.");
     }
 
     private HttpSender.Response post(String endpoint, byte[] body) {

@@ -19,7 +19,10 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 
 /** Avro's binary encoding. As in Confluent's serializers, a payload of type bytes has no length. */
 final class AvroCodec implements Codec {
-    /** Nulls and records take no bytes, and a fixed is allocated before it is read, so a short payload could otherwise fill the heap. */
+    /**
+     * Nulls and records take no bytes, and a fixed is allocated before it is read, so a short payload could
+     * otherwise fill the heap.
+     */
     private static final long FREE_VALUES = 100_000, VALUES_PER_BYTE = 4;
 
     private final Schema schema;
@@ -38,7 +41,8 @@ final class AvroCodec implements Codec {
 
         reader = new GenericDatumReader<>(schema, schema, new GenericData().setFastReaderEnabled(false)) {
             @Override
-            protected Object readWithoutConversion(Object old, Schema expected, ResolvingDecoder in) throws IOException {
+            protected Object readWithoutConversion(Object old, Schema expected, ResolvingDecoder in)
+                    throws IOException {
                 valuesLeft -= expected.getType() == Schema.Type.FIXED ? 1L + expected.getFixedSize() : 1;
                 if (valuesLeft < 0) {
                     throw new IOException("The record has too many values for its size.");
@@ -61,7 +65,8 @@ final class AvroCodec implements Codec {
     }
 
     @Override
-    public void write(org.apache.kafka.connect.data.Schema connectSchema, Object value, ByteArrayOutputStream out)
+    public void write(org.apache.kafka.connect.data.Schema connectSchema, Object value,
+            ByteArrayOutputStream out)
             throws IOException {
         GenericContainer container = (GenericContainer) mapping.fromConnectData(connectSchema, value);
         Object datum = container instanceof NonRecordContainer<?> wrapper ? wrapper.getValue() : container;
@@ -79,9 +84,11 @@ final class AvroCodec implements Codec {
         valuesLeft = FREE_VALUES + VALUES_PER_BYTE * payload.remaining();
         Object datum = schema.getType() == Schema.Type.BYTES ? ByteBuffer.wrap(Utils.toArray(payload))
                 : reader.read(null,
-                        DecoderFactory.get().binaryDecoder(payload.array(), payload.position(), payload.remaining(), null));
+                        DecoderFactory.get().binaryDecoder(payload.array(), payload.position(),
+                                payload.remaining(), null));
         // AvroData rejects a version that differs from the one in the schema.
         boolean hasVersion = schema.getObjectProp(AvroData.CONNECT_VERSION_PROP) != null;
-        return datum == null ? SchemaAndValue.NULL : mapping.toConnectData(schema, datum, hasVersion ? null : version);
+        return datum == null ? SchemaAndValue.NULL
+                : mapping.toConnectData(schema, datum, hasVersion ? null : version);
     }
 }

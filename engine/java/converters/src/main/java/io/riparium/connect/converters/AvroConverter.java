@@ -59,13 +59,18 @@ public final class AvroConverter extends RegistryConverter {
         return settings.getBoolean(SCRUB_NAMES) ? scrubNamespaces(avro.toString()) : avro.toString();
     }
 
-    /** AvroData scrubs only simple names. A namespace appears in its declaration and in references to its types. */
+    /**
+     * AvroData scrubs only simple names. A namespace appears in its declaration and in references to its
+     * types.
+     */
     private static String scrubNamespaces(String schema) {
         String scrubbed = schema;
-        for (String namespace : NAMESPACE.matcher(schema).results().map(match -> match.group(1)).distinct().toList()) {
+        for (String namespace : NAMESPACE.matcher(schema).results().map(match -> match.group(1)).distinct()
+                .toList()) {
             String valid = namespace.replaceAll("[^\\w.]|(?<=^|\\.)(?=\\d)", "_");
-            scrubbed = scrubbed.replace("\"namespace\":\"" + namespace + "\"", "\"namespace\":\"" + valid + "\"")
-                    .replaceAll("(?<=\")" + Pattern.quote(namespace) + "(?=\\.\\w+\")", valid);
+            scrubbed =
+                    scrubbed.replace("\"namespace\":\"" + namespace + "\"", "\"namespace\":\"" + valid + "\"")
+                            .replaceAll("(?<=\")" + Pattern.quote(namespace) + "(?=\\.\\w+\")", valid);
         }
         return scrubbed;
     }

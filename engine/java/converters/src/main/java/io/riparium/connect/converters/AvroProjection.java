@@ -17,8 +17,9 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.DataException;
 
 /**
- * Fits data to a hand-written schema, for use.latest.version and use.schema.id. Unlike Avro's schema resolution, it ignores
- * record names and turns strings into enums, because Connect data rarely has either. A mismatch throws DataException.
+ * Fits data to a hand-written schema, for use.latest.version and use.schema.id. Unlike Avro's schema
+ * resolution, it ignores record names and turns strings into enums, because Connect data rarely has either. A
+ * mismatch throws DataException.
  */
 final class AvroProjection {
     /** Each type can be promoted to those after it. */
@@ -32,12 +33,14 @@ final class AvroProjection {
             return value;
         }
 
-        Schema source = from.isUnion() ? from.getTypes().get(GenericData.get().resolveUnion(from, value)) : from;
+        Schema source =
+                from.isUnion() ? from.getTypes().get(GenericData.get().resolveUnion(from, value)) : from;
         Schema target = (to.isUnion() ? to.getTypes().stream() : Stream.of(to))
                 .filter(branch -> fits(source, branch))
                 .min(Comparator.comparing(branch -> !branch.getFullName().equals(source.getFullName())))
                 .orElseThrow(
-                        () -> new DataException("A value of type " + source + " does not fit the registered type " + to + "."));
+                        () -> new DataException("A value of type " + source
+                                + " does not fit the registered type " + to + "."));
 
         return switch (target.getType()) {
             case RECORD -> record((GenericRecord) value, target);
@@ -50,7 +53,9 @@ final class AvroProjection {
             }
             case ENUM -> new GenericData.EnumSymbol(target, value.toString());
             case STRING -> value.toString();
-            case FIXED -> fixed(value instanceof GenericFixed fixed ? fixed.bytes() : Utils.toArray((ByteBuffer) value), target);
+            case FIXED ->
+                fixed(value instanceof GenericFixed fixed ? fixed.bytes() : Utils.toArray((ByteBuffer) value),
+                        target);
             case LONG -> Long.valueOf(((Number) value).longValue());
             case FLOAT -> Float.valueOf(((Number) value).floatValue());
             case DOUBLE -> Double.valueOf(((Number) value).doubleValue());
@@ -92,7 +97,8 @@ final class AvroProjection {
             Stream.concat(Stream.of(field.name()), field.aliases().stream()).map(value.getSchema()::getField)
                     .filter(Objects::nonNull)
                     .findFirst()
-                    .ifPresent(source -> record.set(field, project(value.get(source.pos()), source.schema(), field.schema())));
+                    .ifPresent(source -> record.set(field,
+                            project(value.get(source.pos()), source.schema(), field.schema())));
         }
         return record.build();
     }

@@ -23,8 +23,10 @@ import org.apache.kafka.connect.errors.DataException;
 
 /** JSON text under one JSON Schema. If the schema has no fixed type, the Connect data is schemaless. */
 final class JsonCodec implements Codec {
-    private static final ObjectMapper SCHEMALESS = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    private static final ObjectMapper EXACT = SCHEMALESS.copy().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final ObjectMapper SCHEMALESS =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper EXACT =
+            SCHEMALESS.copy().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final JsonNode document;
     private final Map<String, JsonNode> references = new HashMap<>();
@@ -44,12 +46,15 @@ final class JsonCodec implements Codec {
 
     /** The loader accepts every URI, so that the library never opens a file or a URL that a schema names. */
     private JsonSchema createValidator(RegistrySchema source) {
-        SchemaLoader loader = uri -> () -> new ByteArrayInputStream(Utils.utf8(source.references().keySet().stream()
+        SchemaLoader loader = uri -> () -> new ByteArrayInputStream(Utils.utf8(source.references().keySet()
+                .stream()
                 .filter(name -> ("/" + uri).endsWith("/" + name.replaceFirst("^(\\.*/)+", "")))
                 .max(Comparator.comparingInt(String::length)).map(source.references()::get)
-                .orElseThrow(() -> new IOException(uri + " is not among the schema's registered references."))));
+                .orElseThrow(
+                        () -> new IOException(uri + " is not among the schema's registered references."))));
         return JsonSchemaFactory
-                .getInstance(SpecVersion.VersionFlag.V7, factory -> factory.schemaLoaders(loaders -> loaders.add(loader)))
+                .getInstance(SpecVersion.VersionFlag.V7,
+                        factory -> factory.schemaLoaders(loaders -> loaders.add(loader)))
                 .getSchema(SchemaLocation.of("https://registry.invalid/schema"), document);
     }
 

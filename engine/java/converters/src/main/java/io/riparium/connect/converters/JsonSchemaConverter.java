@@ -21,11 +21,14 @@ public final class JsonSchemaConverter extends RegistryConverter {
     @Override
     public ConfigDef config() {
         return RegistryConfig.definition()
-                .define(VALIDATE, Type.BOOLEAN, false, Importance.MEDIUM, "Validate each record against its schema.")
-                .define(DECIMAL_FORMAT, Type.STRING, "NUMERIC", ConfigDef.CaseInsensitiveValidString.in("NUMERIC", "BASE64"),
+                .define(VALIDATE, Type.BOOLEAN, false, Importance.MEDIUM,
+                        "Validate each record against its schema.")
+                .define(DECIMAL_FORMAT, Type.STRING, "NUMERIC",
+                        ConfigDef.CaseInsensitiveValidString.in("NUMERIC", "BASE64"),
                         Importance.LOW, "How decimals are written. Both formats can be read.")
                 .define(OPEN_OBJECTS, Type.BOOLEAN, true, Importance.MEDIUM,
-                        "Allow additional properties in registered schemas. Turn it off to make new fields backward compatible.");
+                        "Allow additional properties in registered schemas. Turn it off to make new fields "
+                                + "backward compatible.");
     }
 
     @Override
@@ -39,6 +42,7 @@ public final class JsonSchemaConverter extends RegistryConverter {
     }
 
     private static JsonWriter writer(RegistryConfig settings) {
-        return new JsonWriter(settings.getString(DECIMAL_FORMAT).equalsIgnoreCase("NUMERIC"), settings.getBoolean(OPEN_OBJECTS));
+        return new JsonWriter(settings.getString(DECIMAL_FORMAT).equalsIgnoreCase("NUMERIC"),
+                settings.getBoolean(OPEN_OBJECTS));
     }
 }

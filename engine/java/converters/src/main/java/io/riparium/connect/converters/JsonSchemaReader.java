@@ -16,8 +16,8 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.errors.DataException;
 
 /**
- * Maps a JSON Schema to a Connect schema. A part without one fixed type, such as a union, a free-form object or a recursive
- * reference, becomes a string of JSON text. An instance maps one schema.
+ * Maps a JSON Schema to a Connect schema. A part without one fixed type, such as a union, a free-form object
+ * or a recursive reference, becomes a string of JSON text. An instance maps one schema.
  */
 final class JsonSchemaReader {
     /** The name of a string schema whose values are JSON text. */
@@ -42,7 +42,8 @@ final class JsonSchemaReader {
             return jsonText();
         }
 
-        SchemaBuilder schema = json.has("$ref") ? reference(json.get("$ref").asText(), document) : combination(json, document);
+        SchemaBuilder schema = json.has("$ref") ? reference(json.get("$ref").asText(), document)
+                : combination(json, document);
         ancestors.remove(json);
         return schema;
     }
@@ -51,17 +52,20 @@ final class JsonSchemaReader {
         String[] parts = uri.split("#", 2);
         JsonNode target = parts[0].isEmpty() ? document : references.get(parts[0]);
         String pointer = parts.length == 2 ? parts[1] : "";
-        return target == null || !pointer.isEmpty() && !pointer.startsWith("/") ? jsonText() : read(target.at(pointer), target);
+        return target == null || !pointer.isEmpty() && !pointer.startsWith("/") ? jsonText()
+                : read(target.at(pointer), target);
     }
 
     private SchemaBuilder combination(JsonNode json, JsonNode document) {
         List<JsonNode> branches =
-                Stream.of("oneOf", "anyOf", "allOf").flatMap(keyword -> json.path(keyword).valueStream()).toList();
+                Stream.of("oneOf", "anyOf", "allOf").flatMap(keyword -> json.path(keyword).valueStream())
+                        .toList();
         if (branches.isEmpty()) {
             return annotated(json, document);
         }
 
-        List<JsonNode> nonNull = branches.stream().filter(branch -> !branch.path("type").asText().equals("null")).toList();
+        List<JsonNode> nonNull =
+                branches.stream().filter(branch -> !branch.path("type").asText().equals("null")).toList();
         if (nonNull.size() != 1 || json.has("properties")) {
             return jsonText();
         }
@@ -74,7 +78,9 @@ final class JsonSchemaReader {
         Set<String> names = typeNames(json);
         boolean nullable = names.remove("null");
         SchemaBuilder schema =
-                names.size() == 1 ? typed(json.path("connect.type").asText(names.iterator().next()), json, document) : jsonText();
+                names.size() == 1
+                        ? typed(json.path("connect.type").asText(names.iterator().next()), json, document)
+                        : jsonText();
 
         if (schema.name() == null) {
             schema.name(json.path("title").textValue());
@@ -105,7 +111,8 @@ final class JsonSchemaReader {
             names = Stream.of("object");
         } else {
             names = (json.has("const") ? Stream.of(json.get("const")) : json.path("enum").valueStream())
-                    .map(value -> value.isIntegralNumber() ? "integer" : value.getNodeType().name().toLowerCase(Locale.ROOT));
+                    .map(value -> value.isIntegralNumber() ? "integer"
+                            : value.getNodeType().name().toLowerCase(Locale.ROOT));
         }
 
         return names.collect(Collectors.toCollection(HashSet::new));
@@ -118,7 +125,8 @@ final class JsonSchemaReader {
             case "integer" -> SchemaBuilder.int64();
             case "number" -> SchemaBuilder.float64();
             case "array" ->
-                json.has("prefixItems") ? jsonText() : SchemaBuilder.array(read(json.path("items"), document).build());
+                json.has("prefixItems") ? jsonText()
+                        : SchemaBuilder.array(read(json.path("items"), document).build());
             case "object", "map" -> json.has("properties") ? struct(json, document) : map(json, document);
             default -> jsonText();
         };
@@ -127,22 +135,27 @@ final class JsonSchemaReader {
     private SchemaBuilder map(JsonNode json, JsonNode document) {
         if (json.has("items")) {
             JsonNode entry = json.at("/items/properties");
-            return SchemaBuilder.map(read(entry.path("key"), document).build(), read(entry.path("value"), document).build());
+            return SchemaBuilder.map(read(entry.path("key"), document).build(),
+                    read(entry.path("value"), document).build());
         }
         JsonNode values = json.path("additionalProperties");
-        return values.isEmpty() ? jsonText() : SchemaBuilder.map(Schema.STRING_SCHEMA, read(values, document).build());
+        return values.isEmpty() ? jsonText()
+                : SchemaBuilder.map(Schema.STRING_SCHEMA, read(values, document).build());
     }
 
     private SchemaBuilder struct(JsonNode json, JsonNode document) {
         SchemaBuilder struct = SchemaBuilder.struct();
-        Set<String> required = json.path("required").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        Set<String> required =
+                json.path("required").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
 
         json.get("properties").propertyStream()
-                .sorted(Comparator.comparingInt(property -> property.getValue().path("connect.index").asInt(Integer.MAX_VALUE)))
+                .sorted(Comparator.comparingInt(
+                        property -> property.getValue().path("connect.index").asInt(Integer.MAX_VALUE)))
                 .forEach(property -> {
                     SchemaBuilder field = read(property.getValue(), document);
                     // A converter writes every field, and marks the optional ones as nullable.
-                    boolean alwaysPresent = required.contains(property.getKey()) || property.getValue().has("connect.index");
+                    boolean alwaysPresent =
+                            required.contains(property.getKey()) || property.getValue().has("connect.index");
                     struct.field(property.getKey(), (alwaysPresent ? field : field.optional()).build());
                 });
 

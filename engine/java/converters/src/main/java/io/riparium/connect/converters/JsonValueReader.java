@@ -14,7 +14,10 @@ import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Maps JSON to the values of a schema from {@link JsonSchemaReader}. A mismatch throws DataException instead of being coerced. */
+/**
+ * Maps JSON to the values of a schema from {@link JsonSchemaReader}. A mismatch throws DataException instead
+ * of being coerced.
+ */
 final class JsonValueReader {
     /** Limits the cost of rescaling a number such as 1e999999999. */
     private static final int MAX_RESCALE_DIGITS = 1_000;
@@ -30,14 +33,17 @@ final class JsonValueReader {
             return switch (String.valueOf(schema.name())) {
                 case JsonSchemaReader.JSON_TEXT -> json.toString();
                 case Decimal.LOGICAL_NAME ->
-                    json.isNumber() ? decimal(schema, json) : Decimal.toLogical(schema, (byte[]) plain(schema, json));
+                    json.isNumber() ? decimal(schema, json)
+                            : Decimal.toLogical(schema, (byte[]) plain(schema, json));
                 case Date.LOGICAL_NAME -> Date.toLogical(schema, number(schema, json).intValueExact());
                 case Time.LOGICAL_NAME -> Time.toLogical(schema, number(schema, json).intValueExact());
-                case Timestamp.LOGICAL_NAME -> Timestamp.toLogical(schema, number(schema, json).longValueExact());
+                case Timestamp.LOGICAL_NAME ->
+                    Timestamp.toLogical(schema, number(schema, json).longValueExact());
                 default -> plain(schema, json);
             };
         } catch (ArithmeticException | IllegalArgumentException e) {
-            throw new DataException("The value does not fit the type " + schema.type().getName() + " (" + e.getMessage() + ").");
+            throw new DataException("The value does not fit the type " + schema.type().getName() + " ("
+                    + e.getMessage() + ").");
         }
     }
 
@@ -53,7 +59,8 @@ final class JsonValueReader {
             case FLOAT32 -> (float) floatingPoint(schema, json);
             case FLOAT64 -> floatingPoint(schema, json);
             case ARRAY ->
-                require(json.isArray(), schema, json).valueStream().map(item -> read(schema.valueSchema(), item)).toList();
+                require(json.isArray(), schema, json).valueStream()
+                        .map(item -> read(schema.valueSchema(), item)).toList();
             case MAP -> map(schema, require(json.isContainerNode(), schema, json));
             case STRUCT -> struct(schema, require(json.isObject(), schema, json));
         };
@@ -84,7 +91,8 @@ final class JsonValueReader {
 
     private static BigDecimal decimal(Schema schema, JsonNode json) {
         int scale = Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD));
-        return require(Math.abs((long) scale - json.decimalValue().scale()) <= MAX_RESCALE_DIGITS, schema, json).decimalValue()
+        return require(Math.abs((long) scale - json.decimalValue().scale()) <= MAX_RESCALE_DIGITS, schema,
+                json).decimalValue()
                 .setScale(scale);
     }
 
@@ -100,7 +108,8 @@ final class JsonValueReader {
     private static JsonNode require(boolean fits, Schema schema, JsonNode json) {
         if (!fits) {
             throw new DataException(
-                    "Expected " + schema.type().getName() + ", but the JSON value is " + json.getNodeType() + ".");
+                    "Expected " + schema.type().getName() + ", but the JSON value is " + json.getNodeType()
+                            + ".");
         }
         return json;
     }

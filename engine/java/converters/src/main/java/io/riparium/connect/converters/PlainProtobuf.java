@@ -7,13 +7,17 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
-/** Protobuf messages without a schema ID, whose fields are numbered by position. Any thread. Bad data may throw any exception. */
+/**
+ * Protobuf messages without a schema ID, whose fields are numbered by position. Any thread. Bad data may
+ * throw any exception.
+ */
 public final class PlainProtobuf {
     private final Descriptor type;
     private final ProtobufReader reader;
 
     public PlainProtobuf(Schema struct, ProtobufConverter.Nullable nullable) throws IOException {
-        type = ProtobufFiles.link(new RegistrySchema(ProtobufConverter.derive(struct, nullable), Map.of())).getMessageTypes()
+        type = ProtobufFiles.link(new RegistrySchema(ProtobufConverter.derive(struct, nullable), Map.of()))
+                .getMessageTypes()
                 .get(0);
         reader = new ProtobufReader(type, null);
     }

@@ -16,7 +16,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
 
-/** A message of one file, after the path of indexes that selects its type. Length and indexes are zigzag varints. */
+/**
+ * A message of one file, after the path of indexes that selects its type. Length and indexes are zigzag
+ * varints.
+ */
 final class ProtobufCodec implements Codec {
     private record ReaderKey(Descriptor type, Integer version) {}
 
@@ -60,7 +63,8 @@ final class ProtobufCodec implements Codec {
             type = nested(type, ByteUtils.readVarint(payload));
         }
 
-        return readers.computeIfAbsent(new ReaderKey(type, version), key -> new ProtobufReader(key.type(), version))
+        return readers
+                .computeIfAbsent(new ReaderKey(type, version), key -> new ProtobufReader(key.type(), version))
                 .read(DynamicMessage.parseFrom(type, Utils.toArray(payload)));
     }
 
@@ -70,11 +74,14 @@ final class ProtobufCodec implements Codec {
                 .findFirst().orElse(at(file.getMessageTypes(), 0));
     }
 
-    /** A map entry is never the type of a record, so a writer whose index selects one has not counted them. */
+    /**
+     * A map entry is never the type of a record, so a writer whose index selects one has not counted them.
+     */
     private static Descriptor nested(Descriptor parent, int index) {
         Descriptor type = at(parent.getNestedTypes(), index);
         return type.getOptions().getMapEntry()
-                ? at(parent.getNestedTypes().stream().filter(other -> !other.getOptions().getMapEntry()).toList(), index)
+                ? at(parent.getNestedTypes().stream().filter(other -> !other.getOptions().getMapEntry())
+                        .toList(), index)
                 : type;
     }
 

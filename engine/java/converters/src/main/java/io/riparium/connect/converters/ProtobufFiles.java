@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Links file descriptors, and provides the files that a registered schema may import without a reference. Any thread. */
+/**
+ * Links file descriptors, and provides the files that a registered schema may import without a reference. Any
+ * thread.
+ */
 final class ProtobufFiles {
     static final FileDescriptor DECIMAL = fromText("""
             name: "confluent/type/decimal.proto" package: "confluent.type" syntax: "proto3"
@@ -36,17 +39,18 @@ final class ProtobufFiles {
               field { name: "scale" number: 3 type: TYPE_INT32 }
             }""");
     /** Only the part that carries the parameters of a field. */
-    static final FileDescriptor META = fromText("""
-            name: "confluent/meta.proto" package: "confluent" syntax: "proto3"
-            message_type {
-              name: "Meta"
-              field { name: "params" number: 2 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: "ParamsEntry" }
-              nested_type {
-                name: "ParamsEntry" options { map_entry: true }
-                field { name: "key" number: 1 type: TYPE_STRING }
-                field { name: "value" number: 2 type: TYPE_STRING }
-              }
-            }""");
+    static final FileDescriptor META = fromText(
+            """
+                    name: "confluent/meta.proto" package: "confluent" syntax: "proto3"
+                    message_type {
+                      name: "Meta"
+                      field { name: "params" number: 2 label: LABEL_REPEATED type: TYPE_MESSAGE type_name: "ParamsEntry" }
+                      nested_type {
+                        name: "ParamsEntry" options { map_entry: true }
+                        field { name: "key" number: 1 type: TYPE_STRING }
+                        field { name: "value" number: 2 type: TYPE_STRING }
+                      }
+                    }""");
     /** The number of the option confluent.field_meta. */
     private static final int FIELD_META = 1088;
 
@@ -62,15 +66,19 @@ final class ProtobufFiles {
 
     static FieldOptions options(Map<String, String> parameters) {
         ByteString meta = ProtobufValueWriter
-                .message(META.findMessageTypeByName("Meta"), Map.of("params", new TreeMap<>(parameters))).toByteString();
+                .message(META.findMessageTypeByName("Meta"), Map.of("params", new TreeMap<>(parameters)))
+                .toByteString();
         return FieldOptions.newBuilder()
-                .setUnknownFields(UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD_META, meta).build()).build();
+                .setUnknownFields(
+                        UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD_META, meta).build())
+                .build();
     }
 
     static Map<String, String> parameters(FieldDescriptor field) {
         Map<String, String> parameters = new TreeMap<>();
         ByteString bytes =
-                ByteString.copyFrom(field.getOptions().getUnknownFields().getField(FIELD_META).getLengthDelimitedList());
+                ByteString.copyFrom(
+                        field.getOptions().getUnknownFields().getField(FIELD_META).getLengthDelimitedList());
 
         try {
             Message meta = DynamicMessage.parseFrom(META.findMessageTypeByName("Meta"), bytes);
@@ -89,16 +97,21 @@ final class ProtobufFiles {
         return (T) message.getField(message.getDescriptorForType().findFieldByName(field));
     }
 
-    private static FileDescriptor link(String name, String base64, Map<String, FileDescriptor> files) throws IOException {
+    private static FileDescriptor link(String name, String base64, Map<String, FileDescriptor> files)
+            throws IOException {
         if (base64.contains("{")) {
-            throw new DataException("The schema registry returned .proto text. Use a registry that supports ?format=serialized.");
+            throw new DataException(
+                    "The schema registry returned .proto text. Use a registry that supports "
+                            + "?format=serialized.");
         }
 
         FileDescriptorProto file =
-                FileDescriptorProto.parseFrom(Base64.getDecoder().decode(base64)).toBuilder().setName(name).build();
+                FileDescriptorProto.parseFrom(Base64.getDecoder().decode(base64)).toBuilder().setName(name)
+                        .build();
         try {
             return FileDescriptor.buildFrom(file, file.getDependencyList().stream()
-                    .map(path -> files.computeIfAbsent(path, ProtobufFiles::bundled)).toArray(FileDescriptor[]::new));
+                    .map(path -> files.computeIfAbsent(path, ProtobufFiles::bundled))
+                    .toArray(FileDescriptor[]::new));
         } catch (DescriptorValidationException e) {
             throw new DataException("Invalid Protobuf schema: " + e.getMessage());
         }
@@ -114,11 +127,14 @@ final class ProtobufFiles {
             case "google/type/latlng.proto" -> com.google.type.LatLngProto.getDescriptor();
             case "google/type/timeofday.proto" -> com.google.type.TimeOfDayProto.getDescriptor();
             default -> generated(path)
-                    .orElseThrow(() -> new DataException("The schema imports " + path + ". Register that file as a reference."));
+                    .orElseThrow(() -> new DataException(
+                            "The schema imports " + path + ". Register that file as a reference."));
         };
     }
 
-    /** Finds a file such as google/protobuf/field_mask.proto in its class, com.google.protobuf.FieldMaskProto. */
+    /**
+     * Finds a file such as google/protobuf/field_mask.proto in its class, com.google.protobuf.FieldMaskProto.
+     */
     private static Optional<FileDescriptor> generated(String path) {
         Matcher parts = Pattern.compile("google/(protobuf|type)/([a-z_]+)\\.proto").matcher(path);
         if (!parts.matches()) {
@@ -126,7 +142,8 @@ final class ProtobufFiles {
         }
 
         try {
-            Class<?> type = Class.forName("com.google." + parts.group(1) + "." + camelCase(parts.group(2)) + "Proto");
+            Class<?> type =
+                    Class.forName("com.google." + parts.group(1) + "." + camelCase(parts.group(2)) + "Proto");
             return Optional.of((FileDescriptor) type.getMethod("getDescriptor").invoke(null));
         } catch (ReflectiveOperationException e) {
             return Optional.empty();
@@ -135,12 +152,14 @@ final class ProtobufFiles {
 
     static String camelCase(String name) {
         return Stream.of(name.split("_")).filter(word -> !word.isEmpty())
-                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1)).collect(Collectors.joining());
+                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                .collect(Collectors.joining());
     }
 
     private static FileDescriptor fromText(String text) {
         try {
-            return FileDescriptor.buildFrom(TextFormat.parse(text, FileDescriptorProto.class), new FileDescriptor[0]);
+            return FileDescriptor.buildFrom(TextFormat.parse(text, FileDescriptorProto.class),
+                    new FileDescriptor[0]);
         } catch (IOException | DescriptorValidationException e) {
             throw new IllegalStateException(e);
         }

@@ -29,15 +29,19 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
 /**
- * Maps one message type and its messages to Connect. Enums become strings, wrappers become their values, and the members of a
- * oneof become optional fields. A recursive type gives a cyclic schema.
+ * Maps one message type and its messages to Connect. Enums become strings, wrappers become their values, and
+ * the members of a oneof become optional fields. A recursive type gives a cyclic schema.
  */
 final class ProtobufReader {
-    static final String DECIMAL = "confluent.type.Decimal", DATE = "google.type.Date", TIME = "google.type.TimeOfDay",
+    static final String DECIMAL = "confluent.type.Decimal", DATE = "google.type.Date",
+            TIME = "google.type.TimeOfDay",
             TIMESTAMP = "google.protobuf.Timestamp";
     private static final int MAX_SCALE = 16_383;
 
-    /** An empty message takes two bytes, but becomes a struct with all fields, so a short payload could fill the heap. */
+    /**
+     * An empty message takes two bytes, but becomes a struct with all fields, so a short payload could fill
+     * the heap.
+     */
     private static final long FREE_FIELDS = 1_000_000, FIELDS_PER_BYTE = 8;
 
     private record StructKey(Descriptor type, Map<String, String> parameters) {}
@@ -57,7 +61,8 @@ final class ProtobufReader {
     }
 
     static boolean isUnsigned32(FieldDescriptor field) {
-        return field.getType() == FieldDescriptor.Type.UINT32 || field.getType() == FieldDescriptor.Type.FIXED32;
+        return field.getType() == FieldDescriptor.Type.UINT32
+                || field.getType() == FieldDescriptor.Type.FIXED32;
     }
 
     Schema schema() {
@@ -74,7 +79,8 @@ final class ProtobufReader {
     private static long countFields(Object value) {
         long count = 0;
         if (value instanceof Message message) {
-            count = message.getDescriptorForType().getFields().size() + countFields(message.getAllFields().values());
+            count = message.getDescriptorForType().getFields().size()
+                    + countFields(message.getAllFields().values());
         } else if (value instanceof Collection<?> items) {
             for (Object item : items) {
                 count += countFields(item);
@@ -91,7 +97,9 @@ final class ProtobufReader {
     private Schema fieldSchema(FieldDescriptor field) {
         if (field.isMapField()) {
             Descriptor entry = field.getMessageType();
-            return SchemaBuilder.map(itemSchema(entry.findFieldByNumber(1), false), itemSchema(entry.findFieldByNumber(2), false))
+            return SchemaBuilder
+                    .map(itemSchema(entry.findFieldByNumber(1), false),
+                            itemSchema(entry.findFieldByNumber(2), false))
                     .optional().build();
         }
         // Any field can be added to a message, and a sink can add a column only for an optional one.
@@ -103,13 +111,16 @@ final class ProtobufReader {
         Map<String, String> parameters = ProtobufFiles.parameters(field);
         SchemaBuilder schema = builder(field, parameters);
         StructKey key =
-                schema.type() == Schema.Type.STRUCT ? new StructKey(field.getMessageType(), Map.copyOf(parameters)) : null;
+                schema.type() == Schema.Type.STRUCT
+                        ? new StructKey(field.getMessageType(), Map.copyOf(parameters)) : null;
 
         if (schema.name() == null) {
             schema.name(
-                    parameters.getOrDefault(ProtobufSchemaWriter.NAME_PARAMETER, key == null ? null : key.type().getFullName()));
+                    parameters.getOrDefault(ProtobufSchemaWriter.NAME_PARAMETER,
+                            key == null ? null : key.type().getFullName()));
         }
-        parameters.keySet().removeAll(Set.of(ProtobufSchemaWriter.NAME_PARAMETER, ProtobufSchemaWriter.TYPE_PARAMETER));
+        parameters.keySet()
+                .removeAll(Set.of(ProtobufSchemaWriter.NAME_PARAMETER, ProtobufSchemaWriter.TYPE_PARAMETER));
         schema.parameters(parameters);
 
         if (key == null) {
@@ -139,12 +150,14 @@ final class ProtobufReader {
             case MESSAGE -> switch (field.getMessageType().getFullName()) {
                 // Connect's decimal needs one scale for all values.
                 case DECIMAL -> parameters.containsKey(Decimal.SCALE_FIELD)
-                        ? Decimal.builder(Integer.parseInt(parameters.get(Decimal.SCALE_FIELD))) : SchemaBuilder.string();
+                        ? Decimal.builder(Integer.parseInt(parameters.get(Decimal.SCALE_FIELD)))
+                        : SchemaBuilder.string();
                 case DATE -> Date.builder();
                 case TIME -> Time.builder();
                 case TIMESTAMP -> Timestamp.builder();
                 default -> isWrapper(field.getMessageType())
-                        ? builder(field.getMessageType().getFields().get(0), parameters) : SchemaBuilder.struct();
+                        ? builder(field.getMessageType().getFields().get(0), parameters)
+                        : SchemaBuilder.struct();
             };
         };
     }
@@ -164,7 +177,8 @@ final class ProtobufReader {
             case MAP -> {
                 Map<Object, Object> map = new LinkedHashMap<>();
                 ((List<?>) value).stream().map(Message.class::cast).forEach(entry -> map
-                        .put(value(schema.keySchema(), get(entry, "key")), value(schema.valueSchema(), get(entry, "value"))));
+                        .put(value(schema.keySchema(), get(entry, "key")),
+                                value(schema.valueSchema(), get(entry, "value"))));
                 yield map;
             }
             default -> value;
@@ -176,7 +190,8 @@ final class ProtobufReader {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             if (!field.hasPresence() || message.hasField(field)
                     || field.hasDefaultValue() && field.getRealContainingOneof() == null) {
-                struct.put(field.getName(), value(schema.field(field.getName()).schema(), message.getField(field)));
+                struct.put(field.getName(),
+                        value(schema.field(field.getName()).schema(), message.getField(field)));
             }
         }
         return struct;
@@ -186,25 +201,29 @@ final class ProtobufReader {
         return switch (message.getDescriptorForType().getFullName()) {
             case DECIMAL -> decimal(schema, get(message, "value"), get(message, "scale"));
             case DATE -> Date.toLogical(schema,
-                    Math.toIntExact(LocalDate.of(get(message, "year"), (int) get(message, "month"), (int) get(message, "day"))
+                    Math.toIntExact(LocalDate
+                            .of(get(message, "year"), (int) get(message, "month"), (int) get(message, "day"))
                             .toEpochDay()));
             case TIME -> Time.toLogical(schema, Math.toIntExact(Duration.ofHours((int) get(message, "hours"))
                     .plusMinutes((int) get(message, "minutes")).plusSeconds((int) get(message, "seconds"))
                     .plusNanos((int) get(message, "nanos")).toMillis()));
-            case TIMESTAMP -> java.util.Date.from(Instant.ofEpochSecond(get(message, "seconds"), (int) get(message, "nanos")));
+            case TIMESTAMP -> java.util.Date
+                    .from(Instant.ofEpochSecond(get(message, "seconds"), (int) get(message, "nanos")));
             default -> value(schema, get(message, "value"));
         };
     }
 
     private static Object decimal(Schema schema, ByteString unscaled, int scale) {
-        BigDecimal decimal = new BigDecimal(unscaled.isEmpty() ? BigInteger.ZERO : new BigInteger(unscaled.toByteArray()), scale);
+        BigDecimal decimal = new BigDecimal(
+                unscaled.isEmpty() ? BigInteger.ZERO : new BigInteger(unscaled.toByteArray()), scale);
         if (schema.type() == Schema.Type.STRING) {
             return decimal.toString();
         }
 
         int declaredScale = Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD));
         if (Math.abs((long) declaredScale - scale) > MAX_SCALE) {
-            throw new DataException("A decimal has the scale " + scale + ", but its field declares " + declaredScale + ".");
+            throw new DataException(
+                    "A decimal has the scale " + scale + ", but its field declares " + declaredScale + ".");
         }
         return decimal.setScale(declaredScale);
     }

@@ -25,9 +25,14 @@ import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Maps a Connect schema to a proto3 file with one top-level message. Fields are numbered by position. An instance maps one schema. */
+/**
+ * Maps a Connect schema to a proto3 file with one top-level message. Fields are numbered by position. An
+ * instance maps one schema.
+ */
 final class ProtobufSchemaWriter {
-    /** The message around a key or value that is not a struct. Its encoding is that of Google's wrapper types. */
+    /**
+     * The message around a key or value that is not a struct. Its encoding is that of Google's wrapper types.
+     */
     static final String WRAPPER = "ConnectValue";
     /** Field parameters for what a Protobuf type cannot express. */
     static final String TYPE_PARAMETER = "connect.type", NAME_PARAMETER = "connect.name";
@@ -53,22 +58,27 @@ final class ProtobufSchemaWriter {
 
     FileDescriptorProto write(Schema schema) {
         Schema struct =
-                schema.type() == Schema.Type.STRUCT ? schema : SchemaBuilder.struct().name(WRAPPER).field("value", schema);
-        List<String> path = Stream.of(Objects.requireNonNullElse(struct.name(), "ConnectDefault1").split("\\.", -1))
-                .map(ProtobufSchemaWriter::identifier).toList();
+                schema.type() == Schema.Type.STRUCT ? schema
+                        : SchemaBuilder.struct().name(WRAPPER).field("value", schema);
+        List<String> path =
+                Stream.of(Objects.requireNonNullElse(struct.name(), "ConnectDefault1").split("\\.", -1))
+                        .map(ProtobufSchemaWriter::identifier).toList();
 
-        FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder().setName("default").setSyntax("proto3");
+        FileDescriptorProto.Builder file =
+                FileDescriptorProto.newBuilder().setName("default").setSyntax("proto3");
         if (path.size() > 1) {
             file.setPackage(String.join(".", path.subList(0, path.size() - 1)));
         }
-        return file.addMessageType(message(struct, "." + String.join(".", path))).addAllDependency(imports).build();
+        return file.addMessageType(message(struct, "." + String.join(".", path))).addAllDependency(imports)
+                .build();
     }
 
     private DescriptorProto message(Schema struct, String fullName) {
         messageNames.put(struct, fullName);
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(simpleName(fullName));
         struct.fields()
-                .forEach(field -> message.addFieldBuilder().setName(identifier(field.name())).setNumber(field.index() + 1));
+                .forEach(field -> message.addFieldBuilder().setName(identifier(field.name()))
+                        .setNumber(field.index() + 1));
 
         for (Field source : struct.fields()) {
             FieldDescriptorProto.Builder field = message.getFieldBuilder(source.index());
@@ -77,14 +87,19 @@ final class ProtobufSchemaWriter {
                 setType(field.setLabel(Label.LABEL_REPEATED), schema.valueSchema(), message, fullName);
             } else if (schema.type() == Schema.Type.MAP) {
                 DescriptorProto.Builder entry =
-                        message.addNestedTypeBuilder().setName(ProtobufFiles.camelCase(field.getName()) + "Entry");
+                        message.addNestedTypeBuilder()
+                                .setName(ProtobufFiles.camelCase(field.getName()) + "Entry");
                 entry.getOptionsBuilder().setMapEntry(true);
-                setType(entry.addFieldBuilder().setName("key").setNumber(1), schema.keySchema(), message, fullName);
-                setType(entry.addFieldBuilder().setName("value").setNumber(2), schema.valueSchema(), message, fullName);
+                setType(entry.addFieldBuilder().setName("key").setNumber(1), schema.keySchema(), message,
+                        fullName);
+                setType(entry.addFieldBuilder().setName("value").setNumber(2), schema.valueSchema(), message,
+                        fullName);
                 // map<K, V> has no place for labels and options.
-                entry.getFieldBuilderList().forEach(part -> part.setLabel(Label.LABEL_OPTIONAL).clearOptions());
+                entry.getFieldBuilderList()
+                        .forEach(part -> part.setLabel(Label.LABEL_OPTIONAL).clearOptions());
 
-                field.setLabel(Label.LABEL_REPEATED).setType(Type.TYPE_MESSAGE).setTypeName(fullName + "." + entry.getName());
+                field.setLabel(Label.LABEL_REPEATED).setType(Type.TYPE_MESSAGE)
+                        .setTypeName(fullName + "." + entry.getName());
             } else {
                 setType(field.setLabel(Label.LABEL_OPTIONAL), schema, message, fullName);
                 if (schema.isOptional() && field.getType() != Type.TYPE_MESSAGE) {
@@ -103,14 +118,17 @@ final class ProtobufSchemaWriter {
             message.addOneofDeclBuilder().setName(oneof);
         } else if (nullable == ProtobufConverter.Nullable.WRAPPER) {
             Descriptor wrapper = WrappersProto.getDescriptor().getMessageTypes().stream()
-                    .filter(type -> type.toProto().getField(0).getType() == field.getType()).findAny().orElseThrow();
+                    .filter(type -> type.toProto().getField(0).getType() == field.getType()).findAny()
+                    .orElseThrow();
             imports.add(wrapper.getFile().getName());
             field.setType(Type.TYPE_MESSAGE).setTypeName("." + wrapper.getFullName());
         }
     }
 
-    private void setType(FieldDescriptorProto.Builder field, Schema schema, DescriptorProto.Builder parent, String parentName) {
-        Map<String, String> parameters = new HashMap<>(Objects.requireNonNullElse(schema.parameters(), Map.of()));
+    private void setType(FieldDescriptorProto.Builder field, Schema schema, DescriptorProto.Builder parent,
+            String parentName) {
+        Map<String, String> parameters =
+                new HashMap<>(Objects.requireNonNullElse(schema.parameters(), Map.of()));
         Descriptor logical = LOGICAL_TYPES.get(String.valueOf(schema.name()));
         if (logical != null) {
             imports.add(logical.getFile().getName());
@@ -122,8 +140,10 @@ final class ProtobufSchemaWriter {
 
         if (schema.type() == Schema.Type.STRUCT) {
             if (!messageNames.containsKey(schema)) {
-                String name = schema.name() == null ? ProtobufFiles.camelCase(field.getName()) : simpleName(schema.name());
-                parent.addNestedType(message(schema, parentName + "." + unusedName(parent, identifier(name))));
+                String name = schema.name() == null ? ProtobufFiles.camelCase(field.getName())
+                        : simpleName(schema.name());
+                parent.addNestedType(
+                        message(schema, parentName + "." + unusedName(parent, identifier(name))));
             }
             field.setTypeName(messageNames.get(schema));
         } else if (schema.type() == Schema.Type.INT8 || schema.type() == Schema.Type.INT16) {
@@ -147,7 +167,8 @@ final class ProtobufSchemaWriter {
             case BYTES -> Type.TYPE_BYTES;
             case STRUCT -> Type.TYPE_MESSAGE;
             case ARRAY, MAP -> throw new DataException(
-                    "Field " + field + " nests arrays or maps, which Protobuf cannot. Use Avro or JSON Schema.");
+                    "Field " + field
+                            + " nests arrays or maps, which Protobuf cannot. Use Avro or JSON Schema.");
         };
     }
 

@@ -22,7 +22,10 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Maps Connect values to messages, matching fields by name. A value that does not fit its field throws DataException. */
+/**
+ * Maps Connect values to messages, matching fields by name. A value that does not fit its field throws
+ * DataException.
+ */
 final class ProtobufValueWriter {
     private ProtobufValueWriter() {}
 
@@ -35,11 +38,13 @@ final class ProtobufValueWriter {
             try {
                 if (field != null && member != null) {
                     message.setField(field,
-                            field.isRepeated() ? items(member).map(item -> single(field, item)).toList() : single(field, member));
+                            field.isRepeated() ? items(member).map(item -> single(field, item)).toList()
+                                    : single(field, member));
                 }
             } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
                 throw new DataException(
-                        "A value of type " + member.getClass().getSimpleName() + " does not fit the field " + field + ".");
+                        "A value of type " + member.getClass().getSimpleName() + " does not fit the field "
+                                + field + ".");
             }
         });
 
@@ -53,7 +58,8 @@ final class ProtobufValueWriter {
             Map<String, Object> members = new HashMap<>();
             for (Field field : struct.schema().fields()) {
                 members.put(field.name(),
-                        field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field));
+                        field.schema().isOptional() ? struct.getWithoutDefault(field.name())
+                                : struct.get(field));
             }
             return members;
         } else if (value instanceof Map<?, ?> map) {
@@ -68,7 +74,8 @@ final class ProtobufValueWriter {
     private static Map<String, Object> logicalMembers(Descriptor type, Object value) {
         if (type.getFullName().equals(ProtobufReader.DECIMAL)) {
             BigDecimal decimal = new BigDecimal(value.toString());
-            return Map.of("value", decimal.unscaledValue().toByteArray(), "precision", decimal.precision(), "scale",
+            return Map.of("value", decimal.unscaledValue().toByteArray(), "precision", decimal.precision(),
+                    "scale",
                     decimal.scale());
         }
 
@@ -78,16 +85,19 @@ final class ProtobufValueWriter {
                 case ProtobufReader.TIMESTAMP :
                     return Map.of("seconds", time.toEpochSecond(), "nanos", time.getNano());
                 case ProtobufReader.DATE :
-                    return Map.of("year", time.getYear(), "month", time.getMonthValue(), "day", time.getDayOfMonth());
+                    return Map.of("year", time.getYear(), "month", time.getMonthValue(), "day",
+                            time.getDayOfMonth());
                 case ProtobufReader.TIME :
-                    return Map.of("hours", date.getTime() / TimeUnit.HOURS.toMillis(1), "minutes", time.getMinute(),
+                    return Map.of("hours", date.getTime() / TimeUnit.HOURS.toMillis(1), "minutes",
+                            time.getMinute(),
                             "seconds", time.getSecond(), "nanos", time.getNano());
                 default :
             }
         }
 
         throw new DataException(
-                "A value of type " + value.getClass().getSimpleName() + " does not fit the message " + type.getFullName() + ".");
+                "A value of type " + value.getClass().getSimpleName() + " does not fit the message "
+                        + type.getFullName() + ".");
     }
 
     private static Stream<?> items(Object value) {
@@ -98,15 +108,18 @@ final class ProtobufValueWriter {
         nonNull(value, field);
         return switch (field.getJavaType()) {
             case INT ->
-                ProtobufReader.isUnsigned32(field) ? Integer.parseUnsignedInt(value.toString()) : Math.toIntExact(integer(value));
+                ProtobufReader.isUnsigned32(field) ? Integer.parseUnsignedInt(value.toString())
+                        : Math.toIntExact(integer(value));
             case LONG -> integer(value);
             case FLOAT -> ((Number) value).floatValue();
             case DOUBLE -> ((Number) value).doubleValue();
             case BOOLEAN -> (Boolean) value;
             case STRING -> (String) value;
-            case BYTE_STRING -> ByteString.copyFrom(value instanceof ByteBuffer buffer ? Utils.toArray(buffer) : (byte[]) value);
+            case BYTE_STRING -> ByteString
+                    .copyFrom(value instanceof ByteBuffer buffer ? Utils.toArray(buffer) : (byte[]) value);
             case ENUM -> Optional.ofNullable(field.getEnumType().findValueByName((String) value))
-                    .orElseThrow(() -> new DataException("The value of " + field + " is not a constant of its enum."));
+                    .orElseThrow(() -> new DataException(
+                            "The value of " + field + " is not a constant of its enum."));
             case MESSAGE -> message(field.getMessageType(), value);
         };
     }
@@ -119,7 +132,8 @@ final class ProtobufValueWriter {
     private static Object nonNull(Object value, GenericDescriptor place) {
         if (value == null) {
             throw new DataException(
-                    "Protobuf cannot store null in the array or map " + place.getFullName() + ". Use Avro or JSON Schema.");
+                    "Protobuf cannot store null in the array or map " + place.getFullName()
+                            + ". Use Avro or JSON Schema.");
         }
         return value;
     }

@@ -34,7 +34,9 @@ final class RegistryClient {
     /** Registers the schema that has this ID, with its references, under a further subject. */
     int register(String subject, int id) {
         ObjectNode schema = (ObjectNode) http.request("/schemas/ids/" + id, null);
-        return http.request(subjectPath(subject) + "/versions", schema.retain("schema", "references").put("schemaType", type))
+        return http
+                .request(subjectPath(subject) + "/versions",
+                        schema.retain("schema", "references").put("schemaType", type))
                 .required("id").asInt();
     }
 
@@ -55,7 +57,8 @@ final class RegistryClient {
         String actualType = schema.path("schemaType").asText("AVRO");
         if (!actualType.equals(type)) {
             throw new DataException(
-                    "Schema %d has the type %s, not %s. Use the converter for %2$s.".formatted(id, actualType, type));
+                    "Schema %d has the type %s, not %s. Use the converter for %2$s.".formatted(id, actualType,
+                            type));
         }
 
         Map<String, String> references = new LinkedHashMap<>();
@@ -85,15 +88,18 @@ final class RegistryClient {
                 throw new DataException("The schema has more than " + MAX_REFERENCES + " references.");
             }
 
-            String path = subjectPath(reference.path("subject").asText()) + "/versions/" + reference.path("version").asInt();
-            JsonNode target = http.request(path + (readQuery.isEmpty() ? "?" : readQuery + "&") + "deleted=true", null);
+            String path = subjectPath(reference.path("subject").asText()) + "/versions/"
+                    + reference.path("version").asInt();
+            JsonNode target =
+                    http.request(path + (readQuery.isEmpty() ? "?" : readQuery + "&") + "deleted=true", null);
             addReferences(target, texts, visited);
             texts.put(name, target.required("schema").asText());
         }
     }
 
     private int post(String path, String text) {
-        return http.request(path + writeQuery, Map.of("schemaType", type, "schema", text)).required("id").asInt();
+        return http.request(path + writeQuery, Map.of("schemaType", type, "schema", text)).required("id")
+                .asInt();
     }
 
     private static String subjectPath(String subject) {

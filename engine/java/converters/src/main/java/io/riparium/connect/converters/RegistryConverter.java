@@ -17,8 +17,9 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.storage.Converter;
 
 /**
- * A converter with Confluent's wire format: a zero byte, the schema ID in four bytes, and the payload. Any thread. Bad data
- * throws DataException. Source: https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/.
+ * A converter with Confluent's wire format: a zero byte, the schema ID in four bytes, and the payload. Any
+ * thread. Bad data throws DataException. Source:
+ * https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/.
  */
 public abstract class RegistryConverter implements Converter, Versioned {
     /** A schema in the registry, and the Connect schema of its data. */
@@ -100,12 +101,16 @@ public abstract class RegistryConverter implements Converter, Versioned {
         return attempt("deserialize", topic, () -> {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (bytes.length < HEADER_BYTES || buffer.get() != MAGIC) {
-                throw new DataException("Unknown magic byte: the data was not written with a schema registry. Set "
-                        + part() + ".converter to a converter that matches it, such as JsonConverter or StringConverter.");
+                throw new DataException(
+                        "Unknown magic byte: the data was not written with a schema registry. Set "
+                                + part()
+                                + ".converter to a converter that matches it, such as JsonConverter or "
+                                + "StringConverter.");
             }
 
             Reader reader = reader(buffer.getInt());
-            String subject = strategy.subject(topic, isKey, Objects.requireNonNullElse(reader.codec().recordName(), ""));
+            String subject = strategy.subject(topic, isKey,
+                    Objects.requireNonNullElse(reader.codec().recordName(), ""));
             return reader.codec().read(buffer, reader.versions().get(subject));
         });
     }
@@ -114,13 +119,15 @@ public abstract class RegistryConverter implements Converter, Versioned {
     public synchronized Optional<Registered> latest(String topic, String recordName) {
         return attempt("find the schema for", topic, () -> {
             Integer id = nullIfNotFound(() -> registry.latestId(strategy.subject(topic, isKey, recordName)));
-            return id == null ? Optional.empty() : Optional.of(new Registered(id, reader(id).codec().describe(recordName)));
+            return id == null ? Optional.empty()
+                    : Optional.of(new Registered(id, reader(id).codec().describe(recordName)));
         });
     }
 
     /** Returns the schema that has this ID. The record name may be null. */
     public synchronized Registered byId(String topic, int id, String recordName) {
-        return attempt("find the schema for", topic, () -> new Registered(id, reader(id).codec().describe(recordName)));
+        return attempt("find the schema for", topic,
+                () -> new Registered(id, reader(id).codec().describe(recordName)));
     }
 
     /** Adds the schema that has this ID to the topic's subject, and returns the ID that it has there. */
@@ -131,13 +138,15 @@ public abstract class RegistryConverter implements Converter, Versioned {
 
     /** Registers a schema as writing its first record would. */
     public synchronized Registered register(String topic, Schema schema) {
-        return attempt("register the schema for", topic, () -> new Registered(createWriter(topic, schema).id(), schema));
+        return attempt("register the schema for", topic,
+                () -> new Registered(createWriter(topic, schema).id(), schema));
     }
 
     /** Soft-deletes the topic's subject. Returns false if there is none. */
     public synchronized boolean deleteSubject(String topic) {
         String subject = strategy.subject(topic, isKey, null);
-        return attempt("delete the schema for", topic, () -> nullIfNotFound(() -> registry.delete(subject)) != null);
+        return attempt("delete the schema for", topic,
+                () -> nullIfNotFound(() -> registry.delete(subject)) != null);
     }
 
     private static <T> T nullIfNotFound(Operation<T> request) throws IOException {
@@ -168,13 +177,15 @@ public abstract class RegistryConverter implements Converter, Versioned {
         if (!registers && config.getBoolean(RegistryConfig.USE_LATEST)) {
             int id = registry.latestId(strategy.subject(topic, isKey, schema == null ? null : schema.name()));
             long ttlMs = config.getInt(RegistryConfig.LATEST_TTL) * 1_000L;
-            return new Writer(id, reader(id).codec(), ttlMs < 0 ? Long.MAX_VALUE : System.currentTimeMillis() + ttlMs);
+            return new Writer(id, reader(id).codec(),
+                    ttlMs < 0 ? Long.MAX_VALUE : System.currentTimeMillis() + ttlMs);
         }
 
         String text = derive(schema, config);
         Codec codec = compile(new RegistrySchema(text, Map.of()), config);
         String subject = strategy.subject(topic, isKey, codec.recordName());
-        return new Writer(registers ? registry.register(subject, text) : registry.lookUp(subject, text), codec, Long.MAX_VALUE);
+        return new Writer(registers ? registry.register(subject, text) : registry.lookUp(subject, text),
+                codec, Long.MAX_VALUE);
     }
 
     private Reader reader(int id) throws IOException {
@@ -202,7 +213,10 @@ public abstract class RegistryConverter implements Converter, Versioned {
         if (cause instanceof RetriableException outage) {
             return outage;
         }
-        return new DataException("%s failed to %s a %s of topic %s.".formatted(getClass().getSimpleName(), action, part(), topic),
-                cause instanceof StackOverflowError ? new DataException("The data or its schema is nested too deeply.") : cause);
+        return new DataException(
+                "%s failed to %s a %s of topic %s.".formatted(getClass().getSimpleName(), action, part(),
+                        topic),
+                cause instanceof StackOverflowError
+                        ? new DataException("The data or its schema is nested too deeply.") : cause);
     }
 }

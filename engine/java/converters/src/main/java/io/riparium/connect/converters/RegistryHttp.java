@@ -16,8 +16,9 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.RetriableException;
 
 /**
- * Sends requests to the first available URL of a schema registry. One thread. A rejected request throws RegistryRejection.
- * An outage throws RetriableException after the configured retries, so that errors.retry.timeout applies.
+ * Sends requests to the first available URL of a schema registry. One thread. A rejected request throws
+ * RegistryRejection. An outage throws RetriableException after the configured retries, so that
+ * errors.retry.timeout applies.
  */
 final class RegistryHttp {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -48,7 +49,8 @@ final class RegistryHttp {
                     return send(url, method, path, body);
                 } catch (IOException e) {
                     failure = new RetriableException("The schema registry at " + withoutCredentials(url)
-                            + " is unavailable. Check that it runs, and check " + RegistryConfig.URL + " and the TLS settings.",
+                            + " is unavailable. Check that it runs, and check " + RegistryConfig.URL
+                            + " and the TLS settings.",
                             e);
                 }
             }
@@ -81,21 +83,25 @@ final class RegistryHttp {
             int status = connection.getResponseCode();
             if (status == HttpURLConnection.HTTP_OK) {
                 // Unlike readTree, readValue fails if the connection ended before the body.
-                return JSON.readValue(connection.getInputStream().readNBytes(MAX_RESPONSE_BYTES), JsonNode.class);
+                return JSON.readValue(connection.getInputStream().readNBytes(MAX_RESPONSE_BYTES),
+                        JsonNode.class);
             }
 
-            String error = method + " " + path + " with HTTP " + status + errorMessage(connection.getErrorStream());
+            String error =
+                    method + " " + path + " with HTTP " + status + errorMessage(connection.getErrorStream());
             if (status >= 500 || status == 408 || status == 429) {
                 throw new IOException("The schema registry failed " + error);
             }
-            throw new RegistryRejection(status, "The schema registry rejected " + error + "." + nextStep(status));
+            throw new RegistryRejection(status,
+                    "The schema registry rejected " + error + "." + nextStep(status));
         } finally {
             connection.disconnect();
         }
     }
 
     private HttpURLConnection open(URI url, String path) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) URI.create(withoutCredentials(url) + path).toURL().openConnection();
+        HttpURLConnection connection =
+                (HttpURLConnection) URI.create(withoutCredentials(url) + path).toURL().openConnection();
         connection.setConnectTimeout(config.getInt(RegistryConfig.CONNECT_TIMEOUT));
         connection.setReadTimeout(config.getInt(RegistryConfig.READ_TIMEOUT));
         connection.setInstanceFollowRedirects(false);
@@ -116,7 +122,9 @@ final class RegistryHttp {
         try {
             JsonNode error = JSON.readTree(body == null ? new byte[0] : body.readNBytes(MAX_RESPONSE_BYTES));
             return error.has("message")
-                    ? ": " + error.get("message").asText() + "; error code: " + error.path("error_code").asInt() : "";
+                    ? ": " + error.get("message").asText() + "; error code: "
+                            + error.path("error_code").asInt()
+                    : "";
         } catch (JsonProcessingException e) {
             return "";
         }
@@ -132,6 +140,7 @@ final class RegistryHttp {
     }
 
     private static String withoutCredentials(URI url) {
-        return url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "") + url.getRawPath().replaceFirst("/$", "");
+        return url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "")
+                + url.getRawPath().replaceFirst("/$", "");
     }
 }

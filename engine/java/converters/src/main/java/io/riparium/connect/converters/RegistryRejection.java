@@ -16,7 +16,10 @@ public final class RegistryRejection extends DataException {
         return status == 404;
     }
 
-    /** Tells whether a schema is missing, incompatible or invalid. Otherwise the client's settings or permissions are wrong. */
+    /**
+     * Tells whether a schema is missing, incompatible or invalid. Otherwise the client's settings or
+     * permissions are wrong.
+     */
     public boolean concernsSchema() {
         return isNotFound() || status == 400 || status == 409 || status == 422;
     }

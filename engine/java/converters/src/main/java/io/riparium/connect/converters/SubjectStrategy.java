@@ -23,7 +23,8 @@ enum SubjectStrategy {
         }
         if (recordName == null) {
             throw new DataException(
-                    "The subject name strategy needs a struct with a name. Set one with the SetSchemaMetadata transform.");
+                    "The subject name strategy needs a struct with a name. Set one with the "
+                            + "SetSchemaMetadata transform.");
         }
         return this == RECORD ? recordName : topic + "-" + recordName;
     }

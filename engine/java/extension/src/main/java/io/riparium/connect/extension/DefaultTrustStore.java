@@ -15,8 +15,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Makes the JVM trust the local CAs, as it trusts Amazon's on MSK Connect. A Kafka client that a plugin creates then needs no
- * ssl.truststore settings. Source: decision 0127.
+ * Makes the JVM trust the local CAs, as it trusts Amazon's on MSK Connect. A Kafka client that a plugin
+ * creates then needs no ssl.truststore settings. Source: decision 0127.
  */
 final class DefaultTrustStore {
     /** Java's own default. The store holds no secret. */
@@ -33,9 +33,11 @@ final class DefaultTrustStore {
             }
         }
         if (certificates.isEmpty()) return;
-        TrustManagerFactory defaults = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory defaults =
+                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         defaults.init((KeyStore) null);
-        certificates.addAll(List.of(((X509TrustManager) defaults.getTrustManagers()[0]).getAcceptedIssuers()));
+        certificates
+                .addAll(List.of(((X509TrustManager) defaults.getTrustManagers()[0]).getAcceptedIssuers()));
 
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);

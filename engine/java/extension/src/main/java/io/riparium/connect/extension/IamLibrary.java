@@ -18,16 +18,18 @@ import org.apache.kafka.connect.runtime.isolation.PluginClassLoader;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
 
 /**
- * Keeps aws-msk-iam-auth and its AWS SDK in a class loader that no plugin can see. The class path has only a bridge for each
- * class that a Kafka client's configuration can name. Any thread. Source: decision 0127.
+ * Keeps aws-msk-iam-auth and its AWS SDK in a class loader that no plugin can see. The class path has only a
+ * bridge for each class that a Kafka client's configuration can name. Any thread. Source: decision 0127.
  */
 public final class IamLibrary {
     /** The base of a bridge to the library's callback handler of the same name. */
     public abstract static class CallbackHandler implements AuthenticateCallbackHandler {
-        private final AuthenticateCallbackHandler handler = newInstance(getClass(), AuthenticateCallbackHandler.class);
+        private final AuthenticateCallbackHandler handler =
+                newInstance(getClass(), AuthenticateCallbackHandler.class);
 
         @Override
-        public void configure(Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> jaasEntries) {
+        public void configure(Map<String, ?> configs, String mechanism,
+                List<AppConfigurationEntry> jaasEntries) {
             try (LoaderSwap swap = enter()) {
                 handler.configure(configs, mechanism, jaasEntries);
             }
@@ -48,15 +50,20 @@ public final class IamLibrary {
         }
     }
 
-    private static final URL[] JARS = Stream.of(System.getProperty("riparium.iam.class.path").split(File.pathSeparator))
-            .map(IamLibrary::urlOf).toArray(URL[]::new);
-    private static final ClassLoader LOADER = new PluginClassLoader(JARS[0], JARS, IamLibrary.class.getClassLoader()) {
-        /** The library finds its SASL client by the hash code of the callback handler's class loader, which is the parent. */
-        @Override
-        public int hashCode() {
-            return getParent().hashCode();
-        }
-    };
+    private static final URL[] JARS =
+            Stream.of(System.getProperty("riparium.iam.class.path").split(File.pathSeparator))
+                    .map(IamLibrary::urlOf).toArray(URL[]::new);
+    private static final ClassLoader LOADER =
+            new PluginClassLoader(JARS[0], JARS, IamLibrary.class.getClassLoader()) {
+                /**
+                 * The library finds its SASL client by the hash code of the callback handler's class loader,
+                 * which is the parent.
+                 */
+                @Override
+                public int hashCode() {
+                    return getParent().hashCode();
+                }
+            };
 
     private IamLibrary() {}
 
@@ -65,11 +72,15 @@ public final class IamLibrary {
         try (LoaderSwap swap = enter()) {
             return type.cast(LOADER.loadClass(bridge.getName()).getConstructor().newInstance());
         } catch (ReflectiveOperationException e) {
-            throw new KafkaException("Cannot load " + bridge.getName() + ". Install the component 'connect' again.", e);
+            throw new KafkaException(
+                    "Cannot load " + bridge.getName() + ". Install the component 'connect' again.", e);
         }
     }
 
-    /** The SDK looks for HTTP clients and interceptors in the context class loader, which is usually that of a plugin. */
+    /**
+     * The SDK looks for HTTP clients and interceptors in the context class loader, which is usually that of a
+     * plugin.
+     */
     private static LoaderSwap enter() {
         return new LoaderSwap(Plugins.compareAndSwapLoaders(LOADER));
     }

@@ -20,20 +20,29 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Wraps the JDBC drivers of Debezium's sink to apply auto.create, auto.evolve, table.types, connection.attempts and
- * connection.backoff.ms. Debezium itself can only allow or forbid CREATE and ALTER together. Any thread.
+ * Wraps the JDBC drivers of Debezium's sink to apply auto.create, auto.evolve, table.types,
+ * connection.attempts and connection.backoff.ms. Debezium itself can only allow or forbid CREATE and ALTER
+ * together. Any thread.
  */
 public final class JdbcSinkDriver implements Driver {
     /** Debezium requires a user name. This one is not passed on, so that the login in the URL applies. */
     static final String NO_USER = "(from connection.url)";
 
-    /** The connector's key for the settings of this driver, as NAME=VALUE;NAME=VALUE. They arrive as connection properties. */
+    /**
+     * The connector's key for the settings of this driver, as NAME=VALUE;NAME=VALUE. They arrive as
+     * connection properties.
+     */
     static final String PROPERTIES = "hibernate.agroal.jdbcProperties";
 
-    /** The connection pool creates this driver in the task's thread, whose class loader is that of the plugin. */
+    /**
+     * The connection pool creates this driver in the task's thread, whose class loader is that of the plugin.
+     */
     private final ClassLoader plugin = Thread.currentThread().getContextClassLoader();
 
-    /** Connects once, because Hibernate would report any failure as an unknown dialect. The task's thread only. */
+    /**
+     * Connects once, because Hibernate would report any failure as an unknown dialect. The task's thread
+     * only.
+     */
     static void checkLogin(Map<String, String> config) {
         Properties properties = new Properties();
         properties.putAll(Utils.parseMap(config.get(PROPERTIES), "=", ";"));
@@ -47,7 +56,8 @@ public final class JdbcSinkDriver implements Driver {
             // The cause is left out, because drivers quote URLs with their passwords.
             throw new ConnectException("Cannot connect to the database: "
                     + String.valueOf(e.getMessage()).replace(url, "(hidden)")
-                    + " (SQLSTATE " + e.getSQLState() + "). Check connection.url, connection.user and connection.password.");
+                    + " (SQLSTATE " + e.getSQLState()
+                    + "). Check connection.url, connection.user and connection.password.");
         }
     }
 
@@ -78,10 +88,14 @@ public final class JdbcSinkDriver implements Driver {
         for (Driver driver : ServiceLoader.load(Driver.class, plugin)) {
             if (driver.acceptsURL(url)) return driver;
         }
-        throw new SQLException("No suitable driver found for connection.url. Check its syntax and its kind of database.");
+        throw new SQLException(
+                "No suitable driver found for connection.url. Check its syntax and its kind of database.");
     }
 
-    /** Hibernate prepares every statement, including DDL. Debezium would replace the message of an SQLException. */
+    /**
+     * Hibernate prepares every statement, including DDL. Debezium would replace the message of an
+     * SQLException.
+     */
     private static Connection restrict(Connection connection, boolean creates, boolean alters, String types) {
         return proxy(Connection.class, (proxy, method, args) -> {
             String sql = method.getName().equals("prepareStatement") ? (String) args[0] : "";
@@ -92,7 +106,8 @@ public final class JdbcSinkDriver implements Driver {
                 throw new ConnectException("The table lacks a column. Set auto.evolve=true, or run: " + sql);
             }
 
-            return method.getName().equals("getMetaData") ? checkedMetadata(connection, types) : call(connection, method, args);
+            return method.getName().equals("getMetaData") ? checkedMetadata(connection, types)
+                    : call(connection, method, args);
         });
     }
 
@@ -101,7 +116,8 @@ public final class JdbcSinkDriver implements Driver {
         return proxy(DatabaseMetaData.class, (proxy, method, args) -> {
             if (!method.getName().equals("getTables")) return call(metadata, method, args);
 
-            // Debezium looks a table up in the database that its name gives, but would write to that of the connection.
+            // Debezium looks a table up in the database that its name gives, but would write to that of the
+            // connection.
             if (args[0] instanceof String database && !database.equalsIgnoreCase(connection.getCatalog())) {
                 throw new SQLException("The table's name starts with the database " + database
                         + ", which is not that of connection.url. Change the URL or table.name.format.");
@@ -109,9 +125,11 @@ public final class JdbcSinkDriver implements Driver {
             if (args[3] == null) {
                 String[] allowed = Translation.split(types.toUpperCase(Locale.ROOT)).toArray(String[]::new);
                 try (ResultSet any = (ResultSet) call(metadata, method, args);
-                        ResultSet writable = metadata.getTables((String) args[0], (String) args[1], (String) args[2], allowed)) {
+                        ResultSet writable = metadata.getTables((String) args[0], (String) args[1],
+                                (String) args[2], allowed)) {
                     for (boolean isFound = writable.next(); !isFound && any.next();) {
-                        if (!any.getString("TABLE_NAME").equalsIgnoreCase((String) args[2])) continue; // _ is a wildcard.
+                        // _ is a wildcard.
+                        if (!any.getString("TABLE_NAME").equalsIgnoreCase((String) args[2])) continue;
                         throw new ConnectException(args[2] + " is a " + any.getString("TABLE_TYPE")
                                 + ". Add that type to table.types, or change table.name.format.");
                     }
@@ -124,7 +142,8 @@ public final class JdbcSinkDriver implements Driver {
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(JdbcSinkDriver.class.getClassLoader(), new Class<?>[]{type}, handler));
+        return type.cast(
+                Proxy.newProxyInstance(JdbcSinkDriver.class.getClassLoader(), new Class<?>[]{type}, handler));
     }
 
     private static Object call(Object target, Method method, Object[] args) throws Throwable {

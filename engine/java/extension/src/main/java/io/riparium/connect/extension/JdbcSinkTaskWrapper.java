@@ -16,11 +16,13 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /**
- * Gives Debezium's JDBC task the error handling of Confluent's: a batch that the database rejects is retried, and then written
- * row by row, so that only the rejected rows go to the dead letter queue. The task's thread only.
+ * Gives Debezium's JDBC task the error handling of Confluent's: a batch that the database rejects is retried,
+ * and then written row by row, so that only the rejected rows go to the dead letter queue. The task's thread
+ * only.
  *
- * <p>Debezium commits once for each table, kind of statement and batch.size records. It gets no more than that at a time, so a
- * failed batch has written nothing. put() returns only when all records are written or reported, so any offset can be committed.
+ * <p>Debezium commits once for each table, kind of statement and batch.size records. It gets no more than
+ * that at a time, so a failed batch has written nothing. put() returns only when all records are written or
+ * reported, so any offset can be committed.
  */
 final class JdbcSinkTaskWrapper extends SinkTask {
     private final SinkTask debezium;
@@ -36,7 +38,8 @@ final class JdbcSinkTaskWrapper extends SinkTask {
     /** Does nothing unless the task replaces Confluent's. The task must not have started. */
     static void install(Object task) {
         WorkerInternals.wrapSinkTask(task, (sink, config) -> config.containsKey(KeyTable.COMPATIBLE)
-                && sink.getClass().getName().equals(JdbcSinkTranslation.DEBEZIUM + "Task") ? new JdbcSinkTaskWrapper(sink)
+                && sink.getClass().getName().equals(JdbcSinkTranslation.DEBEZIUM + "Task")
+                        ? new JdbcSinkTaskWrapper(sink)
                         : sink);
     }
 
@@ -59,7 +62,8 @@ final class JdbcSinkTaskWrapper extends SinkTask {
         for (SinkRecord record : records) {
             if (completed.contains(record)) continue;
 
-            if (!batch.isEmpty() && (batch.size() >= number("batch.size") || !sharesStatement(batch.get(0), record))) {
+            if (!batch.isEmpty()
+                    && (batch.size() >= number("batch.size") || !sharesStatement(batch.get(0), record))) {
                 writeBatch(batch);
                 batch = new ArrayList<>();
             }
@@ -90,8 +94,10 @@ final class JdbcSinkTaskWrapper extends SinkTask {
             }
 
             if (context.errantRecordReporter() == null) {
-                throw new ConnectException("The database rejected a row of the topic " + batch.get(0).topic() + ". To skip such "
-                        + "rows, set errors.tolerance=all and errors.deadletterqueue.topic.name.", rejection);
+                throw new ConnectException(
+                        "The database rejected a row of the topic " + batch.get(0).topic() + ". To skip such "
+                                + "rows, set errors.tolerance=all and errors.deadletterqueue.topic.name.",
+                        rejection);
             }
 
             for (SinkRecord record : batch) {
@@ -104,21 +110,26 @@ final class JdbcSinkTaskWrapper extends SinkTask {
         retries = 0;
     }
 
-    /** Returns the database's error, or null. It throws an error that would hit every row, such as a lost connection. */
+    /**
+     * Returns the database's error, or null. It throws an error that would hit every row, such as a lost
+     * connection.
+     */
     private SQLException write(List<SinkRecord> records) {
         debezium.put(records);
         Throwable error = WorkerInternals.takeDebeziumError(debezium);
         if (error == null) return null;
 
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-            // These SQLSTATE classes are about the connection, the login, resources, an intervention and the system.
+            // These SQLSTATE classes are about the connection, the login, resources, an intervention and the
+            // system.
             if (cause instanceof SQLException sql && sql.getSQLState() != null
                     && !sql.getSQLState().matches("(08|28|53|57|58).*")) {
                 return sql;
             }
         }
 
-        throw new ConnectException("Cannot write the records of the topic " + records.get(0).topic() + ".", error);
+        throw new ConnectException("Cannot write the records of the topic " + records.get(0).topic() + ".",
+                error);
     }
 
     private long number(String key) {

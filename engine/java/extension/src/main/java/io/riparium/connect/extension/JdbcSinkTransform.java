@@ -15,7 +15,10 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.transforms.Transformation;
 
-/** Reshapes a record so that Debezium's JDBC sink writes the row that Confluent's would. See {@link JdbcSinkTranslation}. */
+/**
+ * Reshapes a record so that Debezium's JDBC sink writes the row that Confluent's would. See {@link
+ * JdbcSinkTranslation}.
+ */
 public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Transformation<R> {
     static final String KEY_MODE = "pk.mode", KEY_FIELDS = "pk.fields", FIELDS = "fields.whitelist";
     static final String DELETES = "delete.enabled", DEFAULTS = "replace.null.with.default";
@@ -27,9 +30,11 @@ public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Tran
         return new ConfigDef()
                 .define(KEY_MODE, Type.STRING, "none", Importance.HIGH, "The origin of the primary key.")
                 .define(KEY_FIELDS, Type.LIST, "", Importance.HIGH, "The columns of the primary key.")
-                .define(FIELDS, Type.LIST, "", Importance.LOW, "The other fields to write. If empty, all are written.")
+                .define(FIELDS, Type.LIST, "", Importance.LOW,
+                        "The other fields to write. If empty, all are written.")
                 .define(DELETES, Type.BOOLEAN, false, Importance.LOW, "If false, a tombstone is an error.")
-                .define(DEFAULTS, Type.BOOLEAN, true, Importance.LOW, "Write a field's default value instead of null.");
+                .define(DEFAULTS, Type.BOOLEAN, true, Importance.LOW,
+                        "Write a field's default value instead of null.");
     }
 
     @Override
@@ -40,13 +45,15 @@ public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Tran
     @Override
     public R apply(R record) {
         if (record.value() == null && !settings.getBoolean(DELETES)) {
-            throw new DataException("The record is a tombstone. Set delete.enabled=true and pk.mode=record_key, "
-                    + "or drop tombstones with the transform Filter.");
+            throw new DataException(
+                    "The record is a tombstone. Set delete.enabled=true and pk.mode=record_key, "
+                            + "or drop tombstones with the transform Filter.");
         }
 
         Struct key = hasKeyMode("record_key") ? key(record) : null;
         Struct row = record.value() == null ? null : row(record.value());
-        return record.newRecord(record.topic(), record.kafkaPartition(), key == null ? record.keySchema() : key.schema(),
+        return record.newRecord(record.topic(), record.kafkaPartition(),
+                key == null ? record.keySchema() : key.schema(),
                 key == null ? record.key() : key, row == null ? null : row.schema(), row, record.timestamp());
     }
 
@@ -54,10 +61,14 @@ public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Tran
         if (record.key() instanceof Struct key) return withKeyFields(key, "key");
         List<String> names = settings.getList(KEY_FIELDS);
         if (record.key() == null || record.keySchema() == null || !record.keySchema().type().isPrimitive()) {
-            throw new DataException("pk.mode=record_key needs a struct or a primitive key with a schema. Check key.converter.");
+            throw new DataException(
+                    "pk.mode=record_key needs a struct or a primitive key with a schema. Check "
+                            + "key.converter.");
         }
-        if (names.size() != 1) throw new DataException("The key is primitive. Set pk.fields to the name of its one column.");
-        return new Struct(SchemaBuilder.struct().field(names.get(0), record.keySchema()).build()).put(names.get(0), record.key());
+        if (names.size() != 1)
+            throw new DataException("The key is primitive. Set pk.fields to the name of its one column.");
+        return new Struct(SchemaBuilder.struct().field(names.get(0), record.keySchema()).build())
+                .put(names.get(0), record.key());
     }
 
     private Struct row(Object value) {
@@ -73,7 +84,8 @@ public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Tran
         if (hasKeyMode("record_value")) withKeyFields(struct, "value");
 
         SchemaBuilder builder = SchemaBuilder.struct().name(name);
-        struct.schema().fields().stream().filter(this::isWritten).forEach(field -> builder.field(field.name(), field.schema()));
+        struct.schema().fields().stream().filter(this::isWritten)
+                .forEach(field -> builder.field(field.name(), field.schema()));
         Schema schema = builder.build();
 
         Struct row = new Struct(schema);
@@ -94,7 +106,8 @@ public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Tran
     private Struct withKeyFields(Struct struct, String part) {
         for (String name : settings.getList(KEY_FIELDS)) {
             if (struct.schema().field(name) == null) {
-                throw new DataException("The record's " + part + " has no field " + name + ". Check pk.fields.");
+                throw new DataException(
+                        "The record's " + part + " has no field " + name + ". Check pk.fields.");
             }
         }
         return struct;

@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes Debezium's JDBC sink follow a configuration for Confluent's. What Debezium has no setting for is done by
- * {@link JdbcSinkTransform}, {@link JdbcSinkDriver} and {@link JdbcSinkTaskWrapper}. The keys are in /keys/jdbc-sink.txt.
+ * Makes Debezium's JDBC sink follow a configuration for Confluent's. What Debezium has no setting for is done
+ * by {@link JdbcSinkTransform}, {@link JdbcSinkDriver} and {@link JdbcSinkTaskWrapper}. The keys are in
+ * /keys/jdbc-sink.txt.
  */
 final class JdbcSinkTranslation {
     static final String CONFLUENT = "io.confluent.connect.jdbc.JdbcSinkConnector";
@@ -27,11 +28,15 @@ final class JdbcSinkTranslation {
         this.table = table;
     }
 
-    /** A configuration that names Debezium's class keeps Debezium's defaults, and only has its Confluent keys renamed. */
+    /**
+     * A configuration that names Debezium's class keeps Debezium's defaults, and only has its Confluent keys
+     * renamed.
+     */
     void renameKeys() {
         table.rename(config, "", target -> !target.startsWith(TRANSFORM));
         if (is("auto.create", "true") || is("auto.evolve", "true")) {
-            config.setIfMissing("schema.evolution", "basic", "Added schema.evolution=basic, which creates and alters tables.");
+            config.setIfMissing("schema.evolution", "basic",
+                    "Added schema.evolution=basic, which creates and alters tables.");
         }
     }
 
@@ -40,12 +45,15 @@ final class JdbcSinkTranslation {
         table.check(config, "");
 
         String keyFields = String.join(",", Translation.split(value("pk.fields")));
-        if (is("pk.mode", "kafka") && !keyFields.matches("|__connect_topic,__connect_partition,__connect_offset")) {
-            KeyTable.refuse(config, "pk.fields", true, "With pk.mode=kafka, the columns have their default names.");
+        if (is("pk.mode", "kafka")
+                && !keyFields.matches("|__connect_topic,__connect_partition,__connect_offset")) {
+            KeyTable.refuse(config, "pk.fields", true,
+                    "With pk.mode=kafka, the columns have their default names.");
         }
         if (!keyFields.isEmpty()) add("primary.key.fields", keyFields); // Debezium does not trim the names.
         if (!value("fields.whitelist").isEmpty()) {
-            add("field.include.list", ""); // Debezium would also filter the key, so the transform applies the list.
+            // Debezium would also filter the key, so the transform applies the list.
+            add("field.include.list", "");
         }
 
         table.rename(config, "", target -> true);
@@ -53,17 +61,22 @@ final class JdbcSinkTranslation {
 
         add("connection.username", JdbcSinkDriver.NO_USER);
         add("quote.identifiers", Boolean.toString(is("quote.sql.identifiers", "always")));
-        add("collection.naming.strategy", "io.debezium.sink.naming.PassthroughCollectionNamingStrategy"); // It keeps dots.
+        // It keeps dots.
+        add("collection.naming.strategy", "io.debezium.sink.naming.PassthroughCollectionNamingStrategy");
 
         addDriver();
         addTransform();
     }
 
-    /** Confluent's Redshift sink has its own keys for the connection, and shares the others with the JDBC sink. */
+    /**
+     * Confluent's Redshift sink has its own keys for the connection, and shares the others with the JDBC
+     * sink.
+     */
     void renameRedshiftKeys() {
         String prefix = "aws.redshift.";
         String notice =
-                "The keys aws.redshift.* were translated for PostgreSQL's driver. This is tested against PostgreSQL only.";
+                "The keys aws.redshift.* were translated for PostgreSQL's driver. This is tested against "
+                        + "PostgreSQL only.";
         Stream.of(prefix + "domain", prefix + "database").filter(key -> config.get(key).isEmpty())
                 .forEach(key -> config.reject(key, "Set " + key + "."));
 
@@ -71,7 +84,8 @@ final class JdbcSinkTranslation {
                 "jdbc:postgresql://" + config.get(prefix + "domain") + ":" + value(prefix + "port") + "/"
                         + config.get(prefix + "database"),
                 notice);
-        Stream.of("user", "password").forEach(key -> config.setIfMissing("connection." + key, config.get(prefix + key), notice));
+        Stream.of("user", "password")
+                .forEach(key -> config.setIfMissing("connection." + key, config.get(prefix + key), notice));
     }
 
     private void addDriver() {
@@ -79,7 +93,8 @@ final class JdbcSinkTranslation {
         Map<String, String> limits = Map.of(
                 "auto.create", hasOwnEvolution ? "true" : value("auto.create"),
                 "auto.evolve", hasOwnEvolution ? "true" : value("auto.evolve"),
-                "connection.attempts", value("connection.attempts"), "connection.backoff.ms", value("connection.backoff.ms"),
+                "connection.attempts", value("connection.attempts"), "connection.backoff.ms",
+                value("connection.backoff.ms"),
                 "table.types", value("table.types"));
 
         add("schema.evolution", "basic");

@@ -10,14 +10,17 @@ import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.connect.source.TransactionContext;
 
 /**
- * Restores the methods that Kafka 4.0 removed and that Debezium 1.x and 2.x need. MSK Connect still has them. Without them,
- * such a plugin cannot read its schema history after a restart, and never learns which records were written.
- * Javassist is one of Connect's own libraries.
+ * Restores the methods that Kafka 4.0 removed and that Debezium 1.x and 2.x need. MSK Connect still has them.
+ * Without them, such a plugin cannot read its schema history after a restart, and never learns which records
+ * were written. Javassist is one of Connect's own libraries.
  */
 final class Kafka3Methods {
     private Kafka3Methods() {}
 
-    /** Call it before these classes are loaded. The argument of toClass() is any other class of the same package. */
+    /**
+     * Call it before these classes are loaded. The argument of toClass() is any other class of the same
+     * package.
+     */
     static void restore() throws NotFoundException, CannotCompileException {
         ClassPool pool = new ClassPool(true);
         CtClass consumer = pool.get("org.apache.kafka.clients.consumer.KafkaConsumer");

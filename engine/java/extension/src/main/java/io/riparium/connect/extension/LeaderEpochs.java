@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The leader epochs of the offsets that a sink task may commit. Connect commits without them, so a task that starts after a
- * truncation would skip new records. The task's thread. Source: KIP-320 and decision 0148.
+ * The leader epochs of the offsets that a sink task may commit. Connect commits without them, so a task that
+ * starts after a truncation would skip new records. The task's thread. Source: KIP-320 and decision 0148.
  */
 final class LeaderEpochs {
     /** For each partition, the first position in each epoch. */
@@ -28,7 +28,8 @@ final class LeaderEpochs {
     }
 
     Optional<Integer> at(TopicPartition partition, long position) {
-        return Optional.ofNullable(starts.get(partition)).map(known -> known.floorEntry(position)).map(Map.Entry::getValue);
+        return Optional.ofNullable(starts.get(partition)).map(known -> known.floorEntry(position))
+                .map(Map.Entry::getValue);
     }
 
     void forget(Collection<TopicPartition> partitions) {

@@ -22,7 +22,10 @@ final class LiveWorkerEnvironment implements WorkerEnvironment {
     private static final int ADMIN_TIMEOUT_MS = 3_000;
     private static final int CACHE_MS = 10_000;
     private static final Pattern MAJOR_VERSION = Pattern.compile("(\\d{1,6})\\.");
-    /** Workers of the default group always have these variables, so the references stay valid when the listeners change. */
+    /**
+     * Workers of the default group always have these variables, so the references stay valid when the
+     * listeners change.
+     */
     private static final Map<String, String> DEFAULT_GROUP_SECURITY = Map.of(
             "security.protocol", "${env:KAFKA_SECURITY_PROTOCOL}",
             "ssl.truststore.type", "PEM", "ssl.truststore.location", "${env:KAFKA_SSL_TRUSTSTORE_LOCATION}",
@@ -49,9 +52,11 @@ final class LiveWorkerEnvironment implements WorkerEnvironment {
     public Optional<PluginInfo> plugin(String classOrAlias) {
         try {
             Class<?> type = plugins.pluginClass(classOrAlias);
-            Matcher version = MAJOR_VERSION.matcher(String.valueOf(plugins.latestVersion(type.getName(), PluginType.values())));
+            Matcher version = MAJOR_VERSION
+                    .matcher(String.valueOf(plugins.latestVersion(type.getName(), PluginType.values())));
             int major = version.lookingAt() ? Integer.parseInt(version.group(1)) : 0;
-            return Optional.of(new PluginInfo(type.getName(), major, SourceConnector.class.isAssignableFrom(type)));
+            return Optional
+                    .of(new PluginInfo(type.getName(), major, SourceConnector.class.isAssignableFrom(type)));
         } catch (ClassNotFoundException | LinkageError e) {
             return Optional.empty();
         }
@@ -69,8 +74,10 @@ final class LiveWorkerEnvironment implements WorkerEnvironment {
 
     @Override
     public synchronized boolean brokersCreateTopics() {
-        // An execution role is rarely allowed to describe brokers, and the denial would be attributed to the connector.
-        if (System.currentTimeMillis() > cacheExpiryMs && !"AWS_MSK_IAM".equals(settings.get("sasl.mechanism"))) {
+        // An execution role is rarely allowed to describe brokers, and the denial would be attributed to the
+        // connector.
+        if (System.currentTimeMillis() > cacheExpiryMs
+                && !"AWS_MSK_IAM".equals(settings.get("sasl.mechanism"))) {
             brokersCreateTopics = describeAutoCreation();
             cacheExpiryMs = System.currentTimeMillis() + CACHE_MS;
         }
@@ -85,7 +92,8 @@ final class LiveWorkerEnvironment implements WorkerEnvironment {
         try (Admin admin = Admin.create(config)) {
             String id = admin.describeCluster().nodes().get().iterator().next().idString();
             ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, id);
-            ConfigEntry entry = admin.describeConfigs(List.of(broker)).all().get().get(broker).get("auto.create.topics.enable");
+            ConfigEntry entry = admin.describeConfigs(List.of(broker)).all().get().get(broker)
+                    .get("auto.create.topics.enable");
             return entry != null && Boolean.parseBoolean(entry.value());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -6,7 +6,10 @@ import jakarta.ws.rs.container.PreMatching;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Translates the class in /connector-plugins/CLASS/config, which Connect compares with the translated connector.class. */
+/**
+ * Translates the class in /connector-plugins/CLASS/config, which Connect compares with the translated
+ * connector.class.
+ */
 @PreMatching
 public final class PluginPathFilter implements ContainerRequestFilter {
     private static final Pattern PLUGIN_PATH = Pattern.compile("/?connector-plugins/([\\w.]+)(/config.*)");
@@ -21,7 +24,8 @@ public final class PluginPathFilter implements ContainerRequestFilter {
         Matcher path = PLUGIN_PATH.matcher(request.getUriInfo().getPath(false));
         if (path.matches()) {
             translator.replacement(path.group(1)).ifPresent(name -> request.setRequestUri(
-                    request.getUriInfo().getRequestUriBuilder().replacePath("/connector-plugins/" + name + path.group(2))
+                    request.getUriInfo().getRequestUriBuilder()
+                            .replacePath("/connector-plugins/" + name + path.group(2))
                             .build()));
         }
     }

@@ -29,13 +29,14 @@ import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 
 /**
- * Passes records through a connector's converters and transforms. The converters only deserialize, also for a source
- * connector, so no schema is registered. One thread.
+ * Passes records through a connector's converters and transforms. The converters only deserialize, also for a
+ * source connector, so no schema is registered. One thread.
  */
 final class Preview<R extends ConnectRecord<R>> {
     record Header(String key, byte[] value) {}
 
-    record Input(int partition, long offset, Long timestamp, byte[] key, byte[] value, List<Header> headers) {}
+    record Input(int partition, long offset, Long timestamp, byte[] key, byte[] value,
+            List<Header> headers) {}
 
     /** A record after one step. Key and value are JSON text, and null after a drop or an error. */
     record Stage(String name, String topic, String key, String value, boolean dropped, String error) {}
@@ -51,7 +52,8 @@ final class Preview<R extends ConnectRecord<R>> {
         this.toTaskRecord = toTaskRecord;
 
         keyConverter =
-                plugins.create("key.converter", "key.converter.", (converter, settings) -> converter.configure(settings, true));
+                plugins.create("key.converter", "key.converter.",
+                        (converter, settings) -> converter.configure(settings, true));
         valueConverter = plugins.create("value.converter", "value.converter.",
                 (converter, settings) -> converter.configure(settings, false));
         headerConverter = plugins.create("header.converter", "header.converter.", (converter, settings) -> {
@@ -69,12 +71,14 @@ final class Preview<R extends ConnectRecord<R>> {
         }
         return new Preview<SourceRecord>(plugins,
                 record -> new SourceRecord(Map.of(), Map.of(), record.topic(), record.kafkaPartition(),
-                        record.keySchema(), record.key(), record.valueSchema(), record.value(), record.timestamp(),
+                        record.keySchema(), record.key(), record.valueSchema(), record.value(),
+                        record.timestamp(),
                         record.headers()));
     }
 
     static String describe(Throwable error) {
-        return TaskErrorAppender.describe(Objects.requireNonNullElse(error.getMessage(), error.toString()), error.getCause());
+        return TaskErrorAppender.describe(Objects.requireNonNullElse(error.getMessage(), error.toString()),
+                error.getCause());
     }
 
     /** Returns the stages up to the first error or drop. */
@@ -87,7 +91,8 @@ final class Preview<R extends ConnectRecord<R>> {
                 break;
             }
             R previous = record;
-            record = step(stages, transform.getKey(), previous.topic(), () -> transform.getValue().apply(previous));
+            record = step(stages, transform.getKey(), previous.topic(),
+                    () -> transform.getValue().apply(previous));
         }
 
         return stages;
@@ -97,7 +102,8 @@ final class Preview<R extends ConnectRecord<R>> {
         try {
             R record = operation.get();
             stages.add(record == null ? new Stage(name, topic, null, null, true, null)
-                    : new Stage(name, record.topic(), json(record.key()).toString(), json(record.value()).toString(), false,
+                    : new Stage(name, record.topic(), json(record.key()).toString(),
+                            json(record.value()).toString(), false,
                             null));
             return record;
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
@@ -112,15 +118,19 @@ final class Preview<R extends ConnectRecord<R>> {
         for (Header header : Objects.requireNonNullElse(input.headers(), List.<Header>of())) {
             rawHeaders.add(header.key(), header.value());
             headers.add(header.key(),
-                    plugins.call(headerConverter, () -> headerConverter.toConnectHeader(topic, header.key(), header.value())));
+                    plugins.call(headerConverter,
+                            () -> headerConverter.toConnectHeader(topic, header.key(), header.value())));
         }
 
-        SchemaAndValue key = deserialize("key", keyConverter, () -> keyConverter.toConnectData(topic, rawHeaders, input.key()));
+        SchemaAndValue key = deserialize("key", keyConverter,
+                () -> keyConverter.toConnectData(topic, rawHeaders, input.key()));
         SchemaAndValue value =
-                deserialize("value", valueConverter, () -> valueConverter.toConnectData(topic, rawHeaders, input.value()));
+                deserialize("value", valueConverter,
+                        () -> valueConverter.toConnectData(topic, rawHeaders, input.value()));
 
         Long timestamp = input.timestamp() == null || input.timestamp() < 0 ? null : input.timestamp();
-        return new SinkRecord(topic, input.partition(), key.schema(), key.value(), value.schema(), value.value(), input.offset(),
+        return new SinkRecord(topic, input.partition(), key.schema(), key.value(), value.schema(),
+                value.value(), input.offset(),
                 timestamp, TimestampType.CREATE_TIME, headers);
     }
 
@@ -144,18 +154,23 @@ final class Preview<R extends ConnectRecord<R>> {
         }
 
         String predicatePrefix = "predicates." + plugins.setting(prefix + "predicate") + ".";
-        Predicate<R> predicate = plugins.create(predicatePrefix + "type", predicatePrefix, Predicate::configure);
+        Predicate<R> predicate =
+                plugins.create(predicatePrefix + "type", predicatePrefix, Predicate::configure);
         boolean negate = Boolean.parseBoolean(plugins.setting(prefix + "negate"));
-        return record -> plugins.call(predicate, () -> predicate.test(record)) != negate ? apply.apply(record) : record;
+        return record -> plugins.call(predicate, () -> predicate.test(record)) != negate ? apply.apply(record)
+                : record;
     }
 
-    /** Unlike JsonConverter, this accepts any value that a transform returns, such as a date without a schema. */
+    /**
+     * Unlike JsonConverter, this accepts any value that a transform returns, such as a date without a schema.
+     */
     private static JsonNode json(Object value) {
         JsonNodeFactory nodes = JsonNodeFactory.instance;
         ObjectNode object = nodes.objectNode();
 
         if (value instanceof Struct struct) {
-            struct.schema().fields().forEach(field -> object.set(field.name(), json(struct.getWithoutDefault(field.name()))));
+            struct.schema().fields()
+                    .forEach(field -> object.set(field.name(), json(struct.getWithoutDefault(field.name()))));
             return object;
         } else if (value instanceof Map<?, ?> map) {
             map.forEach((key, member) -> object.set(String.valueOf(key), json(member)));

@@ -16,8 +16,9 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 
 /**
- * Creates and owns the plugins of a preview, chosen as the worker chooses them for a task. The rest of the connector's
- * configuration may be incomplete. One thread. A missing class or a wrong setting throws ConnectException.
+ * Creates and owns the plugins of a preview, chosen as the worker chooses them for a task. The rest of the
+ * connector's configuration may be incomplete. One thread. A missing class or a wrong setting throws
+ * ConnectException.
  */
 final class PreviewPlugins implements AutoCloseable {
     private final Plugins plugins;
@@ -44,9 +45,13 @@ final class PreviewPlugins implements AutoCloseable {
         }
     }
 
-    /** Creates the class that {@code classKey} names in the connector or else in the worker, with the settings under {@code prefix}. */
+    /**
+     * Creates the class that {@code classKey} names in the connector or else in the worker, with the settings
+     * under {@code prefix}.
+     */
     @SuppressWarnings("unchecked")
-    <T extends AutoCloseable> T create(String classKey, String prefix, BiConsumer<T, Map<String, Object>> configure) {
+    <T extends AutoCloseable> T create(String classKey, String prefix,
+            BiConsumer<T, Map<String, Object>> configure) {
         Map<String, String> source = setting(classKey).isEmpty() ? workerConfig : config;
         if (source.get(classKey) == null) {
             throw new ConnectException(classKey + " is missing. Set it to a class name.");
@@ -62,7 +67,8 @@ final class PreviewPlugins implements AutoCloseable {
                 return plugin;
             });
         } catch (ClassNotFoundException e) {
-            throw new ConnectException(classKey + ": the class " + source.get(classKey) + " was not found. Install its plugin.");
+            throw new ConnectException(
+                    classKey + ": the class " + source.get(classKey) + " was not found. Install its plugin.");
         } catch (Exception e) {
             throw new ConnectException("Cannot configure " + classKey + ": " + e.getMessage(), e.getCause());
         }

@@ -7,7 +7,10 @@ import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.WorkerConfig;
 
-/** Adds access control, translation and the /riparium resources to the REST API of a {@link RipariumWorker} (KIP-285). */
+/**
+ * Adds access control, translation and the /riparium resources to the REST API of a {@link RipariumWorker}
+ * (KIP-285).
+ */
 public final class RipariumExtension implements ConnectRestExtension {
     @Override
     public void register(ConnectRestExtensionContext context) {
@@ -21,8 +24,10 @@ public final class RipariumExtension implements ConnectRestExtension {
         if (!translator.isStrict()) {
             context.configurable().register(new PluginPathFilter(translator));
         }
-        context.configurable().register(new TranslationFilter(translator, RipariumWorker.services().configs()));
-        context.configurable().register(new RipariumResource(worker, RipariumWorker.services().tasks(), translator));
+        context.configurable()
+                .register(new TranslationFilter(translator, RipariumWorker.services().configs()));
+        context.configurable()
+                .register(new RipariumResource(worker, RipariumWorker.services().tasks(), translator));
     }
 
     @Override

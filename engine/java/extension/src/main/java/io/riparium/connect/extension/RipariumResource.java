@@ -65,9 +65,11 @@ public final class RipariumResource implements Feature {
     @Path("/preview")
     @Consumes(MediaType.APPLICATION_JSON)
     public List<List<Preview.Stage>> preview(PreviewRequest request) throws InterruptedException {
-        if (request == null || request.config() == null || request.topic() == null || request.records() == null
+        if (request == null || request.config() == null || request.topic() == null
+                || request.records() == null
                 || request.records().size() > MAX_RECORDS) {
-            throw new BadRequestException("A preview needs config, topic and at most " + MAX_RECORDS + " records.");
+            throw new BadRequestException(
+                    "A preview needs config, topic and at most " + MAX_RECORDS + " records.");
         }
 
         FutureTask<List<List<Preview.Stage>>> result = new FutureTask<>(() -> run(request));
@@ -75,7 +77,8 @@ public final class RipariumResource implements Feature {
             previews.execute(result);
             return result.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (RejectedExecutionException e) {
-            throw new ConnectRestException(429, "Too many previews are running. Try again later, or restart the worker.");
+            throw new ConnectRestException(429,
+                    "Too many previews are running. Try again later, or restart the worker.");
         } catch (TimeoutException e) {
             result.cancel(true);
             throw new BadRequestException(
@@ -86,8 +89,10 @@ public final class RipariumResource implements Feature {
     }
 
     private List<List<Preview.Stage>> run(PreviewRequest request) {
-        Map<String, String> config = worker.configTransformer().transform(translator.translate(request.config()).config());
-        try (PreviewPlugins plugins = new PreviewPlugins(worker.getPlugins(), worker.config().originalsStrings(), config)) {
+        Map<String, String> config =
+                worker.configTransformer().transform(translator.translate(request.config()).config());
+        try (PreviewPlugins plugins =
+                new PreviewPlugins(worker.getPlugins(), worker.config().originalsStrings(), config)) {
             Preview<?> preview = Preview.create(plugins);
             return request.records().stream().map(record -> preview.run(request.topic(), record)).toList();
         }

@@ -24,7 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /** The main class of a worker: Apache Kafka's distributed worker with {@link RipariumExtension} installed. */
 public final class RipariumWorker extends ConnectDistributed {
-    /** What the extension needs. Connect instantiates it by name, so this cannot be a constructor argument. */
+    /**
+     * What the extension needs. Connect instantiates it by name, so this cannot be a constructor argument.
+     */
     record Services(Worker worker, TaskMonitor tasks, ConfigBackingStore configs) {}
 
     private static volatile Services services;
@@ -37,7 +39,9 @@ public final class RipariumWorker extends ConnectDistributed {
         try {
             Kafka3Methods.restore();
             DefaultTrustStore
-                    .add(Stream.of(System.getProperty("riparium.cluster.ca.file"), System.getenv("RIPARIUM_ACCOUNT_CA_FILE"))
+                    .add(Stream
+                            .of(System.getProperty("riparium.cluster.ca.file"),
+                                    System.getenv("RIPARIUM_ACCOUNT_CA_FILE"))
                             .filter(Objects::nonNull).map(Path::of).toList());
         } catch (Exception e) {
             throw new IllegalStateException("Cannot prepare the worker's JVM.", e);
@@ -47,7 +51,8 @@ public final class RipariumWorker extends ConnectDistributed {
     }
 
     static Services services() {
-        return Objects.requireNonNull(services, "Start the worker with the main class " + RipariumWorker.class.getName());
+        return Objects.requireNonNull(services,
+                "Start the worker with the main class " + RipariumWorker.class.getName());
     }
 
     /** Connect calls this after the plugin scan, with a context class loader that sees all plugins. */
@@ -62,7 +67,8 @@ public final class RipariumWorker extends ConnectDistributed {
         addToList(properties, "rest.extension.classes", RipariumExtension.class.getName());
         if (!isStrict) {
             addToList(properties, "config.providers", WorkerConfigProvider.NAME);
-            properties.put("config.providers." + WorkerConfigProvider.NAME + ".class", WorkerConfigProvider.class.getName());
+            properties.put("config.providers." + WorkerConfigProvider.NAME + ".class",
+                    WorkerConfigProvider.class.getName());
         }
 
         return super.createConfig(properties);
@@ -85,7 +91,8 @@ public final class RipariumWorker extends ConnectDistributed {
 
         TranslationRules rules = TranslationRules.load();
         String replacement = rules.classes().get(name);
-        List<String> notices = replacement == null ? List.of() : List.of(Translator.replacementNotice(name, replacement));
+        List<String> notices =
+                replacement == null ? List.of() : List.of(Translator.replacementNotice(name, replacement));
         if (isStrict) {
             throw new ConfigException(key, name, "Class " + name + " could not be found. "
                     + String.join("", StrictMode.withhold(Map.of(key, name), notices).notices()));
@@ -94,7 +101,8 @@ public final class RipariumWorker extends ConnectDistributed {
         if (replacement != null) {
             Translation checked = new Translation(properties);
             rules.table(name).check(checked, key + ".");
-            if (!checked.errors().isEmpty()) throw new ConfigException(String.join(" ", checked.errors().values()));
+            if (!checked.errors().isEmpty())
+                throw new ConfigException(String.join(" ", checked.errors().values()));
 
             properties.put(key, replacement);
             LoggerFactory.getLogger(RipariumWorker.class).warn(notices.get(0));

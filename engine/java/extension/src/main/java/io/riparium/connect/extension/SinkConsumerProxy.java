@@ -18,7 +18,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.LoggerFactory;
 
-/** Makes a sink task read a re-created topic from its beginning. The task's thread, except for wakeup(). Source: decision 0118. */
+/**
+ * Makes a sink task read a re-created topic from its beginning. The task's thread, except for wakeup().
+ * Source: decision 0118.
+ */
 final class SinkConsumerProxy implements InvocationHandler {
     /** A stopping task has five seconds (task.shutdown.graceful.timeout.ms), and may still have to upload. */
     private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(2);
@@ -33,7 +36,8 @@ final class SinkConsumerProxy implements InvocationHandler {
         this.task = task;
         this.consumer = consumer;
         topicIds = new TopicIdTracker(consumer, Map.of());
-        WorkerInternals.trackTopics(task, topic -> deliveredIds.getOrDefault(topic, ""), topicIds::isKnownDeleted,
+        WorkerInternals.trackTopics(task, topic -> deliveredIds.getOrDefault(topic, ""),
+                topicIds::isKnownDeleted,
                 () -> topicIds.refresh(REFRESH_TIMEOUT));
     }
 
@@ -48,7 +52,8 @@ final class SinkConsumerProxy implements InvocationHandler {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         // Offsets are committed by topic name, so those of a deleted topic would apply to its successor.
-        if (method.getName().matches("commit(Sync|Async)") && arguments != null && arguments[0] instanceof Map<?, ?> offsets) {
+        if (method.getName().matches("commit(Sync|Async)") && arguments != null
+                && arguments[0] instanceof Map<?, ?> offsets) {
             arguments[0] = withTopicIds(offsets);
         }
 
@@ -59,27 +64,35 @@ final class SinkConsumerProxy implements InvocationHandler {
 
         try {
             Object result = method.invoke(consumer, arguments);
-            return result instanceof ConsumerRecords<?, ?> records ? rememberOrigins(rewindRecreatedTopics(records)) : result;
+            return result instanceof ConsumerRecords<?, ?> records
+                    ? rememberOrigins(rewindRecreatedTopics(records)) : result;
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
     }
 
-    /** A commit that arrives after the deletion of its topic would make the task skip the first records of the next one. */
+    /**
+     * A commit that arrives after the deletion of its topic would make the task skip the first records of the
+     * next one.
+     */
     private void ignoreOutdatedCommit(TopicPartition partition) {
         epochs.forget(Set.of(partition));
 
         OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
         if (committed != null && !topicIds.resumeFrom(partition.topic(), committed.metadata())) {
             LoggerFactory.getLogger(getClass())
-                    .warn("The committed offset of {} is for a deleted topic. It is read from its beginning.", partition);
+                    .warn("The committed offset of {} is for a deleted topic. It is read from its beginning.",
+                            partition);
             consumer.seekToBeginning(Set.of(partition));
         } else if (committed != null) {
             committed.leaderEpoch().ifPresent(epoch -> epochs.reach(partition, committed.offset(), epoch));
         }
     }
 
-    /** Connect pauses the consumer while it retries a batch, so a topic's ID never changes under records that are still pending. */
+    /**
+     * Connect pauses the consumer while it retries a batch, so a topic's ID never changes under records that
+     * are still pending.
+     */
     private ConsumerRecords<?, ?> rememberOrigins(ConsumerRecords<?, ?> records) {
         for (TopicPartition partition : records.partitions()) {
             deliveredIds.put(partition.topic(), topicIds.id(partition.topic()));
@@ -96,8 +109,10 @@ final class SinkConsumerProxy implements InvocationHandler {
         offsets.forEach((key, value) -> {
             if (key instanceof TopicPartition partition && value instanceof OffsetAndMetadata offset
                     && !topicIds.isDeleted(partition.topic())) {
-                String metadata = offset.metadata().isEmpty() ? topicIds.commitMetadata(partition.topic()) : offset.metadata();
-                Optional<Integer> epoch = offset.leaderEpoch().or(() -> epochs.at(partition, offset.offset()));
+                String metadata = offset.metadata().isEmpty() ? topicIds.commitMetadata(partition.topic())
+                        : offset.metadata();
+                Optional<Integer> epoch =
+                        offset.leaderEpoch().or(() -> epochs.at(partition, offset.offset()));
                 valid.put(partition, new OffsetAndMetadata(offset.offset(), epoch, metadata));
             }
         });
@@ -112,7 +127,8 @@ final class SinkConsumerProxy implements InvocationHandler {
             return records;
         }
         LoggerFactory.getLogger(getClass())
-                .warn("The topics {} were deleted and created again, and are read from their beginning.", recreated);
+                .warn("The topics {} were deleted and created again, and are read from their beginning.",
+                        recreated);
         Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
         consumer.assignment().stream().filter(partition -> recreated.contains(partition.topic()))
                 .forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));

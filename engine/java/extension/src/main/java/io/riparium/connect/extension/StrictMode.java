@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** In strict mode a worker repairs nothing, and only says what it would have repaired. Any thread. Source: decision 0127. */
+/**
+ * In strict mode a worker repairs nothing, and only says what it would have repaired. Any thread. Source:
+ * decision 0127.
+ */
 final class StrictMode {
     /** A notice must fit into a response header. */
     private static final int MAX_REPAIRS = 8;
@@ -15,7 +18,9 @@ final class StrictMode {
         return "true".equals(workerProperties.get("riparium.strict"));
     }
 
-    /** Returns the original configuration, with one notice if it would work differently without strict mode. */
+    /**
+     * Returns the original configuration, with one notice if it would work differently without strict mode.
+     */
     static Translation withhold(Map<String, String> original, List<String> notices) {
         List<String> repairs = new ArrayList<>(notices);
         if (original.values().stream().anyMatch(StrictMode::needsRiparium)) {
@@ -31,6 +36,7 @@ final class StrictMode {
     }
 
     private static boolean needsRiparium(String value) {
-        return value != null && (value.startsWith("io.riparium.") || value.contains("${" + WorkerConfigProvider.NAME + ":"));
+        return value != null && (value.startsWith("io.riparium.")
+                || value.contains("${" + WorkerConfigProvider.NAME + ":"));
     }
 }

@@ -23,7 +23,8 @@ import org.apache.kafka.connect.util.ConnectorTaskId;
 /** Tracks this worker's tasks. Any thread. Source: the metrics of KIP-196 and KIP-298. */
 final class TaskMonitor {
     /** An element of the response to GET /riparium/tasks. The last five members may be null. */
-    record TaskReport(String connector, int task, long records, long skipped, long activeRecords, Long lastRecordMs,
+    record TaskReport(String connector, int task, long records, long skipped, long activeRecords,
+            Long lastRecordMs,
             TaskProgress.FailedRecord failedRecord, String notice, String lastError, String offsetReset) {}
 
     private static final String SOURCE = "source-task-metrics", SINK = "sink-task-metrics";
@@ -44,7 +45,9 @@ final class TaskMonitor {
         TaskMonitor monitor = new TaskMonitor(worker);
         WorkerInternals.beforeEachTask(worker, () -> monitor.tasks.values().forEach(monitor::progressOf));
         TaskErrorAppender.install(monitor::onError, monitor::onOffsetReset);
-        Executors.newSingleThreadScheduledExecutor(ThreadUtils.createThreadFactory("riparium-task-monitor", true))
+        Executors
+                .newSingleThreadScheduledExecutor(
+                        ThreadUtils.createThreadFactory("riparium-task-monitor", true))
                 .scheduleWithFixedDelay(monitor::sample, 1, 1, TimeUnit.SECONDS);
         return monitor;
     }
@@ -55,7 +58,8 @@ final class TaskMonitor {
         List<TaskReport> reports = new ArrayList<>();
         new TreeMap<>(tasks).forEach((id, task) -> {
             TaskProgress state = progressOf(task);
-            long active = metric(id, SOURCE, "source-record-active-count") + metric(id, SINK, "sink-record-active-count");
+            long active = metric(id, SOURCE, "source-record-active-count")
+                    + metric(id, SINK, "sink-record-active-count");
             reports.add(new TaskReport(id.connector(), id.task(), state.records(),
                     metric(id, "task-error-metrics", "total-records-skipped"),
                     active, state.lastRecordMs(), state.failedRecord(), notice(id),
@@ -74,7 +78,8 @@ final class TaskMonitor {
 
             WorkerInternals.onFatalRecord(added, original -> {
                 if (original instanceof ConsumerRecord<?, ?> record) {
-                    state.onFailure(new TaskProgress.FailedRecord(record.topic(), record.partition(), record.offset()));
+                    state.onFailure(new TaskProgress.FailedRecord(record.topic(), record.partition(),
+                            record.offset()));
                 }
             });
             return state;
@@ -82,7 +87,8 @@ final class TaskMonitor {
     }
 
     private void onError(ConnectorTaskId id, String error) {
-        Optional.ofNullable(tasks.get(id)).ifPresent(task -> progressOf(task).onError(error, System.currentTimeMillis()));
+        Optional.ofNullable(tasks.get(id))
+                .ifPresent(task -> progressOf(task).onError(error, System.currentTimeMillis()));
     }
 
     private void onOffsetReset(ConnectorTaskId id, String description) {
@@ -106,8 +112,10 @@ final class TaskMonitor {
     private static String notice(ConnectorTaskId id) {
         try {
             ObjectName name = new ObjectName(
-                    "io.riparium.connect:type=task,connector=" + ObjectName.quote(id.connector()) + ",task=" + id.task());
-            return ManagementFactory.getPlatformMBeanServer().getAttribute(name, "Notice") instanceof String text
+                    "io.riparium.connect:type=task,connector=" + ObjectName.quote(id.connector()) + ",task="
+                            + id.task());
+            return ManagementFactory.getPlatformMBeanServer().getAttribute(name,
+                    "Notice") instanceof String text
                     && !text.isEmpty() ? text : null;
         } catch (JMException | JMRuntimeException e) {
             return null;

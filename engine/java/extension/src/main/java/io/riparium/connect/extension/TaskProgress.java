@@ -6,7 +6,10 @@ final class TaskProgress {
 
     /** Errors that stop sooner are routine, such as those during a leader election. */
     static final long MIN_RETRY_MS = 3_000;
-    /** An error expires after three of the longest retry intervals seen, since an idle task recovers without progress. */
+    /**
+     * An error expires after three of the longest retry intervals seen, since an idle task recovers without
+     * progress.
+     */
     private static final int EXPIRY_INTERVALS = 3;
     static final long MIN_EXPIRY_MS = 30_000;
     /** Errors that are further apart are not retries of one operation. */

@@ -26,10 +26,14 @@ final class Translation {
 
     /** Splits a comma-separated list, which may be null. */
     static List<String> split(String list) {
-        return list == null ? List.of() : Stream.of(list.split(",")).map(String::trim).filter(item -> !item.isEmpty()).toList();
+        return list == null ? List.of()
+                : Stream.of(list.split(",")).map(String::trim).filter(item -> !item.isEmpty()).toList();
     }
 
-    /** Returns the user's own settings in {@code edited}, a copy of the translated configuration {@code stored}. */
+    /**
+     * Returns the user's own settings in {@code edited}, a copy of the translated configuration {@code
+     * stored}.
+     */
     static Map<String, String> undo(Map<String, String> edited, Map<String, String> stored) {
         Map<String, String> config = new TreeMap<>(edited);
         split(edited.get(ADDED)).forEach(key -> config.remove(key, stored.get(key)));
@@ -58,7 +62,8 @@ final class Translation {
 
     /** Returns the keys that start with the prefix, without it. */
     List<String> keysUnder(String prefix) {
-        return current.keySet().stream().filter(key -> key.startsWith(prefix)).map(key -> key.substring(prefix.length()))
+        return current.keySet().stream().filter(key -> key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()))
                 .toList();
     }
 

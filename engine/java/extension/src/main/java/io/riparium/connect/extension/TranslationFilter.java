@@ -25,7 +25,10 @@ import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.util.ConnectUtils;
 
-/** Translates the configuration in a create, update, patch or validate request, and returns the notices in a header. */
+/**
+ * Translates the configuration in a create, update, patch or validate request, and returns the notices in a
+ * header.
+ */
 public final class TranslationFilter implements ContainerRequestFilter, ContainerResponseFilter {
     private enum Operation {
         CREATE("POST /?connectors/?"),
@@ -59,7 +62,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     public void filter(ContainerRequestContext request) throws IOException {
         String line = request.getMethod() + " " + request.getUriInfo().getPath(false);
         Operation operation =
-                Stream.of(Operation.values()).filter(each -> each.requestLine.matcher(line).matches()).findAny().orElse(null);
+                Stream.of(Operation.values()).filter(each -> each.requestLine.matcher(line).matches())
+                        .findAny().orElse(null);
         if (operation == null) {
             return;
         }
@@ -75,7 +79,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
                 CreateConnectorRequest create = JSON.readValue(body, CreateConnectorRequest.class);
                 if (create != null && create.config() != null) {
                     ObjectNode translated = (ObjectNode) JSON.readTree(body);
-                    body = JSON.writeValueAsBytes(translated.putPOJO("config", translate(request, operation, create.config())));
+                    body = JSON.writeValueAsBytes(
+                            translated.putPOJO("config", translate(request, operation, create.config())));
                 }
             } else {
                 Map<String, String> config = JSON.readValue(body, new TypeReference<>() {});
@@ -88,16 +93,21 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         request.setEntityStream(new ByteArrayInputStream(body));
     }
 
-    private Map<String, String> translate(ContainerRequestContext request, Operation operation, Map<String, String> body) {
-        if (body.containsKey(Translation.NOTICES) && request.getUriInfo().getQueryParameters().containsKey("forward")) {
+    private Map<String, String> translate(ContainerRequestContext request, Operation operation,
+            Map<String, String> body) {
+        if (body.containsKey(Translation.NOTICES)
+                && request.getUriInfo().getQueryParameters().containsKey("forward")) {
             return body; // Another worker has translated the request and forwarded it to the leader.
         }
 
         boolean isPatch = operation == Operation.PATCH;
-        // The stored configuration, or that of the connector which this one was copied from, shows what the user has edited.
+        // The stored configuration, or that of the connector which this one was copied from, shows what the
+        // user has edited.
         String name =
-                Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("connector")).orElse(body.get("name"));
-        Map<String, String> stored = isPatch || body.containsKey(Translation.NOTICES) ? storedConfig(name) : Map.of();
+                Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("connector"))
+                        .orElse(body.get("name"));
+        Map<String, String> stored =
+                isPatch || body.containsKey(Translation.NOTICES) ? storedConfig(name) : Map.of();
 
         Translation translation = translator.translate(
                 Translation.undo(isPatch ? ConnectUtils.patchConfig(stored, body) : body, stored));
@@ -110,7 +120,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         Map<String, String> config = translation.config();
         if (isPatch) {
             stored.keySet().forEach(key -> config.putIfAbsent(key, null));
-            config.entrySet().removeIf(entry -> !entry.getKey().equals(Translation.NOTICES) && stored.entrySet().contains(entry));
+            config.entrySet().removeIf(entry -> !entry.getKey().equals(Translation.NOTICES)
+                    && stored.entrySet().contains(entry));
         }
         return config;
     }
@@ -120,7 +131,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     }
 
     @Override
-    public void filter(ContainerRequestContext request, ContainerResponseContext response) throws IOException {
+    public void filter(ContainerRequestContext request, ContainerResponseContext response)
+            throws IOException {
         if (!(request.getProperty(TRANSLATION_PROPERTY) instanceof Translation translation)) {
             return;
         }
@@ -129,7 +141,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         if (translator.isStrict() && response.getEntity() instanceof ErrorMessage error) {
             // The notice goes first, because clients cut off Connect's long list of plugins.
             translation.notices().forEach(
-                    notice -> response.setEntity(new ErrorMessage(error.errorCode(), notice + " " + error.message())));
+                    notice -> response
+                            .setEntity(new ErrorMessage(error.errorCode(), notice + " " + error.message())));
         }
 
         if (!translation.errors().isEmpty() && response.getStatus() == 200) {
@@ -141,7 +154,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     static String header(List<String> notices) throws JsonProcessingException {
         String header = "[]";
         for (int count = 1; count <= notices.size(); count++) {
-            String longer = JSON.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(notices.subList(0, count));
+            String longer = JSON.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII)
+                    .writeValueAsString(notices.subList(0, count));
             if (longer.length() > MAX_HEADER_BYTES) {
                 break;
             }
@@ -154,9 +168,11 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     /** The error of a key that the plugin does not define is reported for connector.class. */
     static ObjectNode withErrors(ObjectNode validation, Map<String, String> errors) {
         Map<String, JsonNode> values = new HashMap<>();
-        validation.path("configs").forEach(key -> values.put(key.at("/value/name").asText(), key.get("value")));
-        errors.forEach((key, error) -> Optional.ofNullable(values.getOrDefault(key, values.get("connector.class")))
-                .ifPresent(value -> value.withArrayProperty("errors").add(error)));
+        validation.path("configs")
+                .forEach(key -> values.put(key.at("/value/name").asText(), key.get("value")));
+        errors.forEach(
+                (key, error) -> Optional.ofNullable(values.getOrDefault(key, values.get("connector.class")))
+                        .ifPresent(value -> value.withArrayProperty("errors").add(error)));
         return validation.put("error_count", validation.path("error_count").asInt() + errors.size());
     }
 }

@@ -26,9 +26,11 @@ record TranslationRules(Map<String, String> classes, Map<String, List<String>> k
      * @param renames maps the pattern of an old key to the new key; the first match wins
      * @param values maps a key and its old value to the new value
      * @param createsTopics whether the source connector creates its own topics
-     * @param renamesInStrictMode whether MSK Connect honours the old keys, so that renaming them is not a repair
+     * @param renamesInStrictMode whether MSK Connect honours the old keys, so that renaming them is not a
+     * repair
      */
-    record Rule(String classPattern, int minMajorVersion, int maxMajorVersion, String origin, Map<String, String> renames,
+    record Rule(String classPattern, int minMajorVersion, int maxMajorVersion, String origin,
+            Map<String, String> renames,
             Map<String, Map<String, String>> values, List<Default> defaults, List<Client> clients,
             boolean singleTask, boolean createsTopics, boolean renamesInStrictMode) {}
 
@@ -42,9 +44,13 @@ record TranslationRules(Map<String, String> classes, Map<String, List<String>> k
     /** Kafka clients that the plugin creates itself, from the settings under each of {@code prefixes}. */
     record Client(String bootstrapKey, List<String> prefixes, Map<String, String> when) {}
 
-    /** Takes an original class, or a replacement, which has the table of its first original. The table can be empty. */
+    /**
+     * Takes an original class, or a replacement, which has the table of its first original. The table can be
+     * empty.
+     */
     KeyTable table(String className) {
-        String original = classes.entrySet().stream().filter(entry -> entry.getValue().equals(className)).map(Map.Entry::getKey)
+        String original = classes.entrySet().stream().filter(entry -> entry.getValue().equals(className))
+                .map(Map.Entry::getKey)
                 .findFirst().orElse(className);
         return KeyTable.load(keys.getOrDefault(original, List.of()));
     }

@@ -46,7 +46,8 @@ final class Translator {
                     .ifPresent(plugin -> rulesFor(plugin).forEach(rule -> apply(config, prefix, rule)));
         }
 
-        if (connector.filter(PluginInfo::isSource).isPresent() && connectorRules.stream().noneMatch(Rule::createsTopics)) {
+        if (connector.filter(PluginInfo::isSource).isPresent()
+                && connectorRules.stream().noneMatch(Rule::createsTopics)) {
             enableTopicCreation(config);
         }
 
@@ -65,21 +66,26 @@ final class Translator {
 
     private void renameInStrictMode(Translation config, String prefix, String classKey) {
         for (Rule rule : worker.plugin(config.get(prefix + classKey)).map(this::rulesFor).orElse(List.of())) {
-            if (rule.renamesInStrictMode()) config.keysUnder(prefix).forEach(key -> rename(config, prefix, key, rule));
+            if (rule.renamesInStrictMode())
+                config.keysUnder(prefix).forEach(key -> rename(config, prefix, key, rule));
         }
     }
 
-    /** Takes a full or simple class name. Returns the class to use instead, unless the original is installed. */
+    /**
+     * Takes a full or simple class name. Returns the class to use instead, unless the original is installed.
+     */
     Optional<String> replacement(String name) {
         return rules.classes().entrySet().stream()
-                .filter(entry -> ("." + entry.getKey()).endsWith("." + name) && worker.plugin(entry.getKey()).isEmpty())
+                .filter(entry -> ("." + entry.getKey()).endsWith("." + name)
+                        && worker.plugin(entry.getKey()).isEmpty())
                 .filter(entry -> worker.plugin(name).isEmpty() && !entry.getValue().endsWith("." + name))
                 .map(Map.Entry::getValue).findFirst();
     }
 
     private void translateJdbcSink(Translation config, String requestedClass, int majorVersion) {
         JdbcSinkTranslation sink = new JdbcSinkTranslation(config,
-                rules.table(rules.classes().containsKey(requestedClass) ? requestedClass : JdbcSinkTranslation.DEBEZIUM));
+                rules.table(rules.classes().containsKey(requestedClass) ? requestedClass
+                        : JdbcSinkTranslation.DEBEZIUM));
         if (!rules.classes().containsKey(requestedClass)) {
             if (majorVersion >= 3) sink.renameKeys();
         } else if (majorVersion < 3) {
@@ -98,7 +104,10 @@ final class Translator {
                 .toList();
     }
 
-    /** Applies the key table if one of Riparium's own classes runs. A class that the user named keeps its own defaults. */
+    /**
+     * Applies the key table if one of Riparium's own classes runs. A class that the user named keeps its own
+     * defaults.
+     */
     private Optional<PluginInfo> resolveWithKeys(Translation config, String key, String prefix) {
         String requested = config.get(key);
         Optional<PluginInfo> plugin = resolveClass(config, key);
@@ -117,7 +126,8 @@ final class Translator {
     private Optional<PluginInfo> resolveClass(Translation config, String key) {
         String name = config.get(key);
         if (rules.classes().containsKey(name)) {
-            replacement(name).ifPresent(replacement -> config.set(key, replacement, replacementNotice(name, replacement)));
+            replacement(name).ifPresent(
+                    replacement -> config.set(key, replacement, replacementNotice(name, replacement)));
         }
         return worker.plugin(config.get(key));
     }
@@ -128,7 +138,8 @@ final class Translator {
             String old = config.get(prefix + key);
             if (replacements.containsKey(old)) {
                 config.set(prefix + key, replacements.get(old),
-                        "%s=%s is from %s, and was translated to %s.".formatted(prefix + key, old, rule.origin(),
+                        "%s=%s is from %s, and was translated to %s.".formatted(prefix + key, old,
+                                rule.origin(),
                                 replacements.get(old)));
             }
         });
@@ -146,7 +157,8 @@ final class Translator {
                 .forEach(client -> connect(config, client));
         if (rule.singleTask() && config.get("tasks.max").matches("\\+?0*([2-9]|[1-9]\\d+)")) {
             config.reject("tasks.max",
-                    "This Debezium connector reads one database log and supports only a single task. Set tasks.max to 1.");
+                    "This Debezium connector reads one database log and supports only a single task. Set "
+                            + "tasks.max to 1.");
         }
     }
 
@@ -159,7 +171,8 @@ final class Translator {
         rule.renames().keySet().stream().filter(key::matches).findFirst().ifPresent(pattern -> {
             String renamed = prefix + key.replaceFirst(pattern, rule.renames().get(pattern));
             config.setIfMissing(renamed, config.get(prefix + key),
-                    "%s is from %s, and was translated to %s.".formatted(prefix + key, rule.origin(), renamed));
+                    "%s is from %s, and was translated to %s.".formatted(prefix + key, rule.origin(),
+                            renamed));
         });
     }
 
@@ -168,18 +181,21 @@ final class Translator {
         WorkerEnvironment.Connection own = worker.connection();
         List<String> servers = Translation.split(config.get(client.bootstrapKey()));
         List<String> unsecured =
-                client.prefixes().stream().filter(prefix -> config.get(prefix + "security.protocol").isEmpty()).toList();
+                client.prefixes().stream()
+                        .filter(prefix -> config.get(prefix + "security.protocol").isEmpty()).toList();
         boolean sameListener = !servers.isEmpty() && own.bootstrapServers().containsAll(servers);
         boolean sameBrokers = servers.stream().anyMatch(server -> isOnBrokerAddress(server, own));
 
-        if (servers.isEmpty() || own.isSecured() && !sameListener && sameBrokers && unsecured.equals(client.prefixes())) {
+        if (servers.isEmpty()
+                || own.isSecured() && !sameListener && sameBrokers && unsecured.equals(client.prefixes())) {
             config.set(client.bootstrapKey(), WorkerConfigProvider.reference("bootstrap.servers"),
                     client.bootstrapKey() + " was set to the worker's bootstrap servers.");
         } else if (!sameListener || !own.isSecured()) {
             return;
         }
 
-        String notice = "The clients under " + String.join("* and ", unsecured) + "* use the worker's security settings.";
+        String notice = "The clients under " + String.join("* and ", unsecured)
+                + "* use the worker's security settings.";
         unsecured.forEach(prefix -> addSecurity(config, prefix, notice));
     }
 
@@ -194,7 +210,10 @@ final class Translator {
         });
     }
 
-    /** Each local broker has its own address for all its listeners, whereas unrelated clusters can share localhost. */
+    /**
+     * Each local broker has its own address for all its listeners, whereas unrelated clusters can share
+     * localhost.
+     */
     private static boolean isOnBrokerAddress(String server, WorkerEnvironment.Connection own) {
         String host = Utils.getHost(server);
         return host != null && !Set.of("localhost", "127.0.0.1", "::1").contains(host)
@@ -204,8 +223,10 @@ final class Translator {
     /** Without KIP-158's settings, a source task waits forever for a topic that the brokers do not create. */
     private void enableTopicCreation(Translation config) {
         if (config.keysUnder("topic.creation.").isEmpty() && !worker.brokersCreateTopics()) {
-            String notice = "Added topic.creation.default.partitions=-1 and topic.creation.default.replication.factor=-1, "
-                    + "so that missing topics are created without auto.create.topics.enable.";
+            String notice =
+                    "Added topic.creation.default.partitions=-1 and "
+                            + "topic.creation.default.replication.factor=-1, "
+                            + "so that missing topics are created without auto.create.topics.enable.";
             config.set("topic.creation.default.partitions", "-1", notice);
             config.set("topic.creation.default.replication.factor", "-1", notice);
         }

@@ -8,8 +8,8 @@ import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.connect.runtime.WorkerConfig;
 
 /**
- * Resolves ${riparium:KEY} to a connection setting of the worker (KIP-297), so that a connector can use the worker's
- * credentials without storing them. Any thread.
+ * Resolves ${riparium:KEY} to a connection setting of the worker (KIP-297), so that a connector can use the
+ * worker's credentials without storing them. Any thread.
  */
 public final class WorkerConfigProvider implements ConfigProvider {
     static final String NAME = "riparium";
@@ -20,7 +20,8 @@ public final class WorkerConfigProvider implements ConfigProvider {
 
     static Map<String, String> connectionSettings(WorkerConfig config) {
         Map<String, String> settings = new TreeMap<>(config.originalsStrings());
-        settings.keySet().removeIf(key -> !key.matches("bootstrap\\.servers|security\\.protocol|(sasl|ssl)\\..+"));
+        settings.keySet()
+                .removeIf(key -> !key.matches("bootstrap\\.servers|security\\.protocol|(sasl|ssl)\\..+"));
         return settings;
     }
 

@@ -12,9 +12,11 @@ interface WorkerEnvironment {
     /**
      * How the worker reaches its cluster.
      *
-     * @param securityReferences its security settings as references to a config provider, which contain no secret
+     * @param securityReferences its security settings as references to a config provider, which contain no
+     * secret
      */
-    record Connection(List<String> bootstrapServers, boolean isSecured, Map<String, String> securityReferences) {}
+    record Connection(List<String> bootstrapServers, boolean isSecured,
+            Map<String, String> securityReferences) {}
 
     Optional<PluginInfo> plugin(String classOrAlias);
 

@@ -28,7 +28,10 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.apache.kafka.connect.storage.ConfigBackingStore;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 
-/** All access to private fields of Connect 4.3 and Debezium 3.6, for what their APIs lack. Check this class when upgrading. */
+/**
+ * All access to private fields of Connect 4.3 and Debezium 3.6, for what their APIs lack. Check this class
+ * when upgrading.
+ */
 final class WorkerInternals {
     private WorkerInternals() {}
 
@@ -50,19 +53,25 @@ final class WorkerInternals {
         return get(worker, "tasks");
     }
 
-    /** Runs the callback after a task is added to {@link #tasks} and before it runs. Call this before the worker starts. */
+    /**
+     * Runs the callback after a task is added to {@link #tasks} and before it runs. Call this before the
+     * worker starts.
+     */
     static void beforeEachTask(Worker worker, Runnable callback) {
         // Apart from the callback, this is the cached thread pool that it replaces.
-        set(worker, "executor", new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>()) {
-            @Override
-            public void execute(Runnable job) {
-                callback.run();
-                super.execute(job);
-            }
-        });
+        set(worker, "executor",
+                new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>()) {
+                    @Override
+                    public void execute(Runnable job) {
+                        callback.run();
+                        super.execute(job);
+                    }
+                });
     }
 
-    /** Reports the record whose error the task does not tolerate (KIP-298). The task must not have started. */
+    /**
+     * Reports the record whose error the task does not tolerate (KIP-298). The task must not have started.
+     */
     static void onFatalRecord(Object task, Consumer<Object> callback) {
         RetryWithToleranceOperator<?> operator = get(task, "retryWithToleranceOperator");
         Supplier<List<ErrorReporter<Object>>> original = get(task, "errorReportersSupplier");
@@ -86,25 +95,35 @@ final class WorkerInternals {
         }
     }
 
-    /** Replaces the plugin's object in a sink task that has not started. The wrapper also gets the task's configuration. */
+    /**
+     * Replaces the plugin's object in a sink task that has not started. The wrapper also gets the task's
+     * configuration.
+     */
     static void wrapSinkTask(Object task, BiFunction<SinkTask, Map<String, String>, SinkTask> wrapper) {
         if (task.getClass().getSimpleName().equals("WorkerSinkTask") && get(task, "taskConfig") != null) {
             set(task, "task", wrapper.apply(get(task, "task"), get(task, "taskConfig")));
         }
     }
 
-    /** Returns and clears the error of the last put() of Debezium's JDBC task, which would throw it from the next one. */
+    /**
+     * Returns and clears the error of the last put() of Debezium's JDBC task, which would throw it from the
+     * next one.
+     */
     static Throwable takeDebeziumError(SinkTask task) {
         Throwable error = get(task, "previousPutException");
         set(task, "previousPutException", null);
         return error;
     }
 
-    /** Moves a sink task's consumer, and the offsets that the task will commit, to offset 0. The task's thread only. */
+    /**
+     * Moves a sink task's consumer, and the offsets that the task will commit, to offset 0. The task's thread
+     * only.
+     */
     static void rewindSink(Object task, Set<TopicPartition> partitions) {
         SinkTaskContext context = get(task, "context");
         partitions.forEach(partition -> context.offset(partition, 0));
-        // These are the end offsets of a batch that is being retried. Its delivery would make them the offsets to commit.
+        // These are the end offsets of a batch that is being retried. Its delivery would make them the
+        // offsets to commit.
         WorkerInternals.<Map<TopicPartition, ?>>get(task, "origOffsets").keySet().removeAll(partitions);
 
         try {
@@ -116,13 +135,18 @@ final class WorkerInternals {
         }
     }
 
-    /** Calls BaseSinkTask.trackTopics() of Riparium's own connectors, which have another class loader. The task must not have started. */
+    /**
+     * Calls BaseSinkTask.trackTopics() of Riparium's own connectors, which have another class loader. The
+     * task must not have started.
+     */
     static void trackTopics(Object task, UnaryOperator<String> ids, BiPredicate<String, String> isDeleted,
             BooleanSupplier refresh) {
         Object sinkTask = get(task, "task");
         if (sinkTask.getClass().getName().startsWith("io.riparium.connect.")) {
             try {
-                sinkTask.getClass().getMethod("trackTopics", UnaryOperator.class, BiPredicate.class, BooleanSupplier.class)
+                sinkTask.getClass()
+                        .getMethod("trackTopics", UnaryOperator.class, BiPredicate.class,
+                                BooleanSupplier.class)
                         .invoke(sinkTask, ids, isDeleted, refresh);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
@@ -156,6 +180,7 @@ final class WorkerInternals {
                 }
             }
         }
-        throw new IllegalStateException("Unsupported version of Kafka Connect: " + owner.getClass() + " has no field " + name);
+        throw new IllegalStateException(
+                "Unsupported version of Kafka Connect: " + owner.getClass() + " has no field " + name);
     }
 }

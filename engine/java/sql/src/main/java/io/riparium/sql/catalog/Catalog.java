@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Everything that has been declared, by name or query ID. A change returns a new catalog. */
-public record Catalog(Map<String, Source> sources, Map<String, PersistentQuery> queries, Map<String, SqlType> types) {
+public record Catalog(Map<String, Source> sources, Map<String, PersistentQuery> queries,
+        Map<String, SqlType> types) {
     public static final Catalog EMPTY = new Catalog(Map.of(), Map.of(), Map.of());
 
     public Catalog with(Source source) {
@@ -40,7 +41,8 @@ public record Catalog(Map<String, Source> sources, Map<String, PersistentQuery> 
     public Source require(Name name) {
         Source source = sources.get(name.value());
         if (source == null) {
-            throw Spelling.unknown("stream or table", name, sources.keySet(), "Declare it with CREATE STREAM or CREATE TABLE.");
+            throw Spelling.unknown("stream or table", name, sources.keySet(),
+                    "Declare it with CREATE STREAM or CREATE TABLE.");
         }
         return source;
     }

@@ -36,7 +36,8 @@ public record Schema(List<Column> key, List<Column> value, List<HeaderColumn> he
     @Override
     public String toString() {
         return columns().stream()
-                .map(column -> SqlFormatter.name(column.name()) + " " + column.type() + (key.contains(column) ? " KEY" : ""))
+                .map(column -> SqlFormatter.name(column.name()) + " " + column.type()
+                        + (key.contains(column) ? " KEY" : ""))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -20,10 +20,12 @@ final class Arithmetic {
     private Arithmetic() {}
 
     static Compiled binary(Operator operator, Operand left, Operand right) {
-        if (operator == Operator.ADD && (left.type() == Primitive.STRING || right.type() == Primitive.STRING)) {
+        if (operator == Operator.ADD
+                && (left.type() == Primitive.STRING || right.type() == Primitive.STRING)) {
             String description = "A value that + joins to a string";
             return nullIfEitherIs(Primitive.STRING, left.require(Primitive.STRING, description),
-                    right.require(Primitive.STRING, description), (a, b) -> Strings.concat((String) a, (String) b));
+                    right.require(Primitive.STRING, description),
+                    (a, b) -> Strings.concat((String) a, (String) b));
         }
 
         requireNumber(operator, left);
@@ -33,7 +35,8 @@ final class Arithmetic {
         if (type instanceof Decimal) {
             Decimal result = decimalType(operator, Decimals.widen(left.type()), Decimals.widen(right.type()));
             if (result.precision() > Decimals.MAX_PRECISION) {
-                throw right.mismatch("The result would have more than " + Decimals.MAX_PRECISION + " digits", Primitive.DOUBLE);
+                throw right.mismatch("The result would have more than " + Decimals.MAX_PRECISION + " digits",
+                        Primitive.DOUBLE);
             }
 
             BinaryOperator<BigDecimal> function = decimals(operator, result.scale());
@@ -42,7 +45,8 @@ final class Arithmetic {
         }
 
         BinaryOperator<Object> function =
-                type == Primitive.INTEGER ? integers(operator) : type == Primitive.BIGINT ? longs(operator) : doubles(operator);
+                type == Primitive.INTEGER ? integers(operator)
+                        : type == Primitive.BIGINT ? longs(operator) : doubles(operator);
         return nullIfEitherIs(type, left.as(type), right.as(type), function);
     }
 
@@ -57,11 +61,13 @@ final class Arithmetic {
         Evaluator first = left.require(Primitive.STRING, "An operand of ||");
         Evaluator second = right.require(Primitive.STRING, "An operand of ||");
         return new Compiled(Primitive.STRING,
-                row -> Strings.concat(Objects.toString(first.evaluate(row), ""), Objects.toString(second.evaluate(row), "")));
+                row -> Strings.concat(Objects.toString(first.evaluate(row), ""),
+                        Objects.toString(second.evaluate(row), "")));
     }
 
     /** Applies the function unless an operand is NULL. */
-    static Compiled nullIfEitherIs(SqlType type, Evaluator left, Evaluator right, BinaryOperator<Object> function) {
+    static Compiled nullIfEitherIs(SqlType type, Evaluator left, Evaluator right,
+            BinaryOperator<Object> function) {
         return new Compiled(type, row -> {
             Object a = left.evaluate(row);
             Object b = right.evaluate(row);
@@ -74,7 +80,8 @@ final class Arithmetic {
             return;
         }
 
-        String problem = "The operator " + operator.symbol() + " needs numbers, but this is " + operand.type();
+        String problem =
+                "The operator " + operator.symbol() + " needs numbers, but this is " + operand.type();
         if (Types.isTemporal(operand.type())) {
             throw new SqlException(operand.syntax().position(),
                     problem + ". Use " + operand.type() + "ADD or " + operand.type() + "SUB.");

@@ -25,7 +25,8 @@ final class Conditionals {
     }
 
     static Compiled searchedCase(List<Operand> branches) {
-        List<Predicate<Object[]>> conditions = Containers.ofPairs(branches, 0).stream().map(Operand::condition).toList();
+        List<Predicate<Object[]>> conditions =
+                Containers.ofPairs(branches, 0).stream().map(Operand::condition).toList();
         return choice(branches, row -> indexOf(conditions, true, row));
     }
 

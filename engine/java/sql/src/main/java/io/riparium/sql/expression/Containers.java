@@ -23,7 +23,8 @@ final class Containers {
 
     /** Returns the first (0) or second (1) member of each complete pair. */
     static List<Operand> ofPairs(List<Operand> operands, int member) {
-        return IntStream.range(0, operands.size() / 2).mapToObj(pair -> operands.get(2 * pair + member)).toList();
+        return IntStream.range(0, operands.size() / 2).mapToObj(pair -> operands.get(2 * pair + member))
+                .toList();
     }
 
     static Compiled array(List<Operand> operands) {
@@ -34,7 +35,8 @@ final class Containers {
 
     static Compiled struct(List<String> names, List<Operand> values) {
         List<Column> fields =
-                IntStream.range(0, names.size()).mapToObj(i -> new Column(names.get(i), values.get(i).type())).toList();
+                IntStream.range(0, names.size()).mapToObj(i -> new Column(names.get(i), values.get(i).type()))
+                        .toList();
         return list(new Struct(fields), values.stream().map(Operand::evaluator).toArray(Evaluator[]::new));
     }
 
@@ -63,11 +65,13 @@ final class Containers {
 
     static Compiled subscript(Operand container, Operand index) {
         if (container.type() instanceof ArrayOf array) {
-            return Arithmetic.nullIfEitherIs(array.element(), container.evaluator(), index.require(Primitive.BIGINT, "The index"),
+            return Arithmetic.nullIfEitherIs(array.element(), container.evaluator(),
+                    index.require(Primitive.BIGINT, "The index"),
                     (elements, position) -> element((List<?>) elements, (long) position));
         }
         if (container.type() instanceof MapOf map) {
-            return Arithmetic.nullIfEitherIs(map.value(), container.evaluator(), index.require(map.key(), "The key"),
+            return Arithmetic.nullIfEitherIs(map.value(), container.evaluator(),
+                    index.require(map.key(), "The key"),
                     (entries, key) -> ((Map<?, ?>) entries).get(key));
         }
 
@@ -82,7 +86,8 @@ final class Containers {
         List<String> names = Types.fieldNames(struct);
         int index = names.indexOf(field.value());
         if (index < 0) {
-            throw Spelling.unknown("field", field, names, "The fields are: " + String.join(", ", names) + ".");
+            throw Spelling.unknown("field", field, names,
+                    "The fields are: " + String.join(", ", names) + ".");
         }
 
         Evaluator evaluator = container.evaluator();
@@ -92,7 +97,8 @@ final class Containers {
 
     private static Compiled list(SqlType type, Evaluator[] elements) {
         Evaluator[] recovering = nullOnError(elements);
-        return new Compiled(type, row -> RowBudget.current().allocate(Arrays.asList(Operand.evaluateAll(recovering, row))));
+        return new Compiled(type,
+                row -> RowBudget.current().allocate(Arrays.asList(Operand.evaluateAll(recovering, row))));
     }
 
     private static Evaluator[] nullOnError(Evaluator[] elements) {
@@ -109,6 +115,7 @@ final class Containers {
         String nextStep = operand.type() == Primitive.STRING
                 ? "To read JSON text, use EXTRACTJSONFIELD."
                 : "Write array[1], map['key'] or struct->field.";
-        return new SqlException(operand.syntax().position(), rule + ", but this is " + operand.type() + ". " + nextStep);
+        return new SqlException(operand.syntax().position(),
+                rule + ", but this is " + operand.type() + ". " + nextStep);
     }
 }

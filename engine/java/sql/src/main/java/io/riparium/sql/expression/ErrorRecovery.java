@@ -4,8 +4,8 @@ import io.riparium.sql.types.LimitExceededException;
 import java.util.function.Consumer;
 
 /**
- * Replaces the failing parts of an expression with NULL while evaluate() runs. There is one instance for each thread.
- * An evaluator that is called directly, as for INSERT ... VALUES, throws its first error instead.
+ * Replaces the failing parts of an expression with NULL while evaluate() runs. There is one instance for each
+ * thread. An evaluator that is called directly, as for INSERT ... VALUES, throws its first error instead.
  */
 public final class ErrorRecovery {
     /** Exceptions are slow, and a lambda can cause one for each element. */
@@ -18,7 +18,10 @@ public final class ErrorRecovery {
 
     private ErrorRecovery() {}
 
-    /** Returns the value, or null if the whole expression fails. Reports one error at most: a limit, or else the first. */
+    /**
+     * Returns the value, or null if the whole expression fails. Reports one error at most: a limit, or else
+     * the first.
+     */
     public static Object evaluate(Evaluator evaluator, Object[] row, Consumer<RuntimeException> onError) {
         ErrorRecovery recovery = CURRENT.get();
         recovery.active = true;
@@ -54,7 +57,8 @@ public final class ErrorRecovery {
                 recovery.record(error);
                 if (++recovery.errors > MAX_ERRORS) {
                     throw new LimitExceededException(
-                            "More than " + MAX_ERRORS + " errors for one row. The first is: " + recovery.reported.getMessage());
+                            "More than " + MAX_ERRORS + " errors for one row. The first is: "
+                                    + recovery.reported.getMessage());
                 }
                 return null;
             }

@@ -58,13 +58,19 @@ public final class ExpressionCompiler {
     }
 
     /** Compiles WHERE or HAVING. NULL counts as false. The predicate can throw, like an evaluator. */
-    public static Predicate<Object[]> condition(Expression expression, Scope scope, FunctionConfig functionConfig) {
-        return new ExpressionCompiler(scope, functionConfig, LambdaFrame.NONE).operand(expression).condition();
+    public static Predicate<Object[]> condition(Expression expression, Scope scope,
+            FunctionConfig functionConfig) {
+        return new ExpressionCompiler(scope, functionConfig, LambdaFrame.NONE).operand(expression)
+                .condition();
     }
 
-    /** Compiles a value for a column. Besides widening, it rounds to DECIMAL, parses times and base64, and matches fields. */
+    /**
+     * Compiles a value for a column. Besides widening, it rounds to DECIMAL, parses times and base64, and
+     * matches fields.
+     */
     public static Compiled compileAs(Expression expression, Scope scope, SqlType type) {
-        Operand operand = new ExpressionCompiler(scope, FunctionConfig.DEFAULT, LambdaFrame.NONE).operand(expression);
+        Operand operand =
+                new ExpressionCompiler(scope, FunctionConfig.DEFAULT, LambdaFrame.NONE).operand(expression);
         if (!assignable(operand.type(), type)) {
             throw operand.mismatch("The value must be " + type + ", but is " + operand.type(), type);
         }
@@ -79,9 +85,11 @@ public final class ExpressionCompiler {
             return assignable(a.key(), b.key()) && assignable(a.value(), b.value());
         }
         if (from instanceof Struct a && to instanceof Struct b) {
-            Map<String, SqlType> targets = b.fields().stream().collect(Collectors.toMap(Column::name, Column::type));
+            Map<String, SqlType> targets =
+                    b.fields().stream().collect(Collectors.toMap(Column::name, Column::type));
             return a.fields().stream()
-                    .allMatch(field -> !targets.containsKey(field.name()) || assignable(field.type(), targets.get(field.name())));
+                    .allMatch(field -> !targets.containsKey(field.name())
+                            || assignable(field.type(), targets.get(field.name())));
         }
 
         return Types.widens(from, to)
@@ -94,7 +102,8 @@ public final class ExpressionCompiler {
         if (compiled == null) {
             compiled = node(expression);
             if (Types.isTooLarge(compiled.type())) {
-                throw new SqlException(expression.position(), "The type of this expression is too large. Nest fewer values.");
+                throw new SqlException(expression.position(),
+                        "The type of this expression is too large. Nest fewer values.");
             }
         }
         return new Operand(expression, compiled.type(), compiled.evaluator());
@@ -113,7 +122,8 @@ public final class ExpressionCompiler {
             return frame.variable(variable);
         }
         if (expression instanceof Lambda) {
-            throw new SqlException(expression.position(), "A lambda is allowed only in TRANSFORM, FILTER and REDUCE.");
+            throw new SqlException(expression.position(),
+                    "A lambda is allowed only in TRANSFORM, FILTER and REDUCE.");
         }
         if (expression instanceof Call call) {
             return call(call);
@@ -152,7 +162,8 @@ public final class ExpressionCompiler {
             case IN -> Predicates.in(operands.get(0), operands.subList(1, operands.size()));
             case LIKE -> LikePattern.compile(operands);
             case NEGATE -> Arithmetic.negate(operands.get(0));
-            case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> Arithmetic.binary(operator, operands.get(0), operands.get(1));
+            case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO ->
+                Arithmetic.binary(operator, operands.get(0), operands.get(1));
             case CONCAT -> Arithmetic.concat(operands.get(0), operands.get(1));
             case SUBSCRIPT -> Containers.subscript(operands.get(0), operands.get(1));
             case ARRAY -> Containers.array(operands);
@@ -166,17 +177,20 @@ public final class ExpressionCompiler {
             throw operand.mismatch("Cannot cast " + operand.type() + " to " + cast.type(), cast.type());
         }
         Evaluator value = operand.evaluator();
-        return new Compiled(cast.type(), ErrorRecovery.nullOnError(row -> convert.apply(value.evaluate(row))));
+        return new Compiled(cast.type(),
+                ErrorRecovery.nullOnError(row -> convert.apply(value.evaluate(row))));
     }
 
     private Compiled call(Call call) {
         if (FunctionRegistry.isAggregate(call.name())) {
-            throw new SqlException(call.position(), "The aggregate function " + call.name() + " is not allowed here. "
+            throw new SqlException(call.position(), "The aggregate function " + call.name()
+                    + " is not allowed here. "
                     + "Use it in SELECT or HAVING of a query with GROUP BY, outside other aggregates.");
         }
         if (FunctionRegistry.isTable(call.name())) {
-            throw new SqlException(call.position(), "The table function " + call.name() + " is not allowed here. "
-                    + "Use it in SELECT, and process its rows in a second query.");
+            throw new SqlException(call.position(),
+                    "The table function " + call.name() + " is not allowed here. "
+                            + "Use it in SELECT, and process its rows in a second query.");
         }
 
         List<Argument> arguments = new ArrayList<>();
@@ -194,16 +208,20 @@ public final class ExpressionCompiler {
             String text = call.position().text();
             String name = error.suggestedName();
             throw new SqlException(call.position(), error.getMessage(),
-                    name == null ? null : call.position().replacedBy(name + text.substring(text.indexOf('('))));
+                    name == null ? null
+                            : call.position().replacedBy(name + text.substring(text.indexOf('('))));
         }
     }
 
-    /** The evaluator of a lambda is delivered later, when the function has chosen the types of its parameters. */
+    /**
+     * The evaluator of a lambda is delivered later, when the function has chosen the types of its parameters.
+     */
     private Argument argument(Expression expression, Consumer<Evaluator> destination) {
         if (expression instanceof Lambda lambda) {
             return new Argument.Lambda(lambda.parameters().size(), types -> {
-                Operand body = new ExpressionCompiler(scope, functionConfig, frame.with(lambda.parameters(), types))
-                        .operand(lambda.body());
+                Operand body =
+                        new ExpressionCompiler(scope, functionConfig, frame.with(lambda.parameters(), types))
+                                .operand(lambda.body());
                 destination.accept(frame.closure(types.size(), body.evaluator()));
                 return body.type();
             });

@@ -11,12 +11,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The parameters of the enclosing lambdas, outermost first. A lambda's body reads a copy of the input row, followed by a
- * call counter and the values of these parameters.
+ * The parameters of the enclosing lambdas, outermost first. A lambda's body reads a copy of the input row,
+ * followed by a call counter and the values of these parameters.
  */
 record LambdaFrame(List<Column> parameters) {
     static final LambdaFrame NONE = new LambdaFrame(List.of());
-    /** For one row, a lambda and those inside it. The time of nested lambdas grows exponentially with the text. */
+    /**
+     * For one row, a lambda and those inside it. The time of nested lambdas grows exponentially with the
+     * text.
+     */
     private static final int MAX_CALLS = 1_000_000;
 
     private static final class CallCounter {
@@ -24,7 +27,8 @@ record LambdaFrame(List<Column> parameters) {
 
         void increment() {
             if (++calls > MAX_CALLS) {
-                throw new LimitExceededException("Lambdas were called more than " + MAX_CALLS + " times for one row.");
+                throw new LimitExceededException(
+                        "Lambdas were called more than " + MAX_CALLS + " times for one row.");
             }
         }
     }
@@ -41,7 +45,8 @@ record LambdaFrame(List<Column> parameters) {
         int index = parameters.stream().map(Column::name).toList().lastIndexOf(variable.name());
         if (index < 0) {
             throw new SqlException(variable.position(),
-                    "An aggregate or table function cannot read a lambda's parameter. Move the call out of the lambda.");
+                    "An aggregate or table function cannot read a lambda's parameter. Move the call out of "
+                            + "the lambda.");
         }
         int fromEnd = parameters.size() - index;
         return new Compiled(parameters.get(index).type(), row -> row[row.length - fromEnd]);

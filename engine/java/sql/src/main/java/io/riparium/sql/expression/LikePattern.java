@@ -5,7 +5,10 @@ import io.riparium.sql.types.RowBudget;
 import io.riparium.sql.types.SqlType.Primitive;
 import java.util.List;
 
-/** A pattern of LIKE. It backtracks only to the last %, so unlike a regular expression it never takes exponential time. */
+/**
+ * A pattern of LIKE. It backtracks only to the last %, so unlike a regular expression it never takes
+ * exponential time.
+ */
 final class LikePattern {
     private static final int ANY_TEXT = -1;
     private static final int ANY_CHARACTER = -2;
@@ -30,7 +33,8 @@ final class LikePattern {
             } else if (++i < characters.length) {
                 elements[size++] = characters[i];
             } else {
-                throw new IllegalArgumentException("The pattern ends with the escape character. Write it twice to match it.");
+                throw new IllegalArgumentException(
+                        "The pattern ends with the escape character. Write it twice to match it.");
             }
         }
 
@@ -41,7 +45,8 @@ final class LikePattern {
         Evaluator value = operands.get(0).require(Primitive.STRING, "The value before LIKE");
         operands.get(1).require(Primitive.STRING, "The pattern");
         int escape = operands.size() > 2 ? ((String) operands.get(2).constant()).codePointAt(0) : NO_ESCAPE;
-        Evaluator pattern = operands.get(1).map(text -> text == null ? null : new LikePattern((String) text, escape));
+        Evaluator pattern =
+                operands.get(1).map(text -> text == null ? null : new LikePattern((String) text, escape));
         return new Compiled(Primitive.BOOLEAN, row -> value.evaluate(row) instanceof String text
                 && pattern.evaluate(row) instanceof LikePattern like && like.matches(text));
     }
@@ -57,7 +62,8 @@ final class LikePattern {
                 RowBudget.current().charge(STEPS_PER_CHARGE);
             }
             if (steps > MAX_STEPS) {
-                throw new LimitExceededException("LIKE needs more than " + MAX_STEPS + " steps. Use a shorter pattern.");
+                throw new LimitExceededException(
+                        "LIKE needs more than " + MAX_STEPS + " steps. Use a shorter pattern.");
             }
 
             int character = text.codePointAt(offset);

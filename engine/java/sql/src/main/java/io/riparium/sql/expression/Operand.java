@@ -23,7 +23,9 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
         for (Operand operand : operands) {
             SqlType wider = Types.common(common, operand.type);
             if (wider == null) {
-                throw operand.mismatch(description + " must have one type, but have " + common + " and " + operand.type, common);
+                throw operand.mismatch(
+                        description + " must have one type, but have " + common + " and " + operand.type,
+                        common);
             }
             common = wider;
         }
@@ -33,7 +35,8 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
 
     /** Converts literals to the type of the first operand that is not NULL. */
     static List<Operand> coerceLiterals(List<Operand> operands) {
-        SqlType first = operands.stream().map(Operand::type).filter(type -> type != Primitive.NULL).findFirst().orElse(null);
+        SqlType first = operands.stream().map(Operand::type).filter(type -> type != Primitive.NULL)
+                .findFirst().orElse(null);
         return operands.stream().map(operand -> operand.coerceLiteral(first)).toList();
     }
 
@@ -54,7 +57,10 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
         return syntax instanceof Literal literal ? literal.value() : null;
     }
 
-    /** Converts any literal to a wanted STRING, and a string literal to a number, a BOOLEAN or a time. Keeps other operands. */
+    /**
+     * Converts any literal to a wanted STRING, and a string literal to a number, a BOOLEAN or a time. Keeps
+     * other operands.
+     */
     Operand coerceLiteral(SqlType wanted) {
         if (constant() == null || (type != Primitive.STRING && wanted != Primitive.STRING)) {
             return this;
@@ -108,7 +114,8 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
     /** Logic has two values, so NULL counts as false. */
     Predicate<Object[]> condition() {
         if (!Types.widens(type, Primitive.BOOLEAN)) {
-            throw new SqlException(syntax.position(), "A condition must be BOOLEAN, but this is " + type + ". Add a comparison.");
+            throw new SqlException(syntax.position(),
+                    "A condition must be BOOLEAN, but this is " + type + ". Add a comparison.");
         }
         return row -> Boolean.TRUE.equals(evaluator.evaluate(row));
     }
@@ -129,7 +136,8 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
             return suggestCall(problem, "TO_BYTES", ", 'base64'");
         }
 
-        if (constant() instanceof String text && Types.isNumeric(wanted) && text.matches("-?\\d+(\\.\\d+)?")) {
+        if (constant() instanceof String text && Types.isNumeric(wanted)
+                && text.matches("-?\\d+(\\.\\d+)?")) {
             return new SqlException(position, problem + ". Remove the quotes.", position.replacedBy(text));
         }
         if (constant() != null && wanted == Primitive.STRING) {

@@ -67,11 +67,13 @@ final class Predicates {
         }
 
         Test[] tests = equalities(operand, others);
-        return apply(operand, (value, row) -> constants.contains(value) || firstMatch(tests, value, row) < tests.length);
+        return apply(operand,
+                (value, row) -> constants.contains(value) || firstMatch(tests, value, row) < tests.length);
     }
 
     static Test[] equalities(Operand operand, List<Operand> candidates) {
-        return candidates.stream().map(candidate -> test(Operator.EQUAL, operand, candidate)).toArray(Test[]::new);
+        return candidates.stream().map(candidate -> test(Operator.EQUAL, operand, candidate))
+                .toArray(Test[]::new);
     }
 
     /** Returns the index of the first test that matches, or the number of tests. */
@@ -108,13 +110,16 @@ final class Predicates {
 
     private static BiPredicate<Object, Object> relation(Operator operator, SqlType type, Position position) {
         Comparator<Object> order = Comparison.order(type);
-        if (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL || operator == Operator.IS_DISTINCT_FROM) {
-            BiPredicate<Object, Object> equal = type == Primitive.DOUBLE ? (a, b) -> order.compare(a, b) == 0 : Object::equals;
+        if (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL
+                || operator == Operator.IS_DISTINCT_FROM) {
+            BiPredicate<Object, Object> equal =
+                    type == Primitive.DOUBLE ? (a, b) -> order.compare(a, b) == 0 : Object::equals;
             return operator == Operator.EQUAL ? equal : equal.negate();
         }
 
         if (order == null || type == Primitive.BOOLEAN) {
-            throw new SqlException(position, "Values of type " + type + " have no order. Compare them with = or <>.");
+            throw new SqlException(position,
+                    "Values of type " + type + " have no order. Compare them with = or <>.");
         }
         return switch (operator) {
             case LESS -> (a, b) -> order.compare(a, b) < 0;
@@ -138,7 +143,8 @@ final class Predicates {
                 && TIME_COLUMN.matcher(column.name()).matches()) {
             UnaryOperator<Object> parse = Casts.converter(Primitive.STRING, Primitive.TIMESTAMP);
             return new Operand(syntax, Primitive.BIGINT,
-                    operand.map(text -> parse.apply(text) instanceof Instant time ? time.toEpochMilli() : null));
+                    operand.map(
+                            text -> parse.apply(text) instanceof Instant time ? time.toEpochMilli() : null));
         }
 
         return operand;

@@ -30,7 +30,8 @@ final class ConnectJson {
 
     /** Returns days for a date, and otherwise milliseconds. */
     static long number(Schema schema, java.util.Date date) {
-        return Date.LOGICAL_NAME.equals(schema.name()) ? date.getTime() / Duration.ofDays(1).toMillis() : date.getTime();
+        return Date.LOGICAL_NAME.equals(schema.name()) ? date.getTime() / Duration.ofDays(1).toMillis()
+                : date.getTime();
     }
 
     private static Object plain(Schema schema, Object value, boolean keepsNullFields, int depth) {
@@ -53,7 +54,9 @@ final class ConnectJson {
             object.replaceAll((key, item) -> plain(schema.valueSchema(), item, keepsNullFields, depth + 1));
             return object;
         } else if (value instanceof Collection<?> elements) {
-            return elements.stream().map(element -> plain(schema.valueSchema(), element, keepsNullFields, depth + 1)).toList();
+            return elements.stream()
+                    .map(element -> plain(schema.valueSchema(), element, keepsNullFields, depth + 1))
+                    .toList();
         } else if (value instanceof java.util.Date date) {
             return number(schema, date);
         } else if (value instanceof BigDecimal decimal) {

@@ -15,7 +15,9 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
-/** Converts Kafka Connect data to SQL values, by the rules of the JSON format. An instance reads one record. */
+/**
+ * Converts Kafka Connect data to SQL values, by the rules of the JSON format. An instance reads one record.
+ */
 final class ConnectReader {
     /** The end of the year 9999. A larger number is most likely in microseconds. */
     private static final long MAX_PLAIN_TIMESTAMP_MS = 253_402_300_799_999L;
@@ -33,7 +35,8 @@ final class ConnectReader {
         } else if (type instanceof SqlType.Struct struct && value instanceof Struct data) {
             return struct(struct.fields(), data);
         } else if (type instanceof SqlType.ArrayOf array && value instanceof Collection<?> elements) {
-            return elements.stream().map(element -> read(array.element(), schema.valueSchema(), element)).toList();
+            return elements.stream().map(element -> read(array.element(), schema.valueSchema(), element))
+                    .toList();
         } else if (type instanceof SqlType.MapOf map && value instanceof Map<?, ?> data) {
             Map<Object, Object> entries = new LinkedHashMap<>();
             data.forEach((key, item) -> entries.put(read(map.key(), schema.keySchema(), key),
@@ -56,7 +59,8 @@ final class ConnectReader {
             Column column = columns.get(i);
             Field field = ConnectSchemas.field(data.schema(), column.name());
             try {
-                values[i] = field == null ? null : read(column.type(), field.schema(), data.getWithoutDefault(field.name()));
+                values[i] = field == null ? null
+                        : read(column.type(), field.schema(), data.getWithoutDefault(field.name()));
             } catch (FormatException e) {
                 throw e.in(column.name());
             }
@@ -75,7 +79,8 @@ final class ConnectReader {
         } else if (value instanceof Long || value instanceof Integer) {
             long number = ((Number) value).longValue();
             if (type == Primitive.TIMESTAMP && number > MAX_PLAIN_TIMESTAMP_MS) {
-                throw new FormatException(number + " is not a time in milliseconds. Declare the column as BIGINT.");
+                throw new FormatException(
+                        number + " is not a time in milliseconds. Declare the column as BIGINT.");
             }
             return Scalars.fromLong(type, number);
         } else if (value instanceof BigDecimal decimal) {

@@ -50,7 +50,8 @@ final class ConnectSchemas {
         if (type instanceof SqlType.Struct struct) {
             SchemaBuilder builder = SchemaBuilder.struct().name(name);
             for (Column field : struct.fields()) {
-                builder.field(field.name(), optional(field.type(), name + "_" + field.name().replace("_", "__")));
+                builder.field(field.name(),
+                        optional(field.type(), name + "_" + field.name().replace("_", "__")));
             }
             return builder;
         } else if (type instanceof SqlType.ArrayOf array) {
@@ -58,7 +59,8 @@ final class ConnectSchemas {
         } else if (type instanceof SqlType.MapOf map) {
             return SchemaBuilder.map(Schema.STRING_SCHEMA, optional(map.value(), name));
         } else if (type instanceof SqlType.Decimal decimal) {
-            return Decimal.builder(decimal.scale()).parameter(PRECISION, Integer.toString(decimal.precision()));
+            return Decimal.builder(decimal.scale()).parameter(PRECISION,
+                    Integer.toString(decimal.precision()));
         }
 
         return switch ((Primitive) type) {
@@ -133,9 +135,12 @@ final class ConnectSchemas {
 
     private static SqlType decimal(Map<String, String> parameters) {
         String declared = parameters.getOrDefault(PRECISION, parameters.get("precision"));
-        int precision = declared == null ? DEFAULT_PRECISION : (Integer) Scalars.parse(Primitive.INTEGER, declared);
-        int scale = (Integer) Scalars.parse(Primitive.INTEGER, parameters.getOrDefault(Decimal.SCALE_FIELD, "0"));
-        boolean valid = 0 <= scale && scale <= precision && 0 < precision && precision <= Decimals.MAX_PRECISION;
+        int precision =
+                declared == null ? DEFAULT_PRECISION : (Integer) Scalars.parse(Primitive.INTEGER, declared);
+        int scale =
+                (Integer) Scalars.parse(Primitive.INTEGER, parameters.getOrDefault(Decimal.SCALE_FIELD, "0"));
+        boolean valid =
+                0 <= scale && scale <= precision && 0 < precision && precision <= Decimals.MAX_PRECISION;
         return valid ? new SqlType.Decimal(precision, scale) : Primitive.STRING;
     }
 
@@ -146,9 +151,11 @@ final class ConnectSchemas {
     /** A struct within itself becomes a STRING of JSON. */
     private SqlType type(Schema schema) {
         if (++types > MAX_TYPES) {
-            throw new FormatException("The schema has more than " + MAX_TYPES + " fields. Declare the columns that you need.");
+            throw new FormatException(
+                    "The schema has more than " + MAX_TYPES + " fields. Declare the columns that you need.");
         }
-        if (ancestors.size() == MAX_DEPTH || ancestors.stream().anyMatch(ancestor -> isSameStruct(ancestor, schema))) {
+        if (ancestors.size() == MAX_DEPTH
+                || ancestors.stream().anyMatch(ancestor -> isSameStruct(ancestor, schema))) {
             return Primitive.STRING;
         }
 
@@ -158,7 +165,8 @@ final class ConnectSchemas {
             case MAP -> new SqlType.MapOf(Primitive.STRING, type(schema.valueSchema()));
             case STRUCT -> {
                 List<Column> fields =
-                        schema.fields().stream().map(field -> new Column(field.name(), type(field.schema()))).toList();
+                        schema.fields().stream().map(field -> new Column(field.name(), type(field.schema())))
+                                .toList();
                 yield new SqlType.Struct(keepsCase ? fields : FieldIndex.foldNames(fields));
             }
             default -> scalarType(schema);
@@ -170,7 +178,8 @@ final class ConnectSchemas {
 
     /** Schema.equals does not end on a cyclic schema. */
     private static boolean isSameStruct(Schema a, Schema b) {
-        return a.type() == Schema.Type.STRUCT && b.type() == a.type() && a.name() != null && a.name().equals(b.name())
+        return a.type() == Schema.Type.STRUCT && b.type() == a.type() && a.name() != null
+                && a.name().equals(b.name())
                 && a.fields().stream().allMatch(field -> b.field(field.name()) != null);
     }
 }

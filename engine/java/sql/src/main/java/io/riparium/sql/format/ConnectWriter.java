@@ -17,7 +17,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Converts SQL values to the Kafka Connect data of a registered schema. A value that does not fit throws FormatException. */
+/**
+ * Converts SQL values to the Kafka Connect data of a registered schema. A value that does not fit throws
+ * FormatException.
+ */
 final class ConnectWriter {
     private ConnectWriter() {}
 
@@ -33,7 +36,8 @@ final class ConnectWriter {
         } else if (type instanceof SqlType.Struct struct && schema.type() == Schema.Type.STRUCT) {
             return struct(struct.fields(), schema, (List<?>) value);
         } else if (type instanceof SqlType.ArrayOf array && schema.type() == Schema.Type.ARRAY) {
-            return ((List<?>) value).stream().map(element -> write(array.element(), schema.valueSchema(), element)).toList();
+            return ((List<?>) value).stream()
+                    .map(element -> write(array.element(), schema.valueSchema(), element)).toList();
         } else if (type instanceof SqlType.MapOf map && schema.type() == Schema.Type.MAP) {
             Map<Object, Object> entries = new LinkedHashMap<>();
             ((Map<?, ?>) value).forEach((key, item) -> entries.put(write(map.key(), schema.keySchema(), key),
@@ -41,7 +45,8 @@ final class ConnectWriter {
             return entries;
         } else if (Scalars.isScalar(type) && schema.type().isPrimitive()) {
             SqlType stored = ConnectSchemas.scalarType(schema);
-            return scalar(schema, stored.equals(type) ? value : Scalars.parse(stored, Scalars.displayText(value)));
+            return scalar(schema,
+                    stored.equals(type) ? value : Scalars.parse(stored, Scalars.displayText(value)));
         }
 
         throw FormatException.mismatch(type.toString(), "the registered type " + schema.type());

@@ -39,7 +39,8 @@ final class DelimitedCodec implements RowCodec {
     public Row read(String topic, byte[] bytes) {
         String[] fields = split(bytes);
         if (fields.length != columns.size()) {
-            throw new FormatException("Expected " + columns.size() + " delimited fields, but found " + fields.length + ".");
+            throw new FormatException(
+                    "Expected " + columns.size() + " delimited fields, but found " + fields.length + ".");
         }
 
         Object[] values = new Object[fields.length];

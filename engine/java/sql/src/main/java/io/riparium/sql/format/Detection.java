@@ -68,7 +68,8 @@ final class Detection {
 
     static boolean isTimestamp(String text) {
         try {
-            return DATE_AND_HOUR.matcher(text).lookingAt() && Scalars.parse(Primitive.TIMESTAMP, text) != null;
+            return DATE_AND_HOUR.matcher(text).lookingAt()
+                    && Scalars.parse(Primitive.TIMESTAMP, text) != null;
         } catch (FormatException e) {
             return false;
         }

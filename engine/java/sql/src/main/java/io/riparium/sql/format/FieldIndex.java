@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds a field by name: the one with exactly that name, or else the first that differs only in case. Immutable. */
+/**
+ * Finds a field by name: the one with exactly that name, or else the first that differs only in case.
+ * Immutable.
+ */
 final class FieldIndex {
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Map<String, Integer> foldedIndexes = new HashMap<>();
@@ -27,8 +30,10 @@ final class FieldIndex {
 
     /** Returns inferred columns with upper-case names, except for those that would then be equal. */
     static List<Column> foldNames(List<Column> columns) {
-        Map<String, Long> uses = columns.stream().collect(Collectors.groupingBy(c -> fold(c.name()), Collectors.counting()));
-        return columns.stream().map(c -> uses.get(fold(c.name())) > 1 ? c : new Column(fold(c.name()), c.type())).toList();
+        Map<String, Long> uses =
+                columns.stream().collect(Collectors.groupingBy(c -> fold(c.name()), Collectors.counting()));
+        return columns.stream()
+                .map(c -> uses.get(fold(c.name())) > 1 ? c : new Column(fold(c.name()), c.type())).toList();
     }
 
     /** Returns -1 for an unknown name. */

@@ -16,16 +16,18 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * The encoding of rows in state stores and repartition topics. It needs no schema: each value has a tag, and integers and
- * lengths are zigzag varints. Besides SQL values, a row may hold rows and byte arrays. Equal rows have equal bytes, unless they
- * hold maps, which keep their order.
+ * The encoding of rows in state stores and repartition topics. It needs no schema: each value has a tag, and
+ * integers and lengths are zigzag varints. Besides SQL values, a row may hold rows and byte arrays. Equal
+ * rows have equal bytes, unless they hold maps, which keep their order.
  */
 public final class InternalSerde implements RowCodec {
     public static final Serde<Row> ROW = new InternalSerde().serde();
 
     // Changelog topics store these tags, so they must never change.
-    private static final byte NULL = 0, FALSE = 1, TRUE = 2, INTEGER = 3, BIGINT = 4, DOUBLE = 5, STRING = 6, BYTES = 7,
-            DECIMAL = 8, DATE = 9, TIME = 10, TIMESTAMP = 11, LIST = 12, MAP = 13, NESTED_ROW = 14, BYTE_ARRAY = 15;
+    private static final byte NULL = 0, FALSE = 1, TRUE = 2, INTEGER = 3, BIGINT = 4, DOUBLE = 5, STRING = 6,
+            BYTES = 7,
+            DECIMAL = 8, DATE = 9, TIME = 10, TIMESTAMP = 11, LIST = 12, MAP = 13, NESTED_ROW = 14,
+            BYTE_ARRAY = 15;
     private static final int MAX_DEPTH = 2 * Json.MAX_DEPTH;
 
     private InternalSerde() {}

@@ -12,7 +12,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 
-/** Runs Jackson's streaming parser and generator, with limits for untrusted text. Any thread. Throws FormatException. */
+/**
+ * Runs Jackson's streaming parser and generator, with limits for untrusted text. Any thread. Throws
+ * FormatException.
+ */
 final class Json {
     /** Starts on a value's first token, and stops on its last. */
     interface Parsing<T> {
@@ -29,10 +32,12 @@ final class Json {
     /** The factory caches thousands of names. */
     private static final int MAX_NAME_LENGTH = 4_096;
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).maxNameLength(MAX_NAME_LENGTH)
-                    .maxNumberLength(Scalars.MAX_NUMBER_LENGTH).build())
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).maxNameLength(MAX_NAME_LENGTH)
+                            .maxNumberLength(Scalars.MAX_NUMBER_LENGTH).build())
             .disable(JsonFactory.Feature.CHARSET_DETECTION).disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER).enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER).build();
+            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER).build();
 
     private Json() {}
 
@@ -49,8 +54,10 @@ final class Json {
             }
             return value;
         } catch (IOException | NumberFormatException e) {
-            String cause = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
-            throw new FormatException("Invalid JSON: " + String.valueOf(cause).replaceFirst(" \\([^(]*\\[Source: .*", ""));
+            String cause =
+                    e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
+            throw new FormatException(
+                    "Invalid JSON: " + String.valueOf(cause).replaceFirst(" \\([^(]*\\[Source: .*", ""));
         }
     }
 
@@ -59,7 +66,8 @@ final class Json {
             @Override
             public void write(byte[] bytes, int offset, int length) {
                 if (count > MAX_WRITTEN_BYTES) {
-                    throw new FormatException("The JSON text is larger than " + (MAX_WRITTEN_BYTES >> 20) + " MiB.");
+                    throw new FormatException(
+                            "The JSON text is larger than " + (MAX_WRITTEN_BYTES >> 20) + " MiB.");
                 }
                 super.write(bytes, offset, length);
             }

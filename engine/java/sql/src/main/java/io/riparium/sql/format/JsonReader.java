@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
-/** Reads JSON as values of one SQL type, without building a tree. Immutable. A mismatch throws FormatException. */
+/**
+ * Reads JSON as values of one SQL type, without building a tree. Immutable. A mismatch throws
+ * FormatException.
+ */
 final class JsonReader {
     private final SqlType type;
     /** The readers of a struct's fields, of an array's elements, or of a map's keys and values. */
@@ -72,9 +75,11 @@ final class JsonReader {
             return in.getBooleanValue();
         } else if (type == Primitive.DOUBLE) {
             return in.getDoubleValue();
-        } else if (token == JsonToken.VALUE_NUMBER_INT && in.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
-            return Scalars.fromLong(type, in.getLongValue());
-        }
+        } else
+            if (token == JsonToken.VALUE_NUMBER_INT
+                    && in.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
+                        return Scalars.fromLong(type, in.getLongValue());
+                    }
 
         return Scalars.fromDecimal(type, in.getDecimalValue());
     }
@@ -113,7 +118,8 @@ final class JsonReader {
         JsonReader keys = members[0];
         for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
             in.nextToken();
-            Object key = Scalars.isScalar(keys.type) ? Scalars.parse(keys.type, name) : keys.read(Utils.utf8(name));
+            Object key = Scalars.isScalar(keys.type) ? Scalars.parse(keys.type, name)
+                    : keys.read(Utils.utf8(name));
             entries.put(key, members[1].read(in, budget));
         }
         return entries;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Finds the SQL type that fits all values seen at one place in JSON documents. Mixed kinds give STRING, which reads any JSON. */
+/**
+ * Finds the SQL type that fits all values seen at one place in JSON documents. Mixed kinds give STRING, which
+ * reads any JSON.
+ */
 final class JsonShape {
     private enum Kind { UNKNOWN, BOOLEAN, EPOCH_MS, INTEGER, DOUBLE, TIMESTAMP, STRING, ARRAY, OBJECT }
 
@@ -76,14 +79,17 @@ final class JsonShape {
             case DOUBLE -> Primitive.DOUBLE;
             case TIMESTAMP -> Primitive.TIMESTAMP;
             case ARRAY -> new SqlType.ArrayOf(member("").type(name));
-            case OBJECT -> members.isEmpty() || omitsFields && depth > 0 ? new SqlType.MapOf(Primitive.STRING, Primitive.STRING)
+            case OBJECT -> members.isEmpty() || omitsFields && depth > 0
+                    ? new SqlType.MapOf(Primitive.STRING, Primitive.STRING)
                     : new SqlType.Struct(FieldIndex.foldNames(
-                            members.keySet().stream().map(field -> new Column(field, member(field).type(field))).toList()));
+                            members.keySet().stream()
+                                    .map(field -> new Column(field, member(field).type(field))).toList()));
         };
     }
 
     private void addField(String name, JsonParser in) throws IOException {
-        boolean hasRoom = members.size() < (depth == 0 ? MAX_FIELDS : MAX_STRUCT_FIELDS) && root.shapes < MAX_SHAPES;
+        boolean hasRoom =
+                members.size() < (depth == 0 ? MAX_FIELDS : MAX_STRUCT_FIELDS) && root.shapes < MAX_SHAPES;
         if (members.containsKey(name) || hasRoom && COLUMN_NAME.matcher(name).matches()) {
             member(name).add(in);
         } else {

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Values in the REST API. Dates and times are ISO 8601 text in UTC, and are also read from numbers. NaN and the infinities are
- * strings. Any thread. Bad input throws FormatException.
+ * Values in the REST API. Dates and times are ISO 8601 text in UTC, and are also read from numbers. NaN and
+ * the infinities are strings. Any thread. Bad input throws FormatException.
  */
 public final class JsonValues {
     private JsonValues() {}
@@ -27,7 +27,10 @@ public final class JsonValues {
         }));
     }
 
-    /** Returns an object's values by column name. A field names a column in any case, with or without back-ticks. */
+    /**
+     * Returns an object's values by column name. A field names a column in any case, with or without
+     * back-ticks.
+     */
     public static Map<String, Object> readObject(List<Column> columns, byte[] json) {
         FieldIndex fields = new FieldIndex(columns);
         return Json.parse(json, in -> {
@@ -41,7 +44,8 @@ public final class JsonValues {
                 boolean quoted = name.length() > 2 && name.startsWith("`") && name.endsWith("`");
                 int index = fields.find(quoted ? name.substring(1, name.length() - 1) : name);
                 if (index < 0) {
-                    throw new FormatException("Unknown column " + name + ". The columns are " + columns + ".");
+                    throw new FormatException(
+                            "Unknown column " + name + ". The columns are " + columns + ".");
                 }
 
                 in.nextToken();

@@ -54,7 +54,8 @@ enum JsonWriter {
     }
 
     private String keyText(SqlType type, Object key) {
-        return key != null && Scalars.isScalar(type) ? Scalars.displayText(key) : Utils.utf8(toBytes(type, key));
+        return key != null && Scalars.isScalar(type) ? Scalars.displayText(key)
+                : Utils.utf8(toBytes(type, key));
     }
 
     private void writePrimitive(JsonGenerator out, Primitive type, Object value) throws IOException {

@@ -13,7 +13,8 @@ record KafkaCodec(Primitive type) implements RowCodec {
         return value == null ? null : switch (type) {
             case INTEGER -> ByteBuffer.allocate(Integer.BYTES).putInt((Integer) value).array();
             case BIGINT -> ByteBuffer.allocate(Long.BYTES).putLong((Long) value).array();
-            case DOUBLE -> ByteBuffer.allocate(Double.BYTES).putLong(Double.doubleToLongBits((Double) value)).array();
+            case DOUBLE ->
+                ByteBuffer.allocate(Double.BYTES).putLong(Double.doubleToLongBits((Double) value)).array();
             case STRING -> Utils.utf8((String) value);
             default -> Scalars.bytes(value);
         };
@@ -33,8 +34,9 @@ record KafkaCodec(Primitive type) implements RowCodec {
 
     private ByteBuffer exactly(int size, byte[] bytes) {
         if (bytes.length != size) {
-            throw new FormatException(type + " has " + size + " bytes in the KAFKA format, not " + bytes.length
-                    + ". For a number that was written as text, use STRING or the JSON format.");
+            throw new FormatException(
+                    type + " has " + size + " bytes in the KAFKA format, not " + bytes.length
+                            + ". For a number that was written as text, use STRING or the JSON format.");
         }
         return ByteBuffer.wrap(bytes);
     }

@@ -38,7 +38,8 @@ final class LayoutInference {
 
     Layout infer(SerdeFactory serdes, String topic) {
         if (samples.isEmpty()) {
-            return fromSubject(serdes, topic).orElseGet(() -> key ? new Layout(FormatSpec.of(Format.NONE), List.of()) : kafka());
+            return fromSubject(serdes, topic)
+                    .orElseGet(() -> key ? new Layout(FormatSpec.of(Format.NONE), List.of()) : kafka());
         }
         return fromSchemaIds(new RegistryProbe(serdes, topic, key)).or(this::json).or(this::delimited)
                 .filter(this::isValid).orElseGet(this::kafka);
@@ -47,7 +48,8 @@ final class LayoutInference {
     private Optional<Layout> fromSubject(SerdeFactory serdes, String topic) {
         for (Format format : serdes.hasRegistry() ? RegistryProbe.FORMATS : List.<Format>of()) {
             try {
-                return serdes.registry(format, key).latest(topic, null).map(latest -> layout(format, latest.schema()));
+                return serdes.registry(format, key).latest(topic, null)
+                        .map(latest -> layout(format, latest.schema()));
             } catch (FormatException e) {
                 // The subject has another format.
             }
@@ -67,14 +69,17 @@ final class LayoutInference {
             }
         }
 
-        return isMost(matches) ? Optional.of(layout(newest.format(), newest.data().schema())) : Optional.empty();
+        return isMost(matches) ? Optional.of(layout(newest.format(), newest.data().schema()))
+                : Optional.empty();
     }
 
     private Optional<Layout> json() {
-        List<byte[]> texts = samples.stream().map(bytes -> Detection.isFramed(bytes) ? Detection.payload(bytes) : bytes).toList();
+        List<byte[]> texts = samples.stream()
+                .map(bytes -> Detection.isFramed(bytes) ? Detection.payload(bytes) : bytes).toList();
         // A key of digits is more often a string than a JSON number.
-        Stream<Predicate<JsonToken>> kinds = Stream.of(JsonToken.START_OBJECT::equals, JsonToken.START_ARRAY::equals,
-                JsonToken.VALUE_STRING::equals, token -> token.isNumeric() && !key);
+        Stream<Predicate<JsonToken>> kinds =
+                Stream.of(JsonToken.START_OBJECT::equals, JsonToken.START_ARRAY::equals,
+                        JsonToken.VALUE_STRING::equals, token -> token.isNumeric() && !key);
         return kinds.map(kind -> texts.stream().filter(text -> kind.test(Detection.jsonKind(text))).toList())
                 .filter(documents -> isMost(documents.size())).findFirst().map(this::json);
     }
@@ -83,7 +88,9 @@ final class LayoutInference {
         JsonShape shape = new JsonShape();
         documents.forEach(document -> Json.parse(document, shape::add));
         if (shape.omitsFields()) {
-            warnings.add("Some fields were left out, because there are too many or their names cannot be column names.");
+            warnings.add(
+                    "Some fields were left out, because there are too many or their names cannot be "
+                            + "column names.");
         }
         return layout(Format.JSON, shape.type(""));
     }
@@ -91,15 +98,17 @@ final class LayoutInference {
     private Optional<Layout> delimited() {
         for (char delimiter : (key ? "" : "\t|;,").toCharArray()) {
             DelimitedCodec codec = new DelimitedCodec(List.of(), delimiter);
-            Optional<List<String[]>> lines = samples.stream().filter(Detection::isText).map(sample -> split(codec, sample))
-                    .filter(fields -> fields.length > 1 && fields.length <= MAX_DELIMITED_FIELDS)
-                    .collect(Collectors.groupingBy(fields -> fields.length)).values().stream()
-                    .filter(group -> isMost(group.size())).findAny();
+            Optional<List<String[]>> lines =
+                    samples.stream().filter(Detection::isText).map(sample -> split(codec, sample))
+                            .filter(fields -> fields.length > 1 && fields.length <= MAX_DELIMITED_FIELDS)
+                            .collect(Collectors.groupingBy(fields -> fields.length)).values().stream()
+                            .filter(group -> isMost(group.size())).findAny();
 
             if (lines.isPresent()) {
                 List<Column> columns = IntStream.range(0, lines.get().get(0).length)
                         .mapToObj(i -> new Column("COL" + (i + 1), fieldType(lines.get(), i))).toList();
-                FormatSpec spec = new FormatSpec(Format.DELIMITED, delimiter == ',' ? null : delimiter, null, null);
+                FormatSpec spec =
+                        new FormatSpec(Format.DELIMITED, delimiter == ',' ? null : delimiter, null, null);
                 return Optional.of(new Layout(spec, columns));
             }
         }
@@ -116,7 +125,8 @@ final class LayoutInference {
     }
 
     private static SqlType fieldType(List<String[]> lines, int index) {
-        List<String> texts = lines.stream().map(fields -> fields[index]).filter(text -> !text.isEmpty()).toList();
+        List<String> texts =
+                lines.stream().map(fields -> fields[index]).filter(text -> !text.isEmpty()).toList();
         if (texts.isEmpty()) {
             return Primitive.STRING;
         } else if (texts.stream().allMatch(NUMBER.asMatchPredicate())) {
@@ -130,10 +140,12 @@ final class LayoutInference {
 
     private Layout kafka() {
         List<Primitive> types = samples.stream().map(Detection::kafkaType).toList();
-        Primitive type = types.stream().distinct().filter(candidate -> isMost(Collections.frequency(types, candidate)))
-                .findFirst().orElse(samples.isEmpty() ? Primitive.STRING : Primitive.BYTES);
+        Primitive type =
+                types.stream().distinct().filter(candidate -> isMost(Collections.frequency(types, candidate)))
+                        .findFirst().orElse(samples.isEmpty() ? Primitive.STRING : Primitive.BYTES);
         if (type == Primitive.BYTES && samples.stream().allMatch(Detection::isFramed)) {
-            warnings.add("The " + (key ? "keys" : "values") + " may be Avro or Protobuf, but no schema registry knows them.");
+            warnings.add("The " + (key ? "keys" : "values")
+                    + " may be Avro or Protobuf, but no schema registry knows them.");
         }
         return layout(Format.KAFKA, type);
     }
@@ -141,8 +153,10 @@ final class LayoutInference {
     private Layout layout(Format format, Schema schema) {
         Layout layout = layout(format, ConnectSchemas.sqlType(schema));
         // A hand-written file may have several messages, and INSERT must write the same one.
-        boolean needsName = format == Format.PROTOBUF && !String.valueOf(schema.name()).startsWith(RegistryCodec.NAMESPACE);
-        return needsName ? new Layout(new FormatSpec(format, null, null, schema.name()), layout.columns()) : layout;
+        boolean needsName = format == Format.PROTOBUF
+                && !String.valueOf(schema.name()).startsWith(RegistryCodec.NAMESPACE);
+        return needsName ? new Layout(new FormatSpec(format, null, null, schema.name()), layout.columns())
+                : layout;
     }
 
     private Layout layout(Format format, SqlType type) {

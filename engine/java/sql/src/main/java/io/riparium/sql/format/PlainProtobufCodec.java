@@ -22,7 +22,8 @@ final class PlainProtobufCodec implements RowCodec {
         rowType = new SqlType.Struct(columns);
         schema = ConnectSchemas.schema(rowType, RegistryCodec.NAMESPACE + "Value").build();
         // A proto3 producer omits zeros, so by default an absent field is zero and not NULL.
-        messages = attempt(() -> new PlainProtobuf(schema, Objects.requireNonNullElse(nullable, Nullable.NONE)));
+        messages =
+                attempt(() -> new PlainProtobuf(schema, Objects.requireNonNullElse(nullable, Nullable.NONE)));
     }
 
     @Override

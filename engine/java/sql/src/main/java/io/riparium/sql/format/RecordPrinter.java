@@ -8,7 +8,9 @@ import org.apache.kafka.common.utils.Utils;
 
 /** Shows the keys or the values of a topic for PRINT, in the format that each appears to have. One thread. */
 public final class RecordPrinter {
-    /** The format is a name such as JSON, KAFKA_STRING or SESSION(KAFKA_INT). Both members are null for null. */
+    /**
+     * The format is a name such as JSON, KAFKA_STRING or SESSION(KAFKA_INT). Both members are null for null.
+     */
     public record Text(String format, String text) {}
 
     private static final long REGISTRY_RETRY_MS = 30_000;
@@ -36,7 +38,8 @@ public final class RecordPrinter {
         long end = Detection.windowBound(bytes, 2);
         boolean session = end >= start;
         Text inner = printPlain(Arrays.copyOf(bytes, bytes.length - (session ? 2 : 1) * Long.BYTES));
-        return new Text((session ? "SESSION(%s)" : "TUMBLING(%1$s) or HOPPING(%1$s)").formatted(inner.format()),
+        return new Text(
+                (session ? "SESSION(%s)" : "TUMBLING(%1$s) or HOPPING(%1$s)").formatted(inner.format()),
                 "[" + inner.text() + "@" + start + "/" + (session ? Long.toString(end) : "-") + "]");
     }
 

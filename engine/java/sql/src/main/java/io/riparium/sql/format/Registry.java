@@ -18,13 +18,17 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 
 /**
- * The schema registry as one format's converter for keys or values sees it. Any thread. Every failure becomes a FormatException
- * or a RegistryUnavailableException.
+ * The schema registry as one format's converter for keys or values sees it. Any thread. Every failure becomes
+ * a FormatException or a RegistryUnavailableException.
  */
 final class Registry {
-    /** A query retries by restarting, so the waits are short. Closed objects make a new JSON_SR column a compatible change. */
+    /**
+     * A query retries by restarting, so the waits are short. Closed objects make a new JSON_SR column a
+     * compatible change.
+     */
     private static final Map<String, Object> DEFAULTS = Map.of("max.retries", 2, "retries.wait.ms", 200,
-            "http.connect.timeout.ms", 3_000, "http.read.timeout.ms", 10_000, "object.additional.properties", false);
+            "http.connect.timeout.ms", 3_000, "http.read.timeout.ms", 10_000, "object.additional.properties",
+            false);
 
     private final Map<String, Object> settings;
     private final Format format;
@@ -39,7 +43,8 @@ final class Registry {
     }
 
     static String notConfigured(Format format) {
-        return "The " + format + " format needs a schema registry. Enable it for the cluster, and restart the SQL server.";
+        return "The " + format
+                + " format needs a schema registry. Enable it for the cluster, and restart the SQL server.";
     }
 
     /** Returns a view that checks JSON against its schema. */
@@ -84,7 +89,8 @@ final class Registry {
 
     SchemaAndValue read(String topic, byte[] bytes) {
         if (!Detection.isFramed(bytes)) {
-            throw new FormatException("Unknown magic byte: the data is not " + format + ". PRINT shows the topic's format.");
+            throw new FormatException(
+                    "Unknown magic byte: the data is not " + format + ". PRINT shows the topic's format.");
         }
         return call(client -> client.toConnectData(topic, bytes));
     }
@@ -101,7 +107,8 @@ final class Registry {
             }
 
             String message = Objects.requireNonNullElse(cause.getMessage(), "The data is malformed.");
-            throw new FormatException(format + ": " + message.replace("the converter for", "the registry format for"));
+            throw new FormatException(
+                    format + ": " + message.replace("the converter for", "the registry format for"));
         }
     }
 
@@ -122,7 +129,8 @@ final class Registry {
             try {
                 created.configure(all, key);
             } catch (KafkaException e) {
-                throw new RegistryUnavailableException("The settings of the schema registry are invalid: " + e.getMessage());
+                throw new RegistryUnavailableException(
+                        "The settings of the schema registry are invalid: " + e.getMessage());
             }
             converter = created;
         }

@@ -16,9 +16,9 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * The formats AVRO, PROTOBUF and JSON_SR. A record is read with the schema that it names. A row is written with the subject's
- * latest schema, so that the topic's other consumers can read it. Writing adds a version only to a schema that SQL created.
- * With a schema ID in WITH, every row is written with that schema.
+ * The formats AVRO, PROTOBUF and JSON_SR. A record is read with the schema that it names. A row is written
+ * with the subject's latest schema, so that the topic's other consumers can read it. Writing adds a version
+ * only to a schema that SQL created. With a schema ID in WITH, every row is written with that schema.
  */
 final class RegistryCodec implements RowCodec {
     /** The prefix of the names of schemas that SQL creates. */
@@ -54,7 +54,8 @@ final class RegistryCodec implements RowCodec {
 
     @Override
     public byte[] write(String topic, Row row) {
-        return !wrapped && row.get(0) == null ? null : writers.computeIfAbsent(topic, this::createWriter).apply(row);
+        return !wrapped && row.get(0) == null ? null
+                : writers.computeIfAbsent(topic, this::createWriter).apply(row);
     }
 
     @Override
@@ -82,13 +83,15 @@ final class RegistryCodec implements RowCodec {
         Schema schema = target.schema();
         SqlType type = storedType(schema);
         Function<Row, Object> data =
-                row -> ConnectWriter.write(type, schema, type == rowType ? Arrays.asList(row.values()) : row.get(0));
+                row -> ConnectWriter.write(type, schema,
+                        type == rowType ? Arrays.asList(row.values()) : row.get(0));
 
         if (spec.format() != Format.JSON_SR || isDerived(target)) {
             return data.andThen(value -> registry.write(topic, target.id(), schema, value));
         }
 
-        // A Connect schema does not tell whether a property may be missing or may be null, so the JSON Schema decides.
+        // A Connect schema does not tell whether a property may be missing or may be null, so the JSON Schema
+        // decides.
         Registry validating = registry.validating();
         return data.andThen(value -> {
             try {
@@ -109,7 +112,8 @@ final class RegistryCodec implements RowCodec {
         }
 
         // Change data capture writes even a single key column as a record.
-        boolean isField = Scalars.isScalar(first.type()) && ConnectSchemas.field(schema, first.name()) != null;
+        boolean isField =
+                Scalars.isScalar(first.type()) && ConnectSchemas.field(schema, first.name()) != null;
         return wrapped || isField ? rowType : first.type();
     }
 

@@ -50,7 +50,8 @@ final class RegistryProbe {
 
     private Match read(Format format, byte[] bytes) {
         try {
-            return new Match(format, registries.computeIfAbsent(format, f -> serdes.registry(f, key)).read(topic, bytes));
+            return new Match(format,
+                    registries.computeIfAbsent(format, f -> serdes.registry(f, key)).read(topic, bytes));
         } catch (FormatException e) {
             return null;
         }

@@ -4,7 +4,9 @@ import io.riparium.sql.types.Row;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
-/** One format for one list of columns. Any thread. Arguments are never null. Bad data throws FormatException. */
+/**
+ * One format for one list of columns. Any thread. Arguments are never null. Bad data throws FormatException.
+ */
 interface RowCodec {
     /** Returns null for a bare NULL. */
     byte[] write(String topic, Row row);

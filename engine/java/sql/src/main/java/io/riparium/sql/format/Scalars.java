@@ -19,7 +19,9 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
 
-/** The text and number forms of values other than arrays, maps and structs. A mismatch throws FormatException. */
+/**
+ * The text and number forms of values other than arrays, maps and structs. A mismatch throws FormatException.
+ */
 final class Scalars {
     /** Parsing and rescaling a number take more than linear time. */
     static final int MAX_NUMBER_LENGTH = 2 * Decimals.MAX_PRECISION;
@@ -52,15 +54,19 @@ final class Scalars {
     private static Object parseShort(SqlType type, String text) {
         if (type == Primitive.BOOLEAN && (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"))) {
             return Boolean.valueOf(text);
-        } else if (type == Primitive.DOUBLE && !text.isEmpty() && "dDfF".indexOf(text.charAt(text.length() - 1)) < 0) {
-            return Double.valueOf(text); // The condition excludes the suffixes of Java's literals.
-        } else if (!Types.isTemporal(type) || INTEGER.matcher(text).matches()) {
-            return fromDecimal(type, new BigDecimal(text));
-        } else if (type == Primitive.DATE) {
-            return fromLong(type, LocalDate.parse(text).toEpochDay());
-        } else if (type == Primitive.TIME) {
-            return Temporals.parseTime(text);
-        }
+        } else
+            if (type == Primitive.DOUBLE && !text.isEmpty()
+                    && "dDfF".indexOf(text.charAt(text.length() - 1)) < 0) {
+                        // The condition excludes the suffixes of Java's literals.
+                        return Double.valueOf(text);
+                    } else
+                if (!Types.isTemporal(type) || INTEGER.matcher(text).matches()) {
+                    return fromDecimal(type, new BigDecimal(text));
+                } else if (type == Primitive.DATE) {
+                    return fromLong(type, LocalDate.parse(text).toEpochDay());
+                } else if (type == Primitive.TIME) {
+                    return Temporals.parseTime(text);
+                }
         return Temporals.parseTimestamp(text);
     }
 
@@ -110,12 +116,16 @@ final class Scalars {
         throw FormatException.mismatch(Long.toString(number), type);
     }
 
-    /** Returns a DATE in days since 1970, a TIME in milliseconds of the day, and a TIMESTAMP in milliseconds since 1970. */
+    /**
+     * Returns a DATE in days since 1970, a TIME in milliseconds of the day, and a TIMESTAMP in milliseconds
+     * since 1970.
+     */
     static long temporalNumber(Object value) {
         if (value instanceof LocalDate date) {
             return date.toEpochDay();
         }
-        return value instanceof LocalTime time ? time.toNanoOfDay() / NANOS_PER_MS : ((Instant) value).toEpochMilli();
+        return value instanceof LocalTime time ? time.toNanoOfDay() / NANOS_PER_MS
+                : ((Instant) value).toEpochMilli();
     }
 
     /** Returns the text for a topic, where times are numbers. */

@@ -12,8 +12,8 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Creates the serdes of source and sink topics, and manages their subjects in the schema registry. Any thread. The methods and
- * the serdes throw {@link FormatException} or {@link RegistryUnavailableException}.
+ * Creates the serdes of source and sink topics, and manages their subjects in the schema registry. Any
+ * thread. The methods and the serdes throw {@link FormatException} or {@link RegistryUnavailableException}.
  */
 public final class SerdeFactory {
     private final Map<String, Object> registrySettings = new HashMap<>();
@@ -24,7 +24,9 @@ public final class SerdeFactory {
                 .forEach((name, value) -> registrySettings.put("schema.registry." + name, value));
     }
 
-    /** Returns a serde for any thread, without I/O. Null stays null. Without columns, every key becomes null. */
+    /**
+     * Returns a serde for any thread, without I/O. Null stays null. Without columns, every key becomes null.
+     */
     public Serde<Row> serde(FormatSpec spec, List<Column> columns, boolean key) {
         if (columns.isEmpty() && !key) {
             // The value of a key-only stream is an empty row, because queries drop null values.
@@ -37,15 +39,18 @@ public final class SerdeFactory {
             case NONE -> Serdes.serdeFrom((topic, row) -> null, (topic, bytes) -> null);
             case KAFKA -> new KafkaCodec((Primitive) columns.get(0).type()).serde();
             case JSON -> new JsonCodec(columns, spec.wraps(columns.size(), key)).serde();
-            case DELIMITED -> new DelimitedCodec(columns, Objects.requireNonNullElse(spec.delimiter(), ',')).serde();
+            case DELIMITED ->
+                new DelimitedCodec(columns, Objects.requireNonNullElse(spec.delimiter(), ',')).serde();
             case PROTOBUF_NOSR -> new PlainProtobufCodec(columns, spec.nullable()).serde();
-            case AVRO, PROTOBUF, JSON_SR -> new RegistryCodec(registry(spec.format(), key), spec, columns, key).serde();
+            case AVRO, PROTOBUF, JSON_SR ->
+                new RegistryCodec(registry(spec.format(), key), spec, columns, key).serde();
         };
     }
 
     /**
-     * Returns the columns of the subject's latest schema in upper case, or none if there is no subject. A bare value is the
-     * column ROWKEY or ROWVAL. With a schema ID, it returns the columns of that schema, in their own case.
+     * Returns the columns of the subject's latest schema in upper case, or none if there is no subject. A
+     * bare value is the column ROWKEY or ROWVAL. With a schema ID, it returns the columns of that schema, in
+     * their own case.
      */
     public List<Column> registeredColumns(String topic, boolean key, FormatSpec spec) {
         if (!spec.format().usesRegistry()) {
@@ -54,13 +59,17 @@ public final class SerdeFactory {
 
         Registry registry = requireRegistry(spec, key);
         if (spec.schemaId() != null) {
-            return ConnectSchemas.columns(registry.byId(topic, spec.schemaId(), spec.schemaFullName()).schema(), spec, key);
+            return ConnectSchemas.columns(
+                    registry.byId(topic, spec.schemaId(), spec.schemaFullName()).schema(), spec, key);
         }
         return registry.latest(topic, spec.schemaFullName())
                 .map(latest -> ConnectSchemas.columns(latest.schema(), spec, key)).orElse(List.of());
     }
 
-    /** Registers the columns if the format needs it. Only the sink of a query may add a version to an existing subject. */
+    /**
+     * Registers the columns if the format needs it. Only the sink of a query may add a version to an existing
+     * subject.
+     */
     public void register(String topic, boolean key, FormatSpec spec, List<Column> columns, boolean sink) {
         if (spec.format().usesRegistry() && !columns.isEmpty()) {
             new RegistryCodec(requireRegistry(spec, key), spec, columns, key).register(topic, sink);

@@ -15,12 +15,15 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.Serde;
 
-/** Proposes a CREATE STREAM for a topic from some of its records. Its only I/O is reading the schema registry. */
+/**
+ * Proposes a CREATE STREAM for a topic from some of its records. Its only I/O is reading the schema registry.
+ */
 public final class StreamInference {
     /** The name is the stream's, as it must be written in SQL. */
     public record Result(String name, String statement, List<String> warnings) {}
 
-    private static final Set<String> PSEUDO_COLUMNS = Set.of("ROWTIME", "ROWPARTITION", "ROWOFFSET", "WINDOWSTART", "WINDOWEND");
+    private static final Set<String> PSEUDO_COLUMNS =
+            Set.of("ROWTIME", "ROWPARTITION", "ROWOFFSET", "WINDOWSTART", "WINDOWEND");
 
     private final String topic;
     private final SerdeFactory serdes;
@@ -32,8 +35,11 @@ public final class StreamInference {
         this.serdes = serdes;
     }
 
-    /** The taken names are those of existing sources. Throws FormatException or RegistryUnavailableException. */
-    public static Result infer(String topic, List<ConsumerRecord<byte[], byte[]>> samples, Set<String> takenNames,
+    /**
+     * The taken names are those of existing sources. Throws FormatException or RegistryUnavailableException.
+     */
+    public static Result infer(String topic, List<ConsumerRecord<byte[], byte[]>> samples,
+            Set<String> takenNames,
             SerdeFactory serdes) {
         String base = FieldIndex.fold(topic).replaceAll("\\W", "_");
         String name = base;
@@ -51,10 +57,13 @@ public final class StreamInference {
         Layout value = layout(values, false);
 
         if (values.isEmpty() && !value.spec().format().usesRegistry()) {
-            warnings.add("The topic has no values to infer columns from. Produce a record and try again, or edit the statement.");
+            warnings.add(
+                    "The topic has no values to infer columns from. Produce a record and try again, or edit "
+                            + "the statement.");
         }
         if (!keys.isEmpty() && keys.stream().allMatch(bytes -> Detection.windowBound(bytes, 1) != 0)) {
-            warnings.add("The keys appear to end with a window. To read it, set WINDOW_TYPE and WINDOW_SIZE.");
+            warnings.add(
+                    "The keys appear to end with a window. To read it, set WINDOW_TYPE and WINDOW_SIZE.");
         }
 
         List<String> columns = declare(value, "");
@@ -88,7 +97,8 @@ public final class StreamInference {
         List<String> declarations = new ArrayList<>();
         for (Column column : layout.columns()) {
             // Fields match in any case, so lower case avoids a name that is taken.
-            String name = columnNames.contains(column.name()) ? column.name().toLowerCase(Locale.ROOT) : column.name();
+            String name = columnNames.contains(column.name()) ? column.name().toLowerCase(Locale.ROOT)
+                    : column.name();
             if (columnNames.add(name)) {
                 declarations.add(SqlFormatter.name(name) + " " + typeText(column.type()) + constraint);
             } else {
@@ -116,7 +126,8 @@ public final class StreamInference {
         }
 
         if (value.delimiter() != null) {
-            properties.add("VALUE_DELIMITER = '" + (value.delimiter() == '\t' ? "TAB" : value.delimiter()) + "'");
+            properties.add(
+                    "VALUE_DELIMITER = '" + (value.delimiter() == '\t' ? "TAB" : value.delimiter()) + "'");
         }
         if (value.wrapSingleValue() != null) {
             properties.add("WRAP_SINGLE_VALUE = " + value.wrapSingleValue());
@@ -127,9 +138,11 @@ public final class StreamInference {
 
     private static String typeText(SqlType type) {
         if (type instanceof SqlType.Struct struct) {
-            return struct.fields().stream().map(field -> SqlFormatter.name(field.name()) + " " + typeText(field.type()))
+            return struct.fields().stream()
+                    .map(field -> SqlFormatter.name(field.name()) + " " + typeText(field.type()))
                     .collect(Collectors.joining(", ", "STRUCT<", ">"));
         }
-        return type instanceof SqlType.ArrayOf array ? "ARRAY<" + typeText(array.element()) + ">" : type.toString();
+        return type instanceof SqlType.ArrayOf array ? "ARRAY<" + typeText(array.element()) + ">"
+                : type.toString();
     }
 }

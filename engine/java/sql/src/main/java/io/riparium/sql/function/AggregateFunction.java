@@ -5,8 +5,9 @@ import io.riparium.sql.types.SqlType;
 /**
  * An aggregate that is bound to the types of its arguments. Any thread.
  *
- * <p>A state is an immutable value of {@link #stateType()}, and may be null. The arguments are the values of all
- * arguments of the call, constants included. Only {@link #result} throws, such as for a sum that overflows its type.
+ * <p>A state is an immutable value of {@link #stateType()}, and may be null. The arguments are the values of
+ * all arguments of the call, constants included. Only {@link #result} throws, such as for a sum that
+ * overflows its type.
  */
 public interface AggregateFunction {
     SqlType type();

@@ -10,8 +10,8 @@ public sealed interface Argument {
     record Value(SqlType type, Object constant) implements Argument {}
 
     /**
-     * A lambda. The compiler is called once with the types of the parameters, and returns the type of the body.
-     * At run time the argument is a {@link Closure}.
+     * A lambda. The compiler is called once with the types of the parameters, and returns the type of the
+     * body. At run time the argument is a {@link Closure}.
      */
     record Lambda(int parameterCount, Function<List<SqlType>, SqlType> compiler) implements Argument {}
 }

@@ -19,29 +19,40 @@ final class ArrayFunctions {
     private ArrayFunctions() {}
 
     static void declare(Declarations functions) {
-        functions.scalar("ARRAY_LENGTH(array ARRAY<T>) -> INT", "Returns the number of elements.", call -> call.list(0).size())
+        functions
+                .scalar("ARRAY_LENGTH(array ARRAY<T>) -> INT", "Returns the number of elements.",
+                        call -> call.list(0).size())
                 .inConstantTime();
         functions.scalar("ARRAY_CONTAINS(array ARRAY<T>, value T) -> BOOLEAN",
                 "Tests whether an element equals the value, which may be NULL. A NULL array gives false.",
-                call -> orEmpty(call.list(0)).stream().anyMatch(Predicate.isEqual(call.get(1)))).nullableFrom(0);
+                call -> orEmpty(call.list(0)).stream().anyMatch(Predicate.isEqual(call.get(1))))
+                .nullableFrom(0);
         functions.scalar("ARRAY_JOIN(array ARRAY<SCALAR> [, delimiter STRING]) -> STRING",
-                "Joins the elements, with commas by default. A NULL element is written as null, and a NULL delimiter is empty.",
+                "Joins the elements, with commas by default. A NULL element is written as null, and a NULL "
+                        + "delimiter is empty.",
                 ArrayFunctions::join).nullableFrom(1);
         functions.scalar("ARRAY_CONCAT(first ARRAY<T>, second ARRAY<T>) -> ARRAY<T>",
                 "Appends the second array to the first. The result is NULL only if both are.",
-                call -> call.get(0) == null ? call.get(1) : concat(call.list(0), orEmpty(call.list(1)))).nullableFrom(0);
+                call -> call.get(0) == null ? call.get(1) : concat(call.list(0), orEmpty(call.list(1))))
+                .nullableFrom(0);
 
-        functions.scalar("ARRAY_MAX(array ARRAY<SCALAR>) -> SCALAR", "Returns the largest element that is not NULL.",
+        functions.scalar("ARRAY_MAX(array ARRAY<SCALAR>) -> SCALAR",
+                "Returns the largest element that is not NULL.",
                 call -> max(call, call.list(0)));
-        functions.scalar("ARRAY_MIN(array ARRAY<SCALAR>) -> SCALAR", "Returns the smallest element that is not NULL.",
+        functions.scalar("ARRAY_MIN(array ARRAY<SCALAR>) -> SCALAR",
+                "Returns the smallest element that is not NULL.",
                 call -> min(call, call.list(0)));
         functions.scalar("ARRAY_REMOVE(array ARRAY<T>, value T) -> ARRAY<T>",
                 "Removes the elements that equal the value, which may be NULL.",
-                call -> call.list(0).stream().filter(element -> !Objects.equals(element, call.get(1))).toList()).nullableFrom(1);
+                call -> call.list(0).stream().filter(element -> !Objects.equals(element, call.get(1)))
+                        .toList())
+                .nullableFrom(1);
         functions.scalar("ARRAY_SORT(array ARRAY<SCALAR> [, direction STRING]) -> ARRAY<SCALAR>",
-                "Sorts in the direction 'ASC' (the default) or 'DESC'. NULL elements come last.", ArrayFunctions::sort);
+                "Sorts in the direction 'ASC' (the default) or 'DESC'. NULL elements come last.",
+                ArrayFunctions::sort);
         functions.scalar("SLICE(array ARRAY<T>, from INT, to INT) -> ARRAY<T>",
-                "Returns the elements between two positions, inclusive and from 1, or NULL if they are out of range.",
+                "Returns the elements between two positions, inclusive and from 1, or NULL if they are "
+                        + "out of range.",
                 call -> slice(call.list(0), call.integer(1), call.integer(2)));
 
         functions.scalar("GENERATE_SERIES(start INT, end INT [, step INT]) -> ARRAY<INT>",
@@ -54,10 +65,12 @@ final class ArrayFunctions {
     }
 
     private static void declareSets(Declarations functions) {
-        functions.scalar("ARRAY_DISTINCT(array ARRAY<T>) -> ARRAY<T>", "Removes duplicates, and keeps the order.",
+        functions.scalar("ARRAY_DISTINCT(array ARRAY<T>) -> ARRAY<T>",
+                "Removes duplicates, and keeps the order.",
                 call -> distinct(call.list(0)));
         functions.scalar("ARRAY_UNION(first ARRAY<T>, second ARRAY<T>) -> ARRAY<T>",
-                "Returns the distinct elements that are in either array.", call -> distinct(concat(call.list(0), call.list(1))));
+                "Returns the distinct elements that are in either array.",
+                call -> distinct(concat(call.list(0), call.list(1))));
         functions.scalar("ARRAY_INTERSECT(first ARRAY<T>, second ARRAY<T>) -> ARRAY<T>",
                 "Returns the distinct elements that are in both arrays.",
                 call -> call.list(0).stream().filter(new HashSet<Object>(call.list(1))::remove).toList());
@@ -90,8 +103,10 @@ final class ArrayFunctions {
     }
 
     private static Object join(Call call) {
-        UnaryOperator<Object> toText = Casts.converter(((ArrayOf) call.binding().type(0)).element(), Primitive.STRING);
-        List<Object> texts = call.list(0).stream().map(element -> element == null ? "null" : toText.apply(element)).toList();
+        UnaryOperator<Object> toText =
+                Casts.converter(((ArrayOf) call.binding().type(0)).element(), Primitive.STRING);
+        List<Object> texts = call.list(0).stream()
+                .map(element -> element == null ? "null" : toText.apply(element)).toList();
         return StringFunctions.join(Objects.toString(call.string(1, ","), ""), texts);
     }
 
@@ -116,7 +131,8 @@ final class ArrayFunctions {
         long step = call.has(2) ? call.bigint(2) : defaultStep;
 
         if (step == 0 || Long.signum(distance) == -Long.signum(step)) {
-            throw new IllegalArgumentException("The step " + step + " does not lead from the start to the end.");
+            throw new IllegalArgumentException(
+                    "The step " + step + " does not lead from the start to the end.");
         }
         Limits.checkElements(Math.floor((double) distance / step) + 1);
         return Stream.iterate(start, value -> value + step).limit(distance / step + 1);

@@ -26,7 +26,10 @@ final class Binding {
     private final List<SqlType> types = new ArrayList<>();
     private final SqlType resultType;
 
-    /** Returns null if the overload does not take these arguments. Throws FunctionException for a bad literal or lambda. */
+    /**
+     * Returns null if the overload does not take these arguments. Throws FunctionException for a bad literal
+     * or lambda.
+     */
     static Binding match(Overload overload, List<Argument> arguments, FunctionConfig functionConfig) {
         Signature signature = new Signature(overload.info().signature());
         List<Signature.Parameter> parameters = signature.parametersFor(arguments.size());
@@ -47,13 +50,19 @@ final class Binding {
         return new Binding(overload, signature, arguments, variables, functionConfig);
     }
 
-    /** A string literal also stands for a date or a time, if the signature or an earlier argument asks for one. */
-    private static boolean matches(TypePattern pattern, Argument.Value value, Map<String, SqlType> variables) {
-        return (value.constant() instanceof String && !pattern.isLambda() && Types.isTemporal(pattern.resolve(variables)))
+    /**
+     * A string literal also stands for a date or a time, if the signature or an earlier argument asks for
+     * one.
+     */
+    private static boolean matches(TypePattern pattern, Argument.Value value,
+            Map<String, SqlType> variables) {
+        return (value.constant() instanceof String && !pattern.isLambda()
+                && Types.isTemporal(pattern.resolve(variables)))
                 || pattern.match(value.type(), variables);
     }
 
-    private Binding(Overload overload, Signature signature, List<Argument> arguments, Map<String, SqlType> variables,
+    private Binding(Overload overload, Signature signature, List<Argument> arguments,
+            Map<String, SqlType> variables,
             FunctionConfig functionConfig) {
         this.overload = overload;
         this.functionConfig = functionConfig;
@@ -135,7 +144,8 @@ final class Binding {
     private void bindLambda(int index, Argument.Lambda lambda) {
         List<TypePattern> parts = parameters.get(index).type().parts();
         SqlType body = lambda.compiler().apply(
-                parts.subList(0, lambda.parameterCount()).stream().map(part -> part.resolve(variables)).toList());
+                parts.subList(0, lambda.parameterCount()).stream().map(part -> part.resolve(variables))
+                        .toList());
         TypePattern result = parts.get(lambda.parameterCount());
         if (result.isVariable() && !parts.subList(0, lambda.parameterCount()).contains(result)) {
             variables.put(result.name(), body);
@@ -143,7 +153,8 @@ final class Binding {
 
         SqlType expected = result.resolve(variables);
         // Decimal arithmetic always adds digits, so the state of REDUCE has to be narrowed again.
-        boolean decimals = body instanceof Decimal from && expected instanceof Decimal to && from.scale() <= to.scale();
+        boolean decimals =
+                body instanceof Decimal from && expected instanceof Decimal to && from.scale() <= to.scale();
         if (!decimals && !Types.widens(body, expected)) {
             throw invalid(index, "The lambda returns " + body + ", but must return " + expected + "."
                     + (result.isVariable() ? " CAST the initial state or the lambda's result." : ""));

@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** A Java regular expression that fails, instead of stalling or ending the thread, when a text makes it backtrack. Any thread. */
+/**
+ * A Java regular expression that fails, instead of stalling or ending the thread, when a text makes it
+ * backtrack. Any thread.
+ */
 final class BoundedRegex {
     private static final long BASE_STEPS = 2_000_000;
     private static final long STEPS_PER_CHARACTER = 50;
@@ -16,7 +19,8 @@ final class BoundedRegex {
 
     BoundedRegex(String regex) {
         try {
-            pattern = Pattern.compile(RegexCheckpoints.insert(regex, Pattern.compile(regex).matcher("").groupCount()));
+            pattern = Pattern
+                    .compile(RegexCheckpoints.insert(regex, Pattern.compile(regex).matcher("").groupCount()));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(e.getDescription() + " in the regular expression.", e);
         }
@@ -28,13 +32,17 @@ final class BoundedRegex {
         try {
             return action.apply(pattern.matcher(counting).useTransparentBounds(true));
         } catch (StackOverflowError e) {
-            throw new LimitExceededException("The regular expression repeats a group too often. Write [ab]* for (a|b)*.");
+            throw new LimitExceededException(
+                    "The regular expression repeats a group too often. Write [ab]* for (a|b)*.");
         } finally {
             RowBudget.current().chargeCall(counting.steps + counting.checkpoints);
         }
     }
 
-    /** Counts the characters that the matcher reads and the checkpoints that it passes. There is no other way to stop it. */
+    /**
+     * Counts the characters that the matcher reads and the checkpoints that it passes. There is no other way
+     * to stop it.
+     */
     private static final class CountingText implements CharSequence {
         private final String text;
         private final long maxSteps;
@@ -49,7 +57,8 @@ final class BoundedRegex {
         @Override
         public char charAt(int index) {
             if (++steps > maxSteps) {
-                throw new LimitExceededException("The regular expression backtracks too much. Avoid nested repetition.");
+                throw new LimitExceededException(
+                        "The regular expression backtracks too much. Avoid nested repetition.");
             }
             return text.charAt(index);
         }
@@ -57,7 +66,8 @@ final class BoundedRegex {
         @Override
         public int length() {
             if (++checkpoints > maxSteps) {
-                throw new LimitExceededException("The regular expression matches empty text too often. Avoid nested repetition.");
+                throw new LimitExceededException(
+                        "The regular expression matches empty text too often. Avoid nested repetition.");
             }
             return text.length();
         }

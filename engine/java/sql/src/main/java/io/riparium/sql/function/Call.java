@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The converted arguments of one evaluation of a scalar or table function. A fallback replaces an omitted argument. */
+/**
+ * The converted arguments of one evaluation of a scalar or table function. A fallback replaces an omitted
+ * argument.
+ */
 record Call(Binding binding, Object[] values) {
     boolean has(int index) {
         return index < values.length;

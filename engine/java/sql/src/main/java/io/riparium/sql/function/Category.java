@@ -3,15 +3,20 @@ package io.riparium.sql.function;
 import java.util.List;
 import java.util.Map;
 
-/** The categories of functions, the most used first. Each is loaded when a search first reaches it, and none at start-up. */
+/**
+ * The categories of functions, the most used first. Each is loaded when a search first reaches it, and none
+ * at start-up.
+ */
 enum Category {
-    AGGREGATE, TABLE, CONDITIONAL, STRING, MATHEMATICAL, DATE_TIME, ARRAY, MAP, JSON, REGULAR_EXPRESSION, LAMBDA, BYTES, URL;
+    AGGREGATE, TABLE, CONDITIONAL, STRING, MATHEMATICAL, DATE_TIME, ARRAY, MAP, JSON, REGULAR_EXPRESSION,
+    LAMBDA, BYTES, URL;
 
     private Declarations loaded;
 
     synchronized Map<String, List<Overload>> functions() {
         if (loaded == null) {
-            Declarations functions = new Declarations(this == DATE_TIME ? "DATE / TIME" : name().replace('_', ' '));
+            Declarations functions =
+                    new Declarations(this == DATE_TIME ? "DATE / TIME" : name().replace('_', ' '));
             switch (this) {
                 case AGGREGATE -> AggregateFunctions.declare(functions);
                 case TABLE -> TableFunctions.declare(functions);

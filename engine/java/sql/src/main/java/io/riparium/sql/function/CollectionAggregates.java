@@ -37,7 +37,8 @@ final class CollectionAggregates {
     static AggregateFunction top(Binding binding, boolean distinct) {
         int columns = binding.count() - 1;
         int k = count(binding, columns);
-        Comparator<Object> order = Comparator.comparing(entry -> columns == 1 ? entry : element(entry, 0), binding.order());
+        Comparator<Object> order =
+                Comparator.comparing(entry -> columns == 1 ? entry : element(entry, 0), binding.order());
 
         MergingAggregate.RowState rowState = (row, sequence) -> {
             Object entry = columns == 1 ? row[0] : Arrays.asList(Arrays.copyOf(row, columns));
@@ -62,12 +63,15 @@ final class CollectionAggregates {
     static AggregateFunction byOffset(Binding binding, boolean latest, boolean array) {
         int flag = array ? 2 : 1;
         boolean ignoreNulls = binding.count() <= flag || (Boolean) binding.constant(flag);
-        return new OffsetAggregate(binding.type(0), latest, array, array ? count(binding, 1) : 1, ignoreNulls);
+        return new OffsetAggregate(binding.type(0), latest, array, array ? count(binding, 1) : 1,
+                ignoreNulls);
     }
 
     static AggregateFunction histogram(Binding binding) {
-        return MergingAggregate.of(binding.resultType(), Map.of(), (row, sequence) -> row[0] == null ? null : Map.of(row[0], 1L),
-                (first, second) -> addCounts(first, second, 1))
+        return MergingAggregate
+                .of(binding.resultType(), Map.of(),
+                        (row, sequence) -> row[0] == null ? null : Map.of(row[0], 1L),
+                        (first, second) -> addCounts(first, second, 1))
                 .withRetraction((state, row) -> addCounts(state, row, -1));
     }
 
@@ -84,17 +88,20 @@ final class CollectionAggregates {
     }
 
     private static MergingAggregate collect(Binding binding, int limit, UnaryOperator<List<Object>> filter) {
-        return MergingAggregate.of(binding.resultType(), List.of(), (row, sequence) -> Collections.singletonList(row[0]),
+        return MergingAggregate.of(binding.resultType(), List.of(),
+                (row, sequence) -> Collections.singletonList(row[0]),
                 (first, second) -> truncate(filter.apply(concat(first, second)), limit));
     }
 
     private static Object addCounts(Object state, Object other, int sign) {
         Map<Object, Object> counts = new LinkedHashMap<>((Map<?, ?>) state);
-        ((Map<?, ?>) other).forEach((key, count) -> counts.put(key, (Long) counts.getOrDefault(key, 0L) + sign * (Long) count));
+        ((Map<?, ?>) other).forEach(
+                (key, count) -> counts.put(key, (Long) counts.getOrDefault(key, 0L) + sign * (Long) count));
         counts.values().removeIf(count -> (Long) count <= 0);
         if (counts.size() > ((Map<?, ?>) state).size()) {
             List<Object> keys = new ArrayList<>(counts.keySet());
-            keys.subList(Limits.entriesThatFit(keys, Limits.MAX_STATE_ENTRIES), keys.size()).forEach(counts::remove);
+            keys.subList(Limits.entriesThatFit(keys, Limits.MAX_STATE_ENTRIES), keys.size())
+                    .forEach(counts::remove);
         }
         return counts;
     }

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The functions of one category. The overloads of a name are tried in the order in which they were declared. */
+/**
+ * The functions of one category. The overloads of a name are tried in the order in which they were declared.
+ */
 final class Declarations {
     private final String category;
     private final Map<String, List<Overload>> byName = new LinkedHashMap<>();
@@ -45,6 +47,7 @@ final class Declarations {
     }
 
     private FunctionInfo info(FunctionInfo.Kind kind, String signature, String summary) {
-        return new FunctionInfo(signature.substring(0, signature.indexOf('(')), kind, category, signature, summary);
+        return new FunctionInfo(signature.substring(0, signature.indexOf('(')), kind, category, signature,
+                summary);
     }
 }

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * COUNT_DISTINCT in 8 KiB. The state is the sorted 64-bit hashes of the values while they fit. After that it is the registers
- * of a HyperLogLog sketch (Flajolet et al., 2007), and one more byte, so that its length tells the two forms apart.
+ * COUNT_DISTINCT in 8 KiB. The state is the sorted 64-bit hashes of the values while they fit. After that it
+ * is the registers of a HyperLogLog sketch (Flajolet et al., 2007), and one more byte, so that its length
+ * tells the two forms apart.
  */
 final class DistinctCount {
     private static final int INDEX_BITS = 13;
@@ -19,7 +20,8 @@ final class DistinctCount {
 
     static AggregateFunction aggregate(Binding binding) {
         return MergingAggregate.of(Primitive.BYTES, ByteBuffer.allocate(0),
-                (row, sequence) -> row[0] == null ? null : ByteBuffer.allocate(Long.BYTES).putLong(0, hash(row[0])),
+                (row, sequence) -> row[0] == null ? null
+                        : ByteBuffer.allocate(Long.BYTES).putLong(0, hash(row[0])),
                 (first, second) -> merge(((ByteBuffer) first).slice(), ((ByteBuffer) second).slice()))
                 .withResult(binding.resultType(), state -> count(((ByteBuffer) state).slice()));
     }

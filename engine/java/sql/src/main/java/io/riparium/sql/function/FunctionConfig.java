@@ -11,5 +11,6 @@ public record FunctionConfig(int collectListLimit, int collectSetLimit) {
     public static final String COLLECT_SET_LIMIT = "ksql.functions.collect_set.limit";
     /** So many numbers still fit in the state of an aggregate. */
     public static final int MAX_COLLECT_LIMIT = 30_000;
-    public static final FunctionConfig DEFAULT = new FunctionConfig(Limits.MAX_STATE_ENTRIES, Limits.MAX_STATE_ENTRIES);
+    public static final FunctionConfig DEFAULT =
+            new FunctionConfig(Limits.MAX_STATE_ENTRIES, Limits.MAX_STATE_ENTRIES);
 }

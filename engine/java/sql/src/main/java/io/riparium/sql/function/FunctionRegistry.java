@@ -21,24 +21,29 @@ public final class FunctionRegistry {
             Map.entry("NOW", "UNIX_TIMESTAMP"), Map.entry("DATE_FORMAT", "FORMAT_TIMESTAMP"),
             Map.entry("TO_TIMESTAMP", "PARSE_TIMESTAMP"), Map.entry("JSON_VALUE", "EXTRACTJSONFIELD"),
             Map.entry("JSON_EXTRACT", "EXTRACTJSONFIELD"), Map.entry("CARDINALITY", "ARRAY_LENGTH"),
-            Map.entry("UNNEST", "EXPLODE"), Map.entry("ARRAY_AGG", "COLLECT_LIST"), Map.entry("AVERAGE", "AVG"),
+            Map.entry("UNNEST", "EXPLODE"), Map.entry("ARRAY_AGG", "COLLECT_LIST"),
+            Map.entry("AVERAGE", "AVG"),
             Map.entry("STDDEV", "STDDEV_SAMPLE"), Map.entry("CORR", "CORRELATION"),
             Map.entry("FIRST_VALUE", "EARLIEST_BY_OFFSET"), Map.entry("LAST_VALUE", "LATEST_BY_OFFSET"));
 
     private FunctionRegistry() {}
 
-    public static ScalarFunction scalar(String name, List<Argument> arguments, FunctionConfig functionConfig) {
+    public static ScalarFunction scalar(String name, List<Argument> arguments,
+            FunctionConfig functionConfig) {
         Binding binding = bind(name, Kind.SCALAR, arguments, functionConfig);
-        return new ScalarFunction(binding.resultType(), values -> binding.overload().evaluate(binding, values));
+        return new ScalarFunction(binding.resultType(),
+                values -> binding.overload().evaluate(binding, values));
     }
 
     public static TableFunction table(String name, List<Argument> arguments, FunctionConfig functionConfig) {
         Binding binding = bind(name, Kind.TABLE, arguments, functionConfig);
-        return new TableFunction(binding.resultType(), values -> binding.overload().evaluate(binding, values));
+        return new TableFunction(binding.resultType(),
+                values -> binding.overload().evaluate(binding, values));
     }
 
     /** COUNT(*) has no arguments. */
-    public static AggregateFunction aggregate(String name, List<Argument> arguments, FunctionConfig functionConfig) {
+    public static AggregateFunction aggregate(String name, List<Argument> arguments,
+            FunctionConfig functionConfig) {
         Binding binding = bind(name, Kind.AGGREGATE, arguments, functionConfig);
         return binding.overload().aggregate(binding);
     }
@@ -65,12 +70,14 @@ public final class FunctionRegistry {
         return require(name).stream().map(Overload::info).toList();
     }
 
-    private static Binding bind(String name, Kind kind, List<Argument> arguments, FunctionConfig functionConfig) {
+    private static Binding bind(String name, Kind kind, List<Argument> arguments,
+            FunctionConfig functionConfig) {
         List<Overload> overloads = require(name);
         Kind actual = overloads.get(0).info().kind();
         if (actual != kind) {
             throw new FunctionException(name + switch (actual) {
-                case AGGREGATE -> " is an aggregate function. Use it in SELECT or HAVING of a query with GROUP BY.";
+                case AGGREGATE ->
+                    " is an aggregate function. Use it in SELECT or HAVING of a query with GROUP BY.";
                 case TABLE -> " is a table function. Use it in SELECT of a query on a stream.";
                 case SCALAR -> " is a scalar function.";
             });
@@ -84,10 +91,13 @@ public final class FunctionRegistry {
         }
 
         String given = arguments.stream()
-                .map(argument -> argument instanceof Argument.Value value ? value.type().toString() : "lambda")
+                .map(argument -> argument instanceof Argument.Value value ? value.type().toString()
+                        : "lambda")
                 .collect(Collectors.joining(", "));
-        String expected = describe(name).stream().map(FunctionInfo::signature).collect(Collectors.joining(" or "));
-        throw new FunctionException(name + " does not accept the arguments (" + given + "). Expected " + expected + ".");
+        String expected =
+                describe(name).stream().map(FunctionInfo::signature).collect(Collectors.joining(" or "));
+        throw new FunctionException(
+                name + " does not accept the arguments (" + given + "). Expected " + expected + ".");
     }
 
     private static List<Overload> require(String name) {
@@ -96,8 +106,10 @@ public final class FunctionRegistry {
             return overloads;
         }
         String suggestion = FOREIGN_NAMES.containsKey(name)
-                ? FOREIGN_NAMES.get(name) : Spelling.closest(name, list().stream().map(FunctionInfo::name).toList());
-        String hint = suggestion != null ? "Did you mean " + suggestion + "?" : "SHOW FUNCTIONS lists all functions.";
+                ? FOREIGN_NAMES.get(name)
+                : Spelling.closest(name, list().stream().map(FunctionInfo::name).toList());
+        String hint = suggestion != null ? "Did you mean " + suggestion + "?"
+                : "SHOW FUNCTIONS lists all functions.";
         throw new FunctionException("Unknown function " + name + ". " + hint, suggestion);
     }
 

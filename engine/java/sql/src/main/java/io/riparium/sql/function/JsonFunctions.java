@@ -31,32 +31,41 @@ final class JsonFunctions {
     private static final class Parser {
         static final StreamReadConstraints LIMITS =
                 StreamReadConstraints.builder().maxNestingDepth(200).maxTokenCount(500_000).build();
-        static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder().streamReadConstraints(LIMITS).build())
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-                .build();
+        static final ObjectMapper MAPPER =
+                JsonMapper.builder(JsonFactory.builder().streamReadConstraints(LIMITS).build())
+                        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                                DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                        .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                        .build();
         static final ObjectReader WHOLE_TEXT = MAPPER.readerFor(JsonNode.class);
-        static final ObjectReader FIRST_VALUE = WHOLE_TEXT.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        static final ObjectReader FIRST_VALUE =
+                WHOLE_TEXT.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
 
     private JsonFunctions() {}
 
     static void declare(Declarations functions) {
         functions.scalar("EXTRACTJSONFIELD(json STRING, path JSONPATH) -> STRING",
-                "Returns the value at a path as a string, or NULL if there is none. Ignores text after the document.",
+                "Returns the value at a path as a string, or NULL if there is none. Ignores text after "
+                        + "the document.",
                 call -> text(call.get(1, JsonPath.class).find(parse(call.get(0), Parser.FIRST_VALUE))));
-        functions.scalar("IS_JSON_STRING(text STRING) -> BOOLEAN", "Tests whether the text is valid JSON. NULL gives false.",
+        functions.scalar("IS_JSON_STRING(text STRING) -> BOOLEAN",
+                "Tests whether the text is valid JSON. NULL gives false.",
                 call -> tryParse(call.get(0)) != null).nullableFrom(0);
 
         functions.scalar("JSON_ARRAY_CONTAINS(json STRING, value SCALAR) -> BOOLEAN",
-                "Tests whether a JSON array has the value, which may be NULL. Anything but an array gives false.",
+                "Tests whether a JSON array has the value, which may be NULL. Anything but an array "
+                        + "gives false.",
                 JsonFunctions::contains).nullableFrom(0);
-        functions.scalar("JSON_ARRAY_LENGTH(json STRING) -> INT", "Returns the length of a JSON array, or NULL for other JSON.",
+        functions.scalar("JSON_ARRAY_LENGTH(json STRING) -> INT",
+                "Returns the length of a JSON array, or NULL for other JSON.",
                 call -> parse(call.get(0)) instanceof ArrayNode array ? array.size() : null);
-        functions.scalar("JSON_ITEMS(json STRING) -> ARRAY<STRING>", "Returns the elements of a JSON array, each as JSON.",
+        functions.scalar("JSON_ITEMS(json STRING) -> ARRAY<STRING>",
+                "Returns the elements of a JSON array, each as JSON.",
                 call -> parse(call.get(0)) instanceof ArrayNode array
                         ? array.valueStream().map(JsonNode::toString).toList() : null);
-        functions.scalar("JSON_KEYS(json STRING) -> ARRAY<STRING>", "Returns the keys of a JSON object, or NULL for other JSON.",
+        functions.scalar("JSON_KEYS(json STRING) -> ARRAY<STRING>",
+                "Returns the keys of a JSON object, or NULL for other JSON.",
                 call -> parse(call.get(0)) instanceof ObjectNode object
                         ? object.propertyStream().map(Map.Entry::getKey).toList() : null);
         functions.scalar("JSON_RECORDS(json STRING) -> MAP<STRING, STRING>",
@@ -64,15 +73,18 @@ final class JsonFunctions {
                 call -> parse(call.get(0)) instanceof ObjectNode object ? records(object) : null);
 
         functions.scalar("JSON_CONCAT(json STRING...) -> STRING",
-                "Merges JSON objects; later keys override earlier ones. Any other values are joined into one array.",
+                "Merges JSON objects; later keys override earlier ones. Any other values are joined into "
+                        + "one array.",
                 JsonFunctions::concat);
         functions.scalar("TO_JSON_STRING(value T) -> STRING", "Writes any value as JSON. NULL gives 'null'.",
                 JsonFunctions::toText).nullableFrom(0);
     }
 
     private static String toText(Call call) {
-        // The names of fields can be most of the text. The estimate is generous for small numbers, hence the margin.
-        Limits.checkSize(RowBudget.sizeOf(call.binding().type(0), call.get(0), 4L * Limits.MAX_RESULT_SIZE) / 4 + 1);
+        // The names of fields can be most of the text. The estimate is generous for small numbers, hence the
+        // margin.
+        Limits.checkSize(
+                RowBudget.sizeOf(call.binding().type(0), call.get(0), 4L * Limits.MAX_RESULT_SIZE) / 4 + 1);
         return toJson(call.get(0), call.binding().type(0)).toString();
     }
 
@@ -84,7 +96,8 @@ final class JsonFunctions {
         try {
             return reader.readValue((String) json);
         } catch (IOException e) {
-            throw new IllegalArgumentException("The text is not valid JSON: " + e.getMessage().lines().findFirst().orElse(""), e);
+            throw new IllegalArgumentException(
+                    "The text is not valid JSON: " + e.getMessage().lines().findFirst().orElse(""), e);
         }
     }
 
@@ -112,7 +125,8 @@ final class JsonFunctions {
 
     private static Map<String, String> records(ObjectNode object) {
         Map<String, String> records = new LinkedHashMap<>();
-        object.forEachEntry((key, value) -> records.put(key, value.isTextual() ? value.asText() : value.toString()));
+        object.forEachEntry(
+                (key, value) -> records.put(key, value.isTextual() ? value.asText() : value.toString()));
         return records;
     }
 
@@ -160,7 +174,8 @@ final class JsonFunctions {
                     (key, element) -> object.set(toText(key, map.key()), toJson(element, map.value())));
         } else {
             Iterator<?> values = ((List<?>) value).iterator();
-            ((Struct) type).fields().forEach(field -> object.set(field.name(), toJson(values.next(), field.type())));
+            ((Struct) type).fields()
+                    .forEach(field -> object.set(field.name(), toJson(values.next(), field.type())));
         }
         return object;
     }

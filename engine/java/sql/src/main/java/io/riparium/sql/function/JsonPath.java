@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /** A path to one value in a JSON document, such as {@code $.items[0]["unit price"]}. Immutable. */
 final class JsonPath {
     private static final Pattern STEP =
-            Pattern.compile("\\.?\\[(-?\\d{1,9})]|\\.?\\[[\"']([^\"']*)[\"']]|\\.\"([^\"]*)\"|\\.([^.\\[*]+)");
+            Pattern.compile(
+                    "\\.?\\[(-?\\d{1,9})]|\\.?\\[[\"']([^\"']*)[\"']]|\\.\"([^\"]*)\"|\\.([^.\\[*]+)");
 
     /** An Integer is an index, and a String is the name of a field. */
     private final List<Object> steps = new ArrayList<>();
@@ -28,7 +29,8 @@ final class JsonPath {
         }
 
         if (!path.startsWith("$") || position < path.length()) {
-            throw new IllegalArgumentException("A JSON path starts with $ and names one value, as in '$.items[0].price'.");
+            throw new IllegalArgumentException(
+                    "A JSON path starts with $ and names one value, as in '$.items[0].price'.");
         }
     }
 

@@ -70,7 +70,8 @@ final class LambdaFunctions {
 
     private static Object filterMap(Call call) {
         Map<Object, Object> result = new LinkedHashMap<>(call.map(0));
-        result.entrySet().removeIf(entry -> !Boolean.TRUE.equals(call.lambda(1).call(entry.getKey(), entry.getValue())));
+        result.entrySet().removeIf(
+                entry -> !Boolean.TRUE.equals(call.lambda(1).call(entry.getKey(), entry.getValue())));
         return result;
     }
 

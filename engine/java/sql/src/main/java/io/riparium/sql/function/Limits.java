@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
 
-/** Bounds on the memory that one row can make a function use. Sizes are estimates of the serialized size, in bytes. */
+/**
+ * Bounds on the memory that one row can make a function use. Sizes are estimates of the serialized size, in
+ * bytes.
+ */
 final class Limits {
     static final int MAX_RESULT_SIZE = 8 << 20;
     static final int MAX_GENERATED_ELEMENTS = 100_000;
@@ -22,18 +25,23 @@ final class Limits {
     /** Returns the size, or throws LimitExceededException if a result cannot have it. */
     static long checkSize(long size) {
         if (size > MAX_RESULT_SIZE) {
-            throw new LimitExceededException("The result is larger than " + (MAX_RESULT_SIZE >> 20) + " MiB.");
+            throw new LimitExceededException(
+                    "The result is larger than " + (MAX_RESULT_SIZE >> 20) + " MiB.");
         }
         return size;
     }
 
     static void checkElements(double count) {
         if (count > MAX_GENERATED_ELEMENTS) {
-            throw new LimitExceededException("The result has more than " + MAX_GENERATED_ELEMENTS + " elements.");
+            throw new LimitExceededException(
+                    "The result has more than " + MAX_GENERATED_ELEMENTS + " elements.");
         }
     }
 
-    /** Returns how many of the first entries fit into an aggregate's state. The first one is kept whatever its size. */
+    /**
+     * Returns how many of the first entries fit into an aggregate's state. The first one is kept whatever its
+     * size.
+     */
     static int entriesThatFit(Collection<?> entries, int maxEntries) {
         int count = 0;
         long size = 0;

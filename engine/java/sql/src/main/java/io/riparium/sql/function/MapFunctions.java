@@ -19,7 +19,8 @@ final class MapFunctions {
     static void declare(Declarations functions) {
         functions.scalar("MAP_KEYS(map MAP<K, V>) -> ARRAY<K>", "Returns the keys.",
                 call -> new ArrayList<Object>(call.map(0).keySet()));
-        functions.scalar("MAP_VALUES(map MAP<K, V>) -> ARRAY<V>", "Returns the values, in the order of MAP_KEYS.",
+        functions.scalar("MAP_VALUES(map MAP<K, V>) -> ARRAY<V>",
+                "Returns the values, in the order of MAP_KEYS.",
                 call -> new ArrayList<Object>(call.map(0).values()));
         functions.scalar("MAP_UNION(first MAP<K, V>, second MAP<K, V>) -> MAP<K, V>",
                 "Merges two maps. The second overrides the first. The result is NULL only if both are.",

@@ -2,13 +2,15 @@ package io.riparium.sql.function;
 
 /** Functions that hide the characters of a string and keep its shape. */
 final class MaskFunctions {
-    private static final String MASKS = " [, upper STRING, lower STRING, digit STRING, other STRING]) -> STRING";
+    private static final String MASKS =
+            " [, upper STRING, lower STRING, digit STRING, other STRING]) -> STRING";
 
     private MaskFunctions() {}
 
     static void declare(Declarations functions) {
         functions.scalar("MASK(text STRING" + MASKS,
-                "Replaces upper case with X, lower case with x, digits with n and the rest with -. A NULL mask keeps its class.",
+                "Replaces upper case with X, lower case with x, digits with n and the rest with -. A NULL "
+                        + "mask keeps its class.",
                 call -> mask(call, 1, 0, Integer.MAX_VALUE)).nullableFrom(1);
         functions.scalar("MASK_LEFT(text STRING, n INT" + MASKS, "Masks the first n characters.",
                 call -> mask(call, 2, 0, count(call))).nullableFrom(2);

@@ -21,7 +21,8 @@ final class MathFunctions {
 
     static void declare(Declarations functions) {
         functions.scalar("ABS(x NUMBER) -> NUMBER", "Returns the absolute value.", call -> abs(call.get(0)));
-        functions.scalar("SIGN(x DOUBLE) -> INT", "Returns -1, 0 or 1.", call -> (int) Math.signum(call.number(0)));
+        functions.scalar("SIGN(x DOUBLE) -> INT", "Returns -1, 0 or 1.",
+                call -> (int) Math.signum(call.number(0)));
         declareRounding(functions);
 
         unary(functions, "SQRT", "Returns the square root.", StrictMath::sqrt);
@@ -30,15 +31,18 @@ final class MathFunctions {
         unary(functions, "LN", "Returns the natural logarithm.", StrictMath::log);
         functions.scalar("LOG(x DOUBLE) -> DOUBLE", "Returns the logarithm to base 10.",
                 call -> StrictMath.log10(call.number(0)));
-        functions.scalar("LOG(base DOUBLE, x DOUBLE) -> DOUBLE", "Returns the logarithm to a base. It is -Infinity if x is 0.",
+        functions.scalar("LOG(base DOUBLE, x DOUBLE) -> DOUBLE",
+                "Returns the logarithm to a base. It is -Infinity if x is 0.",
                 MathFunctions::log);
         functions.scalar("POWER(base DOUBLE, exponent DOUBLE) -> DOUBLE", "Raises a number to a power.",
                 call -> StrictMath.pow(call.number(0), call.number(1)));
 
         functions.scalar("RANDOM() -> DOUBLE", "Returns a random number that is at least 0 and less than 1.",
                 call -> ThreadLocalRandom.current().nextDouble());
-        functions.scalar("GEO_DISTANCE(lat1 DOUBLE, lon1 DOUBLE, lat2 DOUBLE, lon2 DOUBLE [, unit STRING]) -> DOUBLE",
-                "Returns the great-circle distance between two points, in 'KM' (the default, also for NULL) or 'MILES'.",
+        functions.scalar(
+                "GEO_DISTANCE(lat1 DOUBLE, lon1 DOUBLE, lat2 DOUBLE, lon2 DOUBLE [, unit STRING]) -> DOUBLE",
+                "Returns the great-circle distance between two points, in 'KM' (the default, also for NULL) "
+                        + "or 'MILES'.",
                 MathFunctions::distance).nullableFrom(4);
         declareTrigonometry(functions);
     }
@@ -50,10 +54,12 @@ final class MathFunctions {
                 call -> round(call, RoundingMode.FLOOR)).returning(MathFunctions::withCarryDigit);
 
         functions.scalar("ROUND(x NUMBER [, places INT]) -> NUMBER",
-                "Rounds to decimal places. Halves go up, so -1.5 gives -1. Without places, INT and DOUBLE give BIGINT.",
+                "Rounds to decimal places. Halves go up, so -1.5 gives -1. Without places, INT and DOUBLE "
+                        + "give BIGINT.",
                 call -> round(call, call.number(0) < 0 ? RoundingMode.HALF_DOWN : RoundingMode.HALF_UP))
                 .returning(MathFunctions::roundedType);
-        functions.scalar("TRUNC(x NUMBER [, places INT]) -> NUMBER", "Rounds towards zero. The type is that of ROUND.",
+        functions.scalar("TRUNC(x NUMBER [, places INT]) -> NUMBER",
+                "Rounds towards zero. The type is that of ROUND.",
                 call -> round(call, RoundingMode.DOWN)).returning(MathFunctions::roundedType);
     }
 
@@ -67,7 +73,8 @@ final class MathFunctions {
         unary(functions, "ASIN", "Returns the inverse sine, in radians.", StrictMath::asin);
         unary(functions, "ACOS", "Returns the inverse cosine, in radians.", StrictMath::acos);
         unary(functions, "ATAN", "Returns the inverse tangent, in radians.", StrictMath::atan);
-        functions.scalar("ATAN2(y DOUBLE, x DOUBLE) -> DOUBLE", "Returns the angle of the point (x, y), in radians.",
+        functions.scalar("ATAN2(y DOUBLE, x DOUBLE) -> DOUBLE",
+                "Returns the angle of the point (x, y), in radians.",
                 call -> StrictMath.atan2(call.number(0), call.number(1)));
 
         unary(functions, "SINH", "Returns the hyperbolic sine.", StrictMath::sinh);
@@ -78,8 +85,10 @@ final class MathFunctions {
         unary(functions, "RADIANS", "Converts degrees to radians.", StrictMath::toRadians);
     }
 
-    private static void unary(Declarations functions, String name, String summary, DoubleUnaryOperator operator) {
-        functions.scalar(name + "(x DOUBLE) -> DOUBLE", summary, call -> operator.applyAsDouble(call.number(0)));
+    private static void unary(Declarations functions, String name, String summary,
+            DoubleUnaryOperator operator) {
+        functions.scalar(name + "(x DOUBLE) -> DOUBLE", summary,
+                call -> operator.applyAsDouble(call.number(0)));
     }
 
     private static Object abs(Object value) {
@@ -103,14 +112,16 @@ final class MathFunctions {
 
     /** Rounding 9.9 up needs another digit. */
     private static SqlType withCarryDigit(Binding binding) {
-        return binding.type(0) instanceof Decimal type ? new Decimal(type.precision() + 1, type.scale()) : binding.type(0);
+        return binding.type(0) instanceof Decimal type ? new Decimal(type.precision() + 1, type.scale())
+                : binding.type(0);
     }
 
     private static SqlType roundedType(Binding binding) {
         if (binding.count() > 1) {
             return withCarryDigit(binding);
         }
-        return binding.type(0) instanceof Decimal type ? new Decimal(type.precision() - type.scale() + 1, 0) : Primitive.BIGINT;
+        return binding.type(0) instanceof Decimal type ? new Decimal(type.precision() - type.scale() + 1, 0)
+                : Primitive.BIGINT;
     }
 
     private static Object round(Call call, RoundingMode mode) {
@@ -120,22 +131,25 @@ final class MathFunctions {
         }
 
         BigDecimal value = Decimals.valueOf(call.get(0));
-        // Places beyond the digits of the value do not change the result, but would make BigDecimal allocate them.
+        // Places beyond the digits of the value do not change the result, but would make BigDecimal allocate
+        // them.
         int minPlaces = Math.min(0, value.scale() - value.precision() - 1);
         int places = Math.min(Math.max(call.integer(1, 0), minPlaces), value.scale());
 
         BigDecimal rounded = value.setScale(places, mode);
         return type instanceof Decimal decimal
-                ? Decimals.fit(rounded, decimal) : Casts.converter(Decimals.typeOf(rounded), type).apply(rounded);
+                ? Decimals.fit(rounded, decimal)
+                : Casts.converter(Decimals.typeOf(rounded), type).apply(rounded);
     }
 
     /** The haversine formula. */
     private static Object distance(Call call) {
-        double radius = switch (Objects.requireNonNullElse(call.string(4, null), "KM").toUpperCase(Locale.ROOT)) {
-            case "KM", "KILOMETER", "KILOMETERS", "KILOMETRE", "KILOMETRES" -> EARTH_RADIUS_KM;
-            case "MI", "MILE", "MILES" -> EARTH_RADIUS_MILES;
-            default -> throw new IllegalArgumentException("The unit must be 'KM' or 'MILES'.");
-        };
+        double radius =
+                switch (Objects.requireNonNullElse(call.string(4, null), "KM").toUpperCase(Locale.ROOT)) {
+                    case "KM", "KILOMETER", "KILOMETERS", "KILOMETRE", "KILOMETRES" -> EARTH_RADIUS_KM;
+                    case "MI", "MILE", "MILES" -> EARTH_RADIUS_MILES;
+                    default -> throw new IllegalArgumentException("The unit must be 'KM' or 'MILES'.");
+                };
 
         double from = radians(call.number(0), 90);
         double to = radians(call.number(2), 90);
@@ -147,7 +161,8 @@ final class MathFunctions {
 
     private static double radians(double degrees, int max) {
         if (Math.abs(degrees) > max) {
-            throw new IllegalArgumentException("The coordinate " + degrees + " is not between -" + max + " and " + max + ".");
+            throw new IllegalArgumentException(
+                    "The coordinate " + degrees + " is not between -" + max + " and " + max + ".");
         }
         return Math.toRadians(degrees);
     }

@@ -9,7 +9,8 @@ import java.util.function.UnaryOperator;
  *
  * @param subtractor undoes the merger, or is null if that is not possible
  */
-record MergingAggregate(SqlType type, SqlType stateType, Object init, RowState rowState, BinaryOperator<Object> merger,
+record MergingAggregate(SqlType type, SqlType stateType, Object init, RowState rowState,
+        BinaryOperator<Object> merger,
         BinaryOperator<Object> subtractor, UnaryOperator<Object> finisher) implements AggregateFunction {
     /** Returns the state of a single row, or null to ignore the row. */
     interface RowState {
@@ -17,8 +18,10 @@ record MergingAggregate(SqlType type, SqlType stateType, Object init, RowState r
     }
 
     /** Makes an aggregate whose state is its result, and that cannot retract. */
-    static MergingAggregate of(SqlType stateType, Object init, RowState rowState, BinaryOperator<Object> merger) {
-        return new MergingAggregate(stateType, stateType, init, rowState, merger, null, UnaryOperator.identity());
+    static MergingAggregate of(SqlType stateType, Object init, RowState rowState,
+            BinaryOperator<Object> merger) {
+        return new MergingAggregate(stateType, stateType, init, rowState, merger, null,
+                UnaryOperator.identity());
     }
 
     MergingAggregate withRetraction(BinaryOperator<Object> subtract) {

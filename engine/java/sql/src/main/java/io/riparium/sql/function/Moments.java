@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The means of x and y, and the sums of products of their deviations. Unlike sums of squares, these stay accurate for large
- * values that vary little (Chan, Golub and LeVeque, "Algorithms for Computing the Sample Variance", 1983).
+ * The means of x and y, and the sums of products of their deviations. Unlike sums of squares, these stay
+ * accurate for large values that vary little (Chan, Golub and LeVeque, "Algorithms for Computing the Sample
+ * Variance", 1983).
  */
 record Moments(double count, double meanX, double meanY, double xx, double yy, double xy) {
     private static final Moments EMPTY = new Moments(0, 0, 0, 0, 0, 0);
@@ -15,8 +16,9 @@ record Moments(double count, double meanX, double meanY, double xx, double yy, d
     /** With one argument, y is the same as x. */
     static AggregateFunction aggregate(Binding binding, Function<Moments, Double> result) {
         int last = binding.count() - 1;
-        MergingAggregate.RowState rowState = (row, sequence) -> row[0] instanceof Number x && row[last] instanceof Number y
-                ? new Moments(1, x.doubleValue(), y.doubleValue(), 0, 0, 0).toState() : null;
+        MergingAggregate.RowState rowState =
+                (row, sequence) -> row[0] instanceof Number x && row[last] instanceof Number y
+                        ? new Moments(1, x.doubleValue(), y.doubleValue(), 0, 0, 0).toState() : null;
         return MergingAggregate.of(new ArrayOf(Primitive.DOUBLE), EMPTY.toState(), rowState,
                 (first, second) -> of(first).plus(of(second), 1).toState())
                 .withRetraction((state, row) -> of(state).plus(of(row), -1).toState())
@@ -28,7 +30,8 @@ record Moments(double count, double meanX, double meanY, double xx, double yy, d
     }
 
     double correlation() {
-        return count < 2 || xx <= 0 || yy <= 0 ? Double.NaN : Math.max(-1, Math.min(1, xy / Math.sqrt(xx * yy)));
+        return count < 2 || xx <= 0 || yy <= 0 ? Double.NaN
+                : Math.max(-1, Math.min(1, xy / Math.sqrt(xx * yy)));
     }
 
     private Moments plus(Moments other, int sign) {

@@ -24,7 +24,10 @@ final class NumericAggregates {
                 .withRetraction((state, row) -> (Long) state - (Long) row);
     }
 
-    /** The state is wider than the result, so that a sum that has overflowed is right again when it is back in range. */
+    /**
+     * The state is wider than the result, so that a sum that has overflowed is right again when it is back in
+     * range.
+     */
     static AggregateFunction sum(Binding binding) {
         SqlType type = binding.resultType();
         if (type == Primitive.DOUBLE) {
@@ -41,7 +44,8 @@ final class NumericAggregates {
     }
 
     static AggregateFunction average(Binding binding) {
-        return total(binding).withResult(Primitive.DOUBLE, state -> countOf(state) == 0 ? 0.0 : sumOf(state) / countOf(state));
+        return total(binding).withResult(Primitive.DOUBLE,
+                state -> countOf(state) == 0 ? 0.0 : sumOf(state) / countOf(state));
     }
 
     static AggregateFunction extreme(Binding binding, BinaryOperator<Object> choose) {

@@ -21,7 +21,8 @@ record OffsetAggregate(SqlType valueType, boolean latest, boolean array, int cou
 
     @Override
     public SqlType stateType() {
-        return new ArrayOf(new Struct(List.of(new Column("SEQUENCE", Primitive.BIGINT), new Column("VALUE", valueType))));
+        return new ArrayOf(new Struct(
+                List.of(new Column("SEQUENCE", Primitive.BIGINT), new Column("VALUE", valueType))));
     }
 
     @Override

@@ -18,7 +18,8 @@ final class Overload {
     private boolean readsArguments = true;
 
     /** An aggregate has the factory, and other functions have the body. */
-    Overload(FunctionInfo info, Function<Call, Object> body, Function<Binding, AggregateFunction> aggregateFactory) {
+    Overload(FunctionInfo info, Function<Call, Object> body,
+            Function<Binding, AggregateFunction> aggregateFactory) {
         this.info = info;
         this.body = body;
         this.aggregateFactory = aggregateFactory;
@@ -45,7 +46,8 @@ final class Overload {
     /** Derives the overload for BYTES from one for STRING. The body sees one character for each byte. */
     Overload forBytes() {
         FunctionInfo bytesInfo = new FunctionInfo(info.name(), info.kind(), info.category(),
-                info.signature().replace(" STRING", " BYTES").replace("<STRING", "<BYTES"), "Does the same with bytes.");
+                info.signature().replace(" STRING", " BYTES").replace("<STRING", "<BYTES"),
+                "Does the same with bytes.");
 
         return new Overload(bytesInfo, call -> {
             for (int i = 0; call.has(i); i++) {
@@ -94,6 +96,7 @@ final class Overload {
         if (value instanceof List<?> list) {
             return list.stream().map(Overload::stringsToBytes).toList();
         }
-        return value instanceof String text ? ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1)) : value;
+        return value instanceof String text ? ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1))
+                : value;
     }
 }

@@ -3,7 +3,10 @@ package io.riparium.sql.function;
 import java.time.ZoneId;
 import java.util.function.UnaryOperator;
 
-/** Types of parameters that are a STRING in SQL, and that a function receives parsed. A literal is checked with the statement. */
+/**
+ * Types of parameters that are a STRING in SQL, and that a function receives parsed. A literal is checked
+ * with the statement.
+ */
 enum ParsedString {
     REGEX, PATTERN, ZONE, UNIT, JSONPATH, ENCODING;
 
@@ -40,7 +43,8 @@ enum ParsedString {
 
     private Object parse(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("The " + this + " is longer than " + MAX_LENGTH + " characters.");
+            throw new IllegalArgumentException(
+                    "The " + this + " is longer than " + MAX_LENGTH + " characters.");
         }
         return switch (this) {
             case REGEX -> new BoundedRegex(text);

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * Adds checkpoints to a regular expression wherever it could repeat or branch without reading a character.
- * A checkpoint is an empty lookahead. It always matches, and a matcher with transparent bounds asks the text for its length
- * at each one, which lets {@link BoundedRegex} count them.
+ * A checkpoint is an empty lookahead. It always matches, and a matcher with transparent bounds asks the text
+ * for its length at each one, which lets {@link BoundedRegex} count them.
  */
 final class RegexCheckpoints {
     private static final String CHECKPOINT = "(?=)";
@@ -21,7 +21,9 @@ final class RegexCheckpoints {
     private static final String ESCAPE = "\\\\(?:Q.*?(?:\\\\E|\\z)|[pPxN]\\{[^}#]*+}|c[^\\\\\\s#]|.)";
 
     private static final Pattern TOKEN =
-            Pattern.compile(String.join("|", GROUP_START, COUNT, ANCHOR_OR_REFERENCE, ESCAPE, "\\[\\^?]?", "."), Pattern.DOTALL);
+            Pattern.compile(
+                    String.join("|", GROUP_START, COUNT, ANCHOR_OR_REFERENCE, ESCAPE, "\\[\\^?]?", "."),
+                    Pattern.DOTALL);
     private static final Pattern COMMENT = Pattern.compile("\\s|#.*");
     private static final Pattern CAN_BE_EMPTY = Pattern.compile(ANCHOR_OR_REFERENCE);
     /** After these tokens, an alternative or an atom can end without having read anything. */
@@ -29,13 +31,17 @@ final class RegexCheckpoints {
 
     private RegexCheckpoints() {}
 
-    /** The expression must be valid. Throws IllegalArgumentException for one that cannot be divided into tokens reliably. */
+    /**
+     * The expression must be valid. Throws IllegalArgumentException for one that cannot be divided into
+     * tokens reliably.
+     */
     static String insert(String regex, int groupCount) {
         // Removing comments can join tokens, so the result is divided again, and must then be stable.
         String compact = String.join("", tokens(regex));
         List<String> tokens = tokens(compact);
         if (!String.join("", tokens).equals(compact) || tokens.contains("{") || tokens.contains("\\c")) {
-            throw new IllegalArgumentException("The regular expression has a comment or a quote inside a construct. Move it.");
+            throw new IllegalArgumentException(
+                    "The regular expression has a comment or a quote inside a construct. Move it.");
         }
 
         StringBuilder result = new StringBuilder();
@@ -62,16 +68,23 @@ final class RegexCheckpoints {
         return result.toString();
     }
 
-    /** An atomic group is repeated without recursion. The digits after a back reference's number are ordinary characters. */
+    /**
+     * An atomic group is repeated without recursion. The digits after a back reference's number are ordinary
+     * characters.
+     */
     private static String wrap(String token, int groupCount) {
         int end = token.length();
-        while (end > 2 && Character.isDigit(token.charAt(1)) && Integer.parseInt(token, 1, end, 10) > groupCount) {
+        while (end > 2 && Character.isDigit(token.charAt(1))
+                && Integer.parseInt(token, 1, end, 10) > groupCount) {
             end--;
         }
         return "(?>" + CHECKPOINT + token.substring(0, end) + ")" + token.substring(end);
     }
 
-    /** A character class is one token. Empty quotes are left out, as are the white space and the comments of the flag x. */
+    /**
+     * A character class is one token. Empty quotes are left out, as are the white space and the comments of
+     * the flag x.
+     */
     private static List<String> tokens(String regex) {
         List<String> tokens = new ArrayList<>();
         Deque<Boolean> outerComments = new ArrayDeque<>();
@@ -102,7 +115,8 @@ final class RegexCheckpoints {
                 if (!token.endsWith(")")) {
                     outerComments.push(comments);
                 }
-                comments = token.contains("x") && token.matches(FLAGS) ? !token.matches(".*-.*x.*") : comments;
+                comments =
+                        token.contains("x") && token.matches(FLAGS) ? !token.matches(".*-.*x.*") : comments;
             } else if (token.equals(")") && !outerComments.isEmpty()) {
                 comments = outerComments.pop();
             }

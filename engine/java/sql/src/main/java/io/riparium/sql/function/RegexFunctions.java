@@ -18,7 +18,8 @@ final class RegexFunctions {
         functions.scalar("REGEXP_REPLACE(text STRING, regex REGEX, replacement STRING) -> STRING",
                 "Replaces every match. $1 in the replacement is the first group.",
                 call -> regex(call, 1).match(call.string(0), matcher -> replace(matcher, call.string(2))));
-        functions.scalar("REGEXP_SPLIT_TO_ARRAY(text STRING, regex REGEX) -> ARRAY<STRING>", "Splits at every match.",
+        functions.scalar("REGEXP_SPLIT_TO_ARRAY(text STRING, regex REGEX) -> ARRAY<STRING>",
+                "Splits at every match.",
                 call -> regex(call, 1).match(call.string(0), matcher -> split(matcher, call.string(0))));
     }
 

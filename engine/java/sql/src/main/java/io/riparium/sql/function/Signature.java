@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * The parsed form of a text such as {@code SUBSTRING(text STRING, position INT [, length INT]) -> STRING}.
- * Parameters after "[" are optional, one with "..." takes one or more arguments, and {@code (T) => U} is a lambda.
+ * Parameters after "[" are optional, one with "..." takes one or more arguments, and {@code (T) => U} is a
+ * lambda.
  */
 final class Signature {
     /** A named parameter. */

@@ -25,10 +25,13 @@ final class StringFunctions {
                 call -> call.string(0).toUpperCase(Locale.ROOT));
         functions.scalar("LCASE(text STRING) -> STRING", "Converts to lower case.",
                 call -> call.string(0).toLowerCase(Locale.ROOT));
-        functions.scalar("INITCAP(text STRING) -> STRING", "Capitalizes each word, and converts the rest to lower case.",
+        functions.scalar("INITCAP(text STRING) -> STRING",
+                "Capitalizes each word, and converts the rest to lower case.",
                 call -> capitalize(call.string(0)));
-        functions.scalar("TRIM(text STRING) -> STRING", "Removes white space from both ends.", call -> call.string(0).trim());
-        functions.scalar("LEN(text STRING) -> INT", "Returns the number of characters.", call -> length(call.string(0)));
+        functions.scalar("TRIM(text STRING) -> STRING", "Removes white space from both ends.",
+                call -> call.string(0).trim());
+        functions.scalar("LEN(text STRING) -> INT", "Returns the number of characters.",
+                call -> length(call.string(0)));
 
         functions.scalar("CONCAT(values STRING...) -> STRING", "Joins strings. NULL counts as empty.",
                 call -> join("", call.from(0))).nullableFrom(0);
@@ -36,7 +39,8 @@ final class StringFunctions {
                 "Joins strings with a separator, and skips NULL values.",
                 call -> join(call.string(0), call.from(1))).nullableFrom(1);
         functions.scalar("SUBSTRING(text STRING, position INT [, length INT]) -> STRING",
-                "Returns the part that starts at a position, from 1. A negative position counts from the end.",
+                "Returns the part that starts at a position, from 1. A negative position counts "
+                        + "from the end.",
                 call -> substring(call.string(0), call.integer(1), call.integer(2, Integer.MAX_VALUE)));
         functions.scalar("LPAD(text STRING, length INT, padding STRING) -> STRING",
                 "Pads on the left, or truncates, to a length.", call -> pad(call, true));
@@ -44,13 +48,16 @@ final class StringFunctions {
                 "Pads on the right, or truncates, to a length.", call -> pad(call, false));
 
         functions.scalar("CHR(code INT) -> STRING", "Returns the character with a Unicode code point.",
-                call -> Character.isValidCodePoint(call.integer(0)) ? Character.toString(call.integer(0)) : null);
-        functions.scalar("CHR(escape STRING) -> STRING", "Returns the character of a UTF-16 escape such as '\\u00e9'.",
+                call -> Character.isValidCodePoint(call.integer(0)) ? Character.toString(call.integer(0))
+                        : null);
+        functions.scalar("CHR(escape STRING) -> STRING",
+                "Returns the character of a UTF-16 escape such as '\\u00e9'.",
                 call -> unescape(call.string(0)));
 
         functions.scalar("UUID() -> STRING", "Returns a random UUID.", call -> UUID.randomUUID().toString());
         functions.scalar("UUID(bytes BYTES) -> STRING", "Formats 16 bytes as a UUID.", StringFunctions::uuid);
-        functions.scalar("MD5(text STRING) -> STRING", "Returns the MD5 hash of the text in UTF-8, as hexadecimal digits.",
+        functions.scalar("MD5(text STRING) -> STRING",
+                "Returns the MD5 hash of the text in UTF-8, as hexadecimal digits.",
                 call -> md5(call.string(0)));
 
         declareSearches(functions);
@@ -60,15 +67,20 @@ final class StringFunctions {
 
     private static void declareSearches(Declarations functions) {
         functions.scalar("INSTR(text STRING, part STRING [, position INT [, occurrence INT]]) -> INT",
-                "Returns the position of a part, from 1, or 0 if it is missing or NULL. A negative position searches backwards.",
+                "Returns the position of a part, from 1, or 0 if it is missing or NULL. A negative position "
+                        + "searches backwards.",
                 StringFunctions::position).nullableFrom(0);
-        functions.scalar("REPLACE(text STRING, old STRING, new STRING) -> STRING", "Replaces every occurrence of a part.",
+        functions.scalar("REPLACE(text STRING, old STRING, new STRING) -> STRING",
+                "Replaces every occurrence of a part.",
                 call -> join(call.string(2), split(call.string(0), call.string(1))));
         functions.scalar("SPLIT(text STRING, delimiter STRING) -> ARRAY<STRING>",
                 "Splits at a delimiter, or into characters if it is empty.",
                 call -> call.string(0).isEmpty() ? List.of("") : split(call.string(0), call.string(1)));
-        functions.scalar("SPLIT_TO_MAP(text STRING, entry_delimiter STRING, key_delimiter STRING) -> MAP<STRING, STRING>",
-                "Splits into entries, and each entry into a key and a value. A second key delimiter ends the value.",
+        functions.scalar(
+                "SPLIT_TO_MAP(text STRING, entry_delimiter STRING, key_delimiter STRING) -> "
+                        + "MAP<STRING, STRING>",
+                "Splits into entries, and each entry into a key and a value. A second key delimiter ends "
+                        + "the value.",
                 StringFunctions::splitToMap);
     }
 
@@ -110,7 +122,8 @@ final class StringFunctions {
         int[] characters = text.codePoints().toArray();
         for (int i = 0; i < characters.length; i++) {
             boolean startsWord = i == 0 || Character.isWhitespace(characters[i - 1]);
-            characters[i] = startsWord ? Character.toTitleCase(characters[i]) : Character.toLowerCase(characters[i]);
+            characters[i] =
+                    startsWord ? Character.toTitleCase(characters[i]) : Character.toLowerCase(characters[i]);
         }
         return new String(characters, 0, characters.length);
     }
@@ -154,7 +167,8 @@ final class StringFunctions {
         }
 
         // Search the reversed text, where a match is found by its last character.
-        int mirrored = position(reverse(text), reverse(part), Math.max(1, -(long) from - length(part) + 1), call.integer(3, 1));
+        int mirrored = position(reverse(text), reverse(part), Math.max(1, -(long) from - length(part) + 1),
+                call.integer(3, 1));
         return mirrored == 0 ? 0 : length(text) - mirrored - length(part) + 2;
     }
 
@@ -203,7 +217,8 @@ final class StringFunctions {
 
     private static String md5(String text) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of().formatHex(
+                    MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("This Java runtime does not provide MD5.", e);
         }

@@ -1,6 +1,9 @@
 package io.riparium.sql.function;
 
-/** Knuth-Morris-Pratt search. String.indexOf takes quadratic time, and a record can supply both the text and the part. */
+/**
+ * Knuth-Morris-Pratt search. String.indexOf takes quadratic time, and a record can supply both the text and
+ * the part.
+ */
 final class SubstringSearch {
     private final String text;
     private final String part;
@@ -18,7 +21,10 @@ final class SubstringSearch {
         }
     }
 
-    /** Returns the index of the first match at or after an index, or -1. The index must be beyond the previous match's. */
+    /**
+     * Returns the index of the first match at or after an index, or -1. The index must be beyond the previous
+     * match's.
+     */
     int next(int from) {
         if (part.isEmpty()) {
             return from <= text.length() ? from : -1;

@@ -9,9 +9,11 @@ final class TableFunctions {
     private TableFunctions() {}
 
     static void declare(Declarations functions) {
-        functions.table("EXPLODE(array ARRAY<T>) -> T", "Makes a row for each element, and none for NULL.", call -> call.get(0));
+        functions.table("EXPLODE(array ARRAY<T>) -> T", "Makes a row for each element, and none for NULL.",
+                call -> call.get(0));
         functions.table("CUBE_EXPLODE(array ARRAY<T>) -> ARRAY<T>",
-                "Makes a row for each way to replace some of the elements with NULL.", call -> cube(call.list(0)));
+                "Makes a row for each way to replace some of the elements with NULL.",
+                call -> cube(call.list(0)));
     }
 
     private static List<List<Object>> cube(List<?> array) {

@@ -17,19 +17,26 @@ import java.time.temporal.WeekFields;
 import java.util.Locale;
 import java.util.Objects;
 
-/** A pattern of DateTimeFormatter, with English names. Any thread. Errors are IllegalArgumentException or DateTimeException. */
+/**
+ * A pattern of DateTimeFormatter, with English names. Any thread. Errors are IllegalArgumentException or
+ * DateTimeException.
+ */
 public final class TimePattern {
     private final DateTimeFormatter formatter;
 
     public TimePattern(String pattern) {
-        formatter = new DateTimeFormatterBuilder().parseCaseInsensitive().appendPattern(pattern).toFormatter(Locale.US);
+        formatter = new DateTimeFormatterBuilder().parseCaseInsensitive().appendPattern(pattern)
+                .toFormatter(Locale.US);
     }
 
     public String format(TemporalAccessor value) {
         return formatter.format(value);
     }
 
-    /** Fields that the pattern lacks are those of 1970-01-01T00:00. A zone or offset in the text overrides the default. */
+    /**
+     * Fields that the pattern lacks are those of 1970-01-01T00:00. A zone or offset in the text overrides the
+     * default.
+     */
     public ZonedDateTime parse(String text, ZoneId defaultZone) {
         TemporalAccessor parsed = formatter.parse(text);
         ZoneId zone = Objects.requireNonNullElse(parsed.query(TemporalQueries.zone()), defaultZone);
@@ -43,14 +50,16 @@ public final class TimePattern {
     }
 
     private static LocalDate date(TemporalAccessor parsed) {
-        if (!parsed.isSupported(ChronoField.YEAR) && parsed.isSupported(WeekFields.SUNDAY_START.weekBasedYear())) {
+        if (!parsed.isSupported(ChronoField.YEAR)
+                && parsed.isSupported(WeekFields.SUNDAY_START.weekBasedYear())) {
             throw new DateTimeException("YYYY in a pattern is the week-based year. Use yyyy.");
         }
         int year = field(parsed, ChronoField.YEAR, 1970);
         if (parsed.isSupported(ChronoField.DAY_OF_YEAR)) {
             return LocalDate.ofYearDay(year, parsed.get(ChronoField.DAY_OF_YEAR));
         }
-        return LocalDate.of(year, field(parsed, ChronoField.MONTH_OF_YEAR, 1), field(parsed, ChronoField.DAY_OF_MONTH, 1));
+        return LocalDate.of(year, field(parsed, ChronoField.MONTH_OF_YEAR, 1),
+                field(parsed, ChronoField.DAY_OF_MONTH, 1));
     }
 
     private static LocalTime time(TemporalAccessor parsed) {

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A type in a signature: a SQL type, a {@link ParsedString}, ANY, a lambda, or a type variable. A variable stands for the
- * common type of all arguments that use it. The variables are single letters, NUMBER, and SCALAR (any type with an order).
+ * A type in a signature: a SQL type, a {@link ParsedString}, ANY, a lambda, or a type variable. A variable
+ * stands for the common type of all arguments that use it. The variables are single letters, NUMBER, and
+ * SCALAR (any type with an order).
  *
- * @param parts the element of an array, the key and value of a map, or the parameters and then the result of a lambda
+ * @param parts the element of an array, the key and value of a map, or the parameters and then the result of
+ * a lambda
  */
 record TypePattern(String name, List<TypePattern> parts) {
     static final String LAMBDA = "=>";

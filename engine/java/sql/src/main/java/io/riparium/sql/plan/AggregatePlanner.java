@@ -39,7 +39,8 @@ final class AggregatePlanner {
         WindowSpec window = query.window() == null ? null : addWindow();
         Expression having = query.having() == null ? null : before.qualify(query.having());
         List<Expression> outputs =
-                Stream.concat(items.stream().map(SelectList.Item::expression), Stream.ofNullable(having)).toList();
+                Stream.concat(items.stream().map(SelectList.Item::expression), Stream.ofNullable(having))
+                        .toList();
 
         List<Step.AggregateCall> calls = new ArrayList<>();
         for (Call call : FunctionCalls.find(outputs.stream(), FunctionRegistry::isAggregate)) {
@@ -49,7 +50,8 @@ final class AggregatePlanner {
         // A misspelled aggregate is reported as such, before its arguments are found not to be grouped.
         outputs.forEach(after::compile);
         if (calls.isEmpty()) {
-            throw new SqlException(key.get(0).position(), "GROUP BY needs an aggregate function in SELECT or HAVING.",
+            throw new SqlException(key.get(0).position(),
+                    "GROUP BY needs an aggregate function in SELECT or HAVING.",
                     Corrections.append(items.get(items.size() - 1).origin().position(), ", COUNT(*)"));
         }
         outputs.forEach(this::requireGrouped);
@@ -58,13 +60,15 @@ final class AggregatePlanner {
                 || !input.key().hasKnownPartitions();
         Step step = new Step.Aggregate(input.step(), input.table(), keyFormulas, repartition, calls, window,
                 having == null ? null : after.compileCondition(having));
-        return new Relation(step, after, RelationKey.of(key, window == null ? null : window.keyWindow(), null), true);
+        return new Relation(step, after,
+                RelationKey.of(key, window == null ? null : window.keyWindow(), null), true);
     }
 
     private WindowSpec addWindow() {
         Position position = query.window().position();
         if (input.table()) {
-            throw new SqlException(position, "WINDOW needs a stream. Remove it, or declare a stream over the table's topic.");
+            throw new SqlException(position,
+                    "WINDOW needs a stream. Remove it, or declare a stream over the table's topic.");
         }
         for (Column bound : Schema.WINDOW_BOUNDS) {
             after = after.append(new ColumnRef(position, null, bound.name()), bound.type());
@@ -74,10 +78,13 @@ final class AggregatePlanner {
 
     private Step.AggregateCall addCall(Call call) {
         List<Formula> arguments = call.arguments().stream().map(before::compile).toList();
-        AggregateFunction function = FunctionCalls.bind(call, arguments, before.functionConfig(), FunctionRegistry::aggregate);
+        AggregateFunction function =
+                FunctionCalls.bind(call, arguments, before.functionConfig(), FunctionRegistry::aggregate);
         if (input.table() && !function.canRetract()) {
-            throw new SqlException(call.position(), call.name() + " cannot aggregate a table, because it cannot retract a row "
-                    + "that changes. Use COUNT, SUM, AVG, COLLECT_LIST, HISTOGRAM, STDDEV_SAMPLE or CORRELATION.");
+            throw new SqlException(call.position(), call.name()
+                    + " cannot aggregate a table, because it cannot retract a row "
+                    + "that changes. Use COUNT, SUM, AVG, COLLECT_LIST, HISTOGRAM, STDDEV_SAMPLE or "
+                    + "CORRELATION.");
         }
         after = after.append(call, function.type());
         return new Step.AggregateCall(before.text(call), function, arguments);
@@ -91,8 +98,10 @@ final class AggregatePlanner {
         if (expression instanceof ColumnRef) {
             Position at = expression.position();
             String column = before.text(expression);
-            throw new SqlException(at, column + " is not grouped. Add it to GROUP BY, or pass it to an aggregate function.",
-                    input.table() || at.text().endsWith("*") ? null : at.replacedBy("LATEST_BY_OFFSET(" + at.text() + ")"));
+            throw new SqlException(at,
+                    column + " is not grouped. Add it to GROUP BY, or pass it to an aggregate function.",
+                    input.table() || at.text().endsWith("*") ? null
+                            : at.replacedBy("LATEST_BY_OFFSET(" + at.text() + ")"));
         }
 
         expression.children().forEach(this::requireGrouped);

@@ -11,7 +11,8 @@ import io.riparium.sql.catalog.Source;
  * @param created a new or changed source, whose topic must be created if it is missing
  * @param stopQueryId equals startQueryId if a query is replaced and keeps its offsets and state
  */
-public record CatalogChange(Catalog catalog, String message, Source created, Source dropped, boolean deleteTopic,
+public record CatalogChange(Catalog catalog, String message, Source created, Source dropped,
+        boolean deleteTopic,
         String stopQueryId, String startQueryId, QueryPlan query) {
     static CatalogChange of(Catalog catalog, String message) {
         return new CatalogChange(catalog, message, null, null, false, null, null, null);
@@ -23,6 +24,7 @@ public record CatalogChange(Catalog catalog, String message, Source created, Sou
 
     CatalogChange starting(PersistentQuery entry, QueryPlan plan) {
         String replaced = catalog.queries().containsKey(entry.id()) ? entry.id() : null;
-        return new CatalogChange(catalog.with(entry), message, created, null, false, replaced, entry.id(), plan);
+        return new CatalogChange(catalog.with(entry), message, created, null, false, replaced, entry.id(),
+                plan);
     }
 }

@@ -10,6 +10,9 @@ public interface ClusterFacts {
     /** Returns null if the topic does not exist. */
     Topic topic(String name);
 
-    /** Returns the columns of the format's schema ID, or else of the topic's latest schema, or else an empty list. */
+    /**
+     * Returns the columns of the format's schema ID, or else of the topic's latest schema, or else an empty
+     * list.
+     */
     List<Column> registeredColumns(String topic, boolean key, FormatSpec format);
 }

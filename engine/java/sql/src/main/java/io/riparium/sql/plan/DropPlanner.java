@@ -38,7 +38,8 @@ final class DropPlanner {
 
         PersistentQuery own = catalog.materializer(source.name());
         Catalog rest = (own == null ? catalog : catalog.withoutQuery(own.id())).withoutSource(source.name());
-        return new CatalogChange(rest, source.table() ? "Table dropped" : "Stream dropped", null, source, drop.deleteTopic(),
+        return new CatalogChange(rest, source.table() ? "Table dropped" : "Stream dropped", null, source,
+                drop.deleteTopic(),
                 own == null ? null : own.id(), null, null);
     }
 
@@ -47,8 +48,9 @@ final class DropPlanner {
         if (!ids.isEmpty()) {
             List<String> cascade = new ArrayList<>();
             removeDependents(name.value(), new HashSet<>(), cascade);
-            throw new SqlException(name.position(), "Cannot drop " + name + " while queries use it: " + String.join(", ", ids)
-                    + ". First run: " + String.join(" ", cascade),
+            throw new SqlException(name.position(),
+                    "Cannot drop " + name + " while queries use it: " + String.join(", ", ids)
+                            + ". First run: " + String.join(" ", cascade),
                     Corrections.prepend(context.position(), String.join("\n", cascade) + "\n"));
         }
     }
@@ -57,13 +59,17 @@ final class DropPlanner {
         SourceRules.requireWritable(source, name);
         for (Source other : catalog.sources().values()) {
             if (other != source && other.topic().name().equals(source.topic().name())) {
-                throw new SqlException(name.position(), other.name() + " also uses the topic '" + source.topic().name()
-                        + "'. Drop it first, or keep the topic.", dropStatement(source));
+                throw new SqlException(name.position(),
+                        other.name() + " also uses the topic '" + source.topic().name()
+                                + "'. Drop it first, or keep the topic.",
+                        dropStatement(source));
             }
         }
     }
 
-    /** Adds the statements that remove everything derived from the source, in an order in which they succeed. */
+    /**
+     * Adds the statements that remove everything derived from the source, in an order in which they succeed.
+     */
     private void removeDependents(String source, Set<String> visited, List<String> statements) {
         for (PersistentQuery query : dependents(source)) {
             if (!visited.add(query.id())) {

@@ -14,7 +14,10 @@ import io.riparium.sql.types.SqlType;
 import java.util.Arrays;
 import java.util.List;
 
-/** Chooses a source's formats from WITH, then from the source it is derived from, then from the default properties. */
+/**
+ * Chooses a source's formats from WITH, then from the source it is derived from, then from the default
+ * properties.
+ */
 final class FormatResolver {
     private static final String WRAP = "WRAP_SINGLE_VALUE";
 
@@ -25,29 +28,35 @@ final class FormatResolver {
         this.context = context;
         this.with = with;
         if (with.has("FORMAT") && (with.has("KEY_FORMAT") || with.has("VALUE_FORMAT"))) {
-            throw with.error("FORMAT", "FORMAT sets both formats. Use either FORMAT, or KEY_FORMAT and VALUE_FORMAT.");
+            throw with.error("FORMAT",
+                    "FORMAT sets both formats. Use either FORMAT, or KEY_FORMAT and VALUE_FORMAT.");
         }
     }
 
     /** The inherited format may be null. */
     FormatSpec key(FormatSpec inherited) {
-        Format format = format(true, inherited, context.property("ksql.persistence.default.format.key", "KAFKA"));
+        Format format =
+                format(true, inherited, context.property("ksql.persistence.default.format.key", "KAFKA"));
         return spec(true, format, inherited, null, with.text("KEY_SCHEMA_FULL_NAME"));
     }
 
     FormatSpec value(FormatSpec inherited, int columnCount) {
-        Format format = format(false, inherited, context.property("ksql.persistence.default.format.value", null));
+        Format format =
+                format(false, inherited, context.property("ksql.persistence.default.format.value", null));
 
         Boolean wrap = with.flag(WRAP);
         String byDefault = context.property("ksql.persistence.wrap.single.values", null);
-        if (wrap == null && columnCount == 1 && byDefault != null && format.supportsWrapping(Boolean.parseBoolean(byDefault))) {
+        if (wrap == null && columnCount == 1 && byDefault != null
+                && format.supportsWrapping(Boolean.parseBoolean(byDefault))) {
             wrap = Boolean.valueOf(byDefault);
         }
 
         if (with.has("VALUE_SCHEMA_FULL_NAME") && with.has("VALUE_AVRO_SCHEMA_FULL_NAME")) {
-            throw with.error("VALUE_AVRO_SCHEMA_FULL_NAME", "VALUE_SCHEMA_FULL_NAME already names the schema. Remove one.");
+            throw with.error("VALUE_AVRO_SCHEMA_FULL_NAME",
+                    "VALUE_SCHEMA_FULL_NAME already names the schema. Remove one.");
         }
-        String name = with.text(with.has("VALUE_SCHEMA_FULL_NAME") ? "VALUE_SCHEMA_FULL_NAME" : "VALUE_AVRO_SCHEMA_FULL_NAME");
+        String name = with.text(with.has("VALUE_SCHEMA_FULL_NAME") ? "VALUE_SCHEMA_FULL_NAME"
+                : "VALUE_AVRO_SCHEMA_FULL_NAME");
         return spec(false, format, inherited, wrap, name);
     }
 
@@ -55,7 +64,8 @@ final class FormatResolver {
         Long id = with.number(idProperty(key), 1, Integer.MAX_VALUE);
         return new FormatSpec(format, delimiter(part(key) + "_DELIMITER", format, inherited), wrap, name,
                 id == null ? null : id.intValue(),
-                nullable(part(key) + "_PROTOBUF_NULLABLE_REPRESENTATION", format, id == null ? inherited : null));
+                nullable(part(key) + "_PROTOBUF_NULLABLE_REPRESENTATION", format,
+                        id == null ? inherited : null));
     }
 
     /** Returns the window that WINDOW_TYPE and WINDOW_SIZE declare, or null. */
@@ -66,7 +76,8 @@ final class FormatResolver {
 
         WindowType type = Arrays.stream(WindowType.values())
                 .filter(candidate -> candidate.name().equalsIgnoreCase(with.text("WINDOW_TYPE"))).findFirst()
-                .orElseThrow(() -> with.error("WINDOW_TYPE", "WINDOW_TYPE must be TUMBLING, HOPPING or SESSION.", "'TUMBLING'"));
+                .orElseThrow(() -> with.error("WINDOW_TYPE",
+                        "WINDOW_TYPE must be TUMBLING, HOPPING or SESSION.", "'TUMBLING'"));
         if (type == WindowType.SESSION) {
             if (with.has("WINDOW_SIZE")) {
                 throw with.error("WINDOW_SIZE", "Sessions have no fixed size. Remove WINDOW_SIZE.");
@@ -76,7 +87,8 @@ final class FormatResolver {
 
         long size = with.has("WINDOW_SIZE") ? Parser.duration(with.literal("WINDOW_SIZE")).toMillis() : 0;
         if (size == 0) {
-            throw with.error("WINDOW_SIZE", type + " needs a WINDOW_SIZE, because keys hold only the start.", "'1 MINUTE'");
+            throw with.error("WINDOW_SIZE", type + " needs a WINDOW_SIZE, because keys hold only the start.",
+                    "'1 MINUTE'");
         }
         return new KeyWindow(type, size);
     }
@@ -90,16 +102,18 @@ final class FormatResolver {
 
         if (columns.isEmpty()) {
             String part = key ? "key" : "value";
-            throw with.error(property(key), "The schema registry has no subject '" + topic + "-" + part + "'. Declare the "
-                    + part + " columns, or register a schema.");
+            throw with.error(property(key),
+                    "The schema registry has no subject '" + topic + "-" + part + "'. Declare the "
+                            + part + " columns, or register a schema.");
         }
         return columns;
     }
 
     void requireUndeclared(boolean key, List<Column> declared) {
         if (with.has(idProperty(key)) && !declared.isEmpty()) {
-            throw with.error(idProperty(key), "The schema with this ID defines the columns. Remove either " + idProperty(key)
-                    + " or the column " + declared.get(0).name() + ".");
+            throw with.error(idProperty(key),
+                    "The schema with this ID defines the columns. Remove either " + idProperty(key)
+                            + " or the column " + declared.get(0).name() + ".");
         }
     }
 

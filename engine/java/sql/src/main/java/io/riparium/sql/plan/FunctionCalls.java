@@ -23,7 +23,8 @@ final class FunctionCalls {
 
     /** Returns the distinct calls whose names match. */
     static List<Call> find(Stream<Expression> expressions, Predicate<String> matches) {
-        return expressions.flatMap(Expression::walk).filter(part -> part instanceof Call call && matches.test(call.name()))
+        return expressions.flatMap(Expression::walk)
+                .filter(part -> part instanceof Call call && matches.test(call.name()))
                 .map(Call.class::cast).distinct().toList();
     }
 

@@ -29,8 +29,10 @@ final class InsertValuesPlanner {
         Source target = catalog.require(insert.target());
         List<Column> columns = columns(target.schema(), insert.columns());
         if (columns.size() != insert.values().size()) {
-            throw new SqlException(insert.target().position(), "Expected " + columns.size() + " values but found "
-                    + insert.values().size() + ". Give one for each of " + String.join(", ", Schema.names(columns)) + ".");
+            throw new SqlException(insert.target().position(),
+                    "Expected " + columns.size() + " values but found "
+                            + insert.values().size() + ". Give one for each of "
+                            + String.join(", ", Schema.names(columns)) + ".");
         }
 
         Map<String, Object> values = new HashMap<>();
@@ -60,7 +62,8 @@ final class InsertValuesPlanner {
                 throw Spelling.unknown("column", name, known.keySet(), "The columns are " + schema + ".");
             }
             if (!columns.add(known.get(name.value()))) {
-                throw new SqlException(name.position(), "The column " + name + " is listed twice. Remove one.");
+                throw new SqlException(name.position(),
+                        "The column " + name + " is listed twice. Remove one.");
             }
         }
 
@@ -68,11 +71,13 @@ final class InsertValuesPlanner {
     }
 
     private static Object evaluate(Expression expression, Column column) {
-        Evaluator evaluator = ExpressionCompiler.compileAs(expression, Scope.EMPTY, column.type()).evaluator();
+        Evaluator evaluator =
+                ExpressionCompiler.compileAs(expression, Scope.EMPTY, column.type()).evaluator();
         try {
             return RowBudget.current().column(column.type(), () -> evaluator.evaluate(new Object[0]));
         } catch (RuntimeException e) {
-            throw new SqlException(expression.position(), "Invalid value for " + column + ": " + e.getMessage());
+            throw new SqlException(expression.position(),
+                    "Invalid value for " + column + ": " + e.getMessage());
         }
     }
 }

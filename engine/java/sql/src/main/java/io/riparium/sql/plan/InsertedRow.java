@@ -10,9 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A row to write to a source's topic. The key is null if all its columns are. A null timestamp means the present time. */
+/**
+ * A row to write to a source's topic. The key is null if all its columns are. A null timestamp means the
+ * present time.
+ */
 public record InsertedRow(Source target, Row key, Row value, Long timestamp) {
-    /** Takes values of the columns' types by column name, and optionally ROWTIME. Throws IllegalArgumentException. */
+    /**
+     * Takes values of the columns' types by column name, and optionally ROWTIME. Throws
+     * IllegalArgumentException.
+     */
     public static InsertedRow of(Source target, Map<String, Object> values) {
         String problem = problem(target, values);
         if (problem != null) {
@@ -25,7 +31,8 @@ public record InsertedRow(Source target, Row key, Row value, Long timestamp) {
 
     private static String problem(Source target, Map<String, Object> values) {
         if (target.encoding().window() != null) {
-            return "Cannot insert values into " + target.name() + ", which is windowed. Insert them into its input.";
+            return "Cannot insert values into " + target.name()
+                    + ", which is windowed. Insert them into its input.";
         }
 
         for (HeaderColumn header : target.schema().headers()) {

@@ -51,7 +51,8 @@ final class JoinPlanner {
         }
 
         Step.JoinInput input(boolean rekey, Source partitionedLike) {
-            return new Step.JoinInput(relation.step(), relation.scope().width(), formula, key().window(), rekey,
+            return new Step.JoinInput(relation.step(), relation.scope().width(), formula, key().window(),
+                    rekey,
                     rekey || !key().isPartitionedLike(partitionedLike), partitionedLike);
         }
     }
@@ -89,14 +90,19 @@ final class JoinPlanner {
             Step step = new Step.Join(number, kind, join.type(), left.input(false, left.ownPartitioning()),
                     right.input(false, right.ownPartitioning()), null);
             RelationKey key = new RelationKey(left.key().parts(), null, left.ownPartitioning());
-            return new Relation(step, new RowScope(both.fields(), Map.of(), both.width() + 1, both.functionConfig()), key, true);
+            return new Relation(step,
+                    new RowScope(both.fields(), Map.of(), both.width() + 1, both.functionConfig()), key,
+                    true);
         }
 
         checkPartitionCounts();
-        // The right side stays in place if it can, because a table that is repartitioned lags behind the stream.
-        Source like = Stream.of(right, left).filter(Side::onKey).map(Side::ownPartitioning).filter(Objects::nonNull)
-                .findFirst().orElse(null);
-        return result(new Step.Join(number, kind, join.type(), left.input(!left.onKey(), like), right.input(!right.onKey(), like),
+        // The right side stays in place if it can, because a table that is repartitioned lags behind the
+        // stream.
+        Source like =
+                Stream.of(right, left).filter(Side::onKey).map(Side::ownPartitioning).filter(Objects::nonNull)
+                        .findFirst().orElse(null);
+        return result(new Step.Join(number, kind, join.type(), left.input(!left.onKey(), like),
+                right.input(!right.onKey(), like),
                 join.within()), like);
     }
 
@@ -111,18 +117,22 @@ final class JoinPlanner {
         }
 
         List<Field> fields = new ArrayList<>(both.fields());
-        fields.removeIf(field -> field.qualifier() == null && !selectable.contains(field.reference(join.position())));
+        fields.removeIf(
+                field -> field.qualifier() == null && !selectable.contains(field.reference(join.position())));
         equal.removeIf(expression -> expression instanceof ColumnRef && !selectable.contains(expression));
 
         if (selectable.isEmpty()) {
-            Field rowKey = new Field(null, new Column(rowKeyName(fields), left.formula().type()), Field.Role.KEY, both.width());
+            Field rowKey = new Field(null, new Column(rowKeyName(fields), left.formula().type()),
+                    Field.Role.KEY, both.width());
             fields.add(0, rowKey);
             selectable.add(rowKey.reference(join.position()));
             equal.addAll(selectable);
         }
 
-        RelationKey key = new RelationKey(List.of(new RelationKey.Part(selectable, equal)), left.key().window(), partitionedLike);
-        return new Relation(step, new RowScope(fields, Map.of(), both.width() + 1, both.functionConfig()), key,
+        RelationKey key = new RelationKey(List.of(new RelationKey.Part(selectable, equal)),
+                left.key().window(), partitionedLike);
+        return new Relation(step, new RowScope(fields, Map.of(), both.width() + 1, both.functionConfig()),
+                key,
                 left.relation().table());
     }
 
@@ -159,29 +169,38 @@ final class JoinPlanner {
         Within within = join.within();
         if (kind == Step.JoinKind.STREAM_STREAM) {
             if (within == null) {
-                throw new SqlException(join.position(), "A join of two streams needs WITHIN, the longest time between rows that "
-                        + "match.", Corrections.append(join.relation().position(), " WITHIN 1 HOUR"));
+                throw new SqlException(join.position(),
+                        "A join of two streams needs WITHIN, the longest time between rows that "
+                                + "match.",
+                        Corrections.append(join.relation().position(), " WITHIN 1 HOUR"));
             }
         } else if (within != null) {
-            throw new SqlException(join.position(), "WITHIN applies only to a join of two streams.", within.position().removed());
-        } else if (kind != Step.JoinKind.TABLE_TABLE && (join.type() == JoinType.RIGHT || join.type() == JoinType.FULL)) {
-            throw error((left.relation().table() ? "A foreign-key join" : "A stream-table join") + " must be INNER or LEFT.");
-        }
+            throw new SqlException(join.position(), "WITHIN applies only to a join of two streams.",
+                    within.position().removed());
+        } else
+            if (kind != Step.JoinKind.TABLE_TABLE
+                    && (join.type() == JoinType.RIGHT || join.type() == JoinType.FULL)) {
+                        throw error((left.relation().table() ? "A foreign-key join" : "A stream-table join")
+                                + " must be INNER or LEFT.");
+                    }
     }
 
     private void checkKeys() {
         if (right.relation().table() && !right.onKey()) {
-            throw new SqlException(right.expression().position(), "A table on the right must be joined on its whole primary key, "
-                    + String.join(", ", Schema.names(right.source().schema().key()))
-                    + ". To join on something else, derive a table with that key by GROUP BY.");
+            throw new SqlException(right.expression().position(),
+                    "A table on the right must be joined on its whole primary key, "
+                            + String.join(", ", Schema.names(right.source().schema().key()))
+                            + ". To join on something else, derive a table with that key by GROUP BY.");
         }
 
         SqlType from = left.formula().type();
         SqlType to = right.formula().type();
         if (!from.equals(to)) {
             Position at = left.expression().position();
-            throw new SqlException(at, "The sides of ON have different types, " + from + " and " + to + ". Use CAST.",
-                    Casts.explicitConverter(from, to) == null ? null : at.replacedBy("CAST(" + at.text() + " AS " + to + ")"));
+            throw new SqlException(at,
+                    "The sides of ON have different types, " + from + " and " + to + ". Use CAST.",
+                    Casts.explicitConverter(from, to) == null ? null
+                            : at.replacedBy("CAST(" + at.text() + " AS " + to + ")"));
         }
     }
 
@@ -193,7 +212,8 @@ final class JoinPlanner {
         }
 
         if (first == null || second == null || first.session() != second.session()) {
-            throw error("A windowed source can be joined only with a source that has the same kind of window.");
+            throw error(
+                    "A windowed source can be joined only with a source that has the same kind of window.");
         }
         if (!left.onKey() || !right.onKey()) {
             throw error("Windowed sources can be joined only on their keys.");
@@ -205,8 +225,10 @@ final class JoinPlanner {
         int second = context.topicOf(right.source()).partitions();
         if (first != second) {
             String name = right.source().name();
-            throw error("The partition counts differ: " + left.source().name() + " has " + first + " and " + name + " has "
-                    + second + ". Join a copy: CREATE " + right.source().kind() + " " + SqlFormatter.name(name + "_" + first)
+            throw error("The partition counts differ: " + left.source().name() + " has " + first + " and "
+                    + name + " has "
+                    + second + ". Join a copy: CREATE " + right.source().kind() + " "
+                    + SqlFormatter.name(name + "_" + first)
                     + " WITH (PARTITIONS = " + first + ") AS SELECT * FROM " + SqlFormatter.name(name) + ";");
         }
     }

@@ -35,7 +35,8 @@ final class PersistentQueryPlanner {
     }
 
     CatalogChange create(CreateAsSelect create) {
-        CatalogChange unchanged = SourceRules.ifNameTaken(catalog, create.name(), create.orReplace(), create.ifNotExists());
+        CatalogChange unchanged =
+                SourceRules.ifNameTaken(catalog, create.name(), create.orReplace(), create.ifNotExists());
         if (unchanged != null) {
             return unchanged;
         }
@@ -57,8 +58,9 @@ final class PersistentQueryPlanner {
         String id = replaced == null ? queryId((table ? "CTAS_" : "CSAS_") + sink.name()) : replaced.id();
         PersistentQuery entry = entry(id, plan, sink, true);
         if (replaced != null && !replaced.stateLayout().equals(entry.stateLayout())) {
-            throw SourceRules.cannotReplace(create.name(), "the stored state would not fit, because the sources, joins, joined "
-                    + "columns, keys, aggregates or windows differ");
+            throw SourceRules.cannotReplace(create.name(),
+                    "the stored state would not fit, because the sources, joins, joined "
+                            + "columns, keys, aggregates or windows differ");
         }
 
         String message = (replaced == null ? "Created" : "Replaced") + " query with ID " + id;
@@ -72,24 +74,29 @@ final class PersistentQueryPlanner {
 
         SelectList select = select(insert.query());
         if (target.table() || select.input().table()) {
-            throw new SqlException(position, "INSERT ... SELECT only copies a stream into a stream. Use CREATE TABLE AS SELECT.");
+            throw new SqlException(position,
+                    "INSERT ... SELECT only copies a stream into a stream. Use CREATE TABLE AS SELECT.");
         }
         if (!target.schema().headers().isEmpty()) {
-            throw new SqlException(position, "Header columns are read-only. Insert into a stream that has none.");
+            throw new SqlException(position,
+                    "Header columns are read-only. Insert into a stream that has none.");
         }
 
         select.widenDecimals(target.schema().value());
         if (!select.sinkSchema().equals(target.schema())) {
-            throw new SqlException(position, "The query gives (" + select.sinkSchema() + "), but " + target.name() + " has ("
-                    + target.schema() + "). Match the columns with AS, CAST and PARTITION BY.");
+            throw new SqlException(position,
+                    "The query gives (" + select.sinkSchema() + "), but " + target.name() + " has ("
+                            + target.schema() + "). Match the columns with AS, CAST and PARTITION BY.");
         }
         if (!Objects.equals(select.input().key().window(), target.encoding().window())) {
-            throw new SqlException(position, "The keys of the query and of " + target.name() + " must have the same window.");
+            throw new SqlException(position,
+                    "The keys of the query and of " + target.name() + " must have the same window.");
         }
 
         QueryPlan plan = plan(insert.query(), select, target);
         String id = queryId("INSERTQUERY");
-        return CatalogChange.of(catalog, "Created query with ID " + id).starting(entry(id, plan, target, false), plan);
+        return CatalogChange.of(catalog, "Created query with ID " + id)
+                .starting(entry(id, plan, target, false), plan);
     }
 
     /** Adds the query that keeps a new SOURCE table in a store. */
@@ -98,16 +105,19 @@ final class PersistentQueryPlanner {
         List<Column> columns = table.schema().columns();
         int keyCount = table.schema().key().size();
         List<Formula> values = IntStream.range(keyCount, columns.size())
-                .mapToObj(i -> new Formula(columns.get(i).name(), columns.get(i).type(), row -> row[i])).toList();
+                .mapToObj(i -> new Formula(columns.get(i).name(), columns.get(i).type(), row -> row[i]))
+                .toList();
         Projection projection = new Projection(columns.subList(keyCount, columns.size()), values, List.of());
-        QueryPlan plan = new QueryPlan(new Step.Scan(table, List.of()), projection, true, table.encoding().window(), null, null);
+        QueryPlan plan = new QueryPlan(new Step.Scan(table, List.of()), projection, true,
+                table.encoding().window(), null, null);
         return change.starting(entry(queryId("CST_" + table.name()), plan, table, true), plan);
     }
 
     private SelectList select(Query query) {
         if (query.limit() != null) {
             Position limit = query.limit().position();
-            throw new SqlException(limit, "A persistent query runs until it is terminated. Remove LIMIT.", limit.removed());
+            throw new SqlException(limit, "A persistent query runs until it is terminated. Remove LIMIT.",
+                    limit.removed());
         }
         return new QueryPlanner(context, query).plan(true);
     }
@@ -115,9 +125,11 @@ final class PersistentQueryPlanner {
     private static QueryPlan plan(Query query, SelectList select, Source sink) {
         QueryPlan plan = select.plan(select.valueProjection(), sink, null);
         String topic = sink.topic().name();
-        if (query.where() == null && plan.sources().stream().anyMatch(source -> source.topic().name().equals(topic))) {
-            throw new SqlException(query.from().position(), "The query would read its own output from '" + topic
-                    + "' for ever. Write to another topic.");
+        if (query.where() == null
+                && plan.sources().stream().anyMatch(source -> source.topic().name().equals(topic))) {
+            throw new SqlException(query.from().position(),
+                    "The query would read its own output from '" + topic
+                            + "' for ever. Write to another topic.");
         }
         return plan;
     }
@@ -126,7 +138,8 @@ final class PersistentQueryPlanner {
         WithClause with = new WithClause(create.name(), create.properties());
         FormatResolver formats = new FormatResolver(context, with);
         if (formats.window() != null) {
-            throw with.error("WINDOW_TYPE", "The window of a result comes from its query. Remove WINDOW_TYPE and WINDOW_SIZE.");
+            throw with.error("WINDOW_TYPE",
+                    "The window of a result comes from its query. Remove WINDOW_TYPE and WINDOW_SIZE.");
         }
 
         Source leftmost = catalog.require(create.query().from().name());
@@ -138,7 +151,8 @@ final class PersistentQueryPlanner {
             key = null;
         }
 
-        Encoding encoding = new Encoding(formats.key(key), formats.value(leftmost.encoding().value(), schema.value().size()),
+        Encoding encoding = new Encoding(formats.key(key),
+                formats.value(leftmost.encoding().value(), schema.value().size()),
                 select.input().key().window());
         formats.validate(schema, encoding);
         TopicResolver.checkRetention(with, create.kind().table(), encoding.window());
@@ -157,11 +171,13 @@ final class PersistentQueryPlanner {
         long windowRetentionMs = 0;
         if (window != null && window.retention() != null) {
             windowRetentionMs = window.retention().toMillis();
-            template = new Topic(template.name(), template.partitions(), template.replicas(), windowRetentionMs);
+            template =
+                    new Topic(template.name(), template.partitions(), template.replicas(), windowRetentionMs);
         }
 
         String byDefault = context.property("ksql.output.topic.name.prefix", "") + create.name();
-        return TopicResolver.resolve(context, with, Objects.requireNonNullElse(with.text("KAFKA_TOPIC"), byDefault), template,
+        return TopicResolver.resolve(context, with,
+                Objects.requireNonNullElse(with.text("KAFKA_TOPIC"), byDefault), template,
                 windowRetentionMs);
     }
 

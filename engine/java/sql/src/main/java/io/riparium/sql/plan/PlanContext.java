@@ -17,7 +17,8 @@ record PlanContext(Catalog catalog, Map<String, ?> properties, Position position
     }
 
     FunctionConfig functionConfig() {
-        return new FunctionConfig(limit(FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.DEFAULT.collectListLimit()),
+        return new FunctionConfig(
+                limit(FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.DEFAULT.collectListLimit()),
                 limit(FunctionConfig.COLLECT_SET_LIMIT, FunctionConfig.DEFAULT.collectSetLimit()));
     }
 
@@ -25,7 +26,9 @@ record PlanContext(Catalog catalog, Map<String, ?> properties, Position position
         return Integer.parseInt(property(name, String.valueOf(defaultValue)).strip());
     }
 
-    /** Returns the source's topic as it is now. It may have gained partitions since the source was declared. */
+    /**
+     * Returns the source's topic as it is now. It may have gained partitions since the source was declared.
+     */
     Topic topicOf(Source source) {
         Topic topic = facts.topic(source.topic().name());
         if (topic == null) {

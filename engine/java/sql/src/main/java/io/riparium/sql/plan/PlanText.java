@@ -66,13 +66,16 @@ final class PlanText {
 
     private static String join(Step.Join join) {
         String kind = join.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        String text = "Join (" + join.type() + ", " + kind + ") on " + join.left().key() + " = " + join.right().key();
+        String text = "Join (" + join.type() + ", " + kind + ") on " + join.left().key() + " = "
+                + join.right().key();
         Within within = join.within();
         if (within != null) {
-            text += ", from " + within.before().toMillis() + " ms before to " + within.after().toMillis() + " ms after"
+            text += ", from " + within.before().toMillis() + " ms before to " + within.after().toMillis()
+                    + " ms after"
                     + (within.grace() == null ? "" : ", grace " + within.grace().toMillis() + " ms");
         }
-        return text + "\n  " + describe(join.right().step()) + repartition(join.left()) + repartition(join.right());
+        return text + "\n  " + describe(join.right().step()) + repartition(join.left())
+                + repartition(join.right());
     }
 
     private static String repartition(Step.JoinInput input) {
@@ -81,16 +84,20 @@ final class PlanText {
     }
 
     private static String aggregate(Step.Aggregate aggregate) {
-        String text = (aggregate.repartition() ? "Repartition by " + list(aggregate.key()) + "\n" : "") + "Aggregate "
-                + list(aggregate.calls().stream().map(Step.AggregateCall::text).toList()) + " by " + list(aggregate.key());
+        String text = (aggregate.repartition() ? "Repartition by " + list(aggregate.key()) + "\n" : "")
+                + "Aggregate "
+                + list(aggregate.calls().stream().map(Step.AggregateCall::text).toList()) + " by "
+                + list(aggregate.key());
 
         WindowSpec window = aggregate.window();
         if (window == null) {
             return text;
         }
         return text + "\n  " + window.type() + " window of " + window.size() + " ms"
-                + (window.type() == WindowType.HOPPING ? " every " + window.advance() + " ms" : "") + ", grace " + window.grace()
-                + " ms, retention " + window.retention() + " ms" + (window.emitFinal() ? ", final results only" : "");
+                + (window.type() == WindowType.HOPPING ? " every " + window.advance() + " ms" : "")
+                + ", grace " + window.grace()
+                + " ms, retention " + window.retention() + " ms"
+                + (window.emitFinal() ? ", final results only" : "");
     }
 
     private static String list(List<?> items) {

@@ -20,7 +20,10 @@ import java.util.Map;
 
 /** Plans one statement. Every method throws SqlException to reject it. Equal inputs give equal plans. */
 public final class Planner {
-    /** Must increase when a stored statement would get other results, columns, stores, internal topics or state layouts. */
+    /**
+     * Must increase when a stored statement would get other results, columns, stores, internal topics or
+     * state layouts.
+     */
     public static final int VERSION = 3;
 
     private final Catalog catalog;
@@ -33,7 +36,10 @@ public final class Planner {
         this.parsed = parsed;
     }
 
-    /** Plans CREATE, INSERT ... SELECT, ALTER or DROP. The ID of a new query ends with the number, which must be unique. */
+    /**
+     * Plans CREATE, INSERT ... SELECT, ALTER or DROP. The ID of a new query ends with the number, which must
+     * be unique.
+     */
     public CatalogChange change(ClusterFacts facts, long queryNumber) {
         PlanContext context = context(facts);
         Statement statement = parsed.statement();
@@ -58,7 +64,8 @@ public final class Planner {
 
     public QueryPlan push(Query query, ClusterFacts facts) {
         SelectList select = new QueryPlanner(context(facts), query).plan(false);
-        return select.plan(select.transientProjection(), null, query.limit() == null ? null : query.limit().count());
+        return select.plan(select.transientProjection(), null,
+                query.limit() == null ? null : query.limit().count());
     }
 
     public PullPlan pull(Query query) {
@@ -66,7 +73,8 @@ public final class Planner {
     }
 
     public InsertedRow insertValues() {
-        return RowBudget.current().row(() -> InsertValuesPlanner.plan(catalog, (InsertValues) parsed.statement()));
+        return RowBudget.current()
+                .row(() -> InsertValuesPlanner.plan(catalog, (InsertValues) parsed.statement()));
     }
 
     private PlanContext context(ClusterFacts facts) {
@@ -79,7 +87,8 @@ public final class Planner {
             return CatalogChange.of(catalog.withType(name.value(), create.type()), "Type created");
         }
         if (!create.ifNotExists()) {
-            throw new SqlException(name.position(), "The type " + name + " already exists. Drop it, or choose another name.");
+            throw new SqlException(name.position(),
+                    "The type " + name + " already exists. Drop it, or choose another name.");
         }
         return CatalogChange.of(catalog, "The type " + name + " already exists.");
     }

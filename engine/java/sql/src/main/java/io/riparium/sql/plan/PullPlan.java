@@ -12,7 +12,8 @@ import java.util.List;
  * @param keys the only keys that can match, without windows; null if the source must be scanned
  * @param limit null without LIMIT
  */
-public record PullPlan(Source source, String queryId, Step root, Projection projection, List<Row> keys, Long limit) {
+public record PullPlan(Source source, String queryId, Step root, Projection projection, List<Row> keys,
+        Long limit) {
     public List<Column> columns() {
         return projection.columns();
     }
@@ -20,6 +21,7 @@ public record PullPlan(Source source, String queryId, Step root, Projection proj
     /** Returns one line for each step, in the order of execution. */
     public String explain() {
         String access = keys == null ? "Scan" : "Look up " + keys + " in";
-        return (queryId == null ? "" : access + " the store of " + queryId + "\n") + PlanText.explain(root, projection);
+        return (queryId == null ? "" : access + " the store of " + queryId + "\n")
+                + PlanText.explain(root, projection);
     }
 }

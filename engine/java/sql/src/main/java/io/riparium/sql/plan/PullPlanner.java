@@ -44,23 +44,27 @@ final class PullPlanner {
         Long limit = query.limit() == null ? null : query.limit().count();
 
         if (!source.table()) {
-            return new PullPlan(source, null, select.input().step(), select.transientProjection(), null, limit);
+            return new PullPlan(source, null, select.input().step(), select.transientProjection(), null,
+                    limit);
         }
 
         String queryId = materializer(source).id();
         for (ColumnRef column : QueryPlanner.columnsIn(query).toList()) {
-            if (column.name().equals(Schema.ROWPARTITION.name()) || column.name().equals(Schema.ROWOFFSET.name())) {
+            if (column.name().equals(Schema.ROWPARTITION.name())
+                    || column.name().equals(Schema.ROWOFFSET.name())) {
                 throw needsPush(column.position(), column.name() + " on a table");
             }
         }
 
         List<Row> keys = keys(source.schema().key());
         if (keys == null && !Boolean.parseBoolean(context.property(SCAN_ENABLED, "true"))) {
-            throw new SqlException(query.from().position(), "The query names no key, and table scans are disabled. Compare each "
-                    + "key column with a constant, or set '" + SCAN_ENABLED + "' to 'true'.");
+            throw new SqlException(query.from().position(),
+                    "The query names no key, and table scans are disabled. Compare each "
+                            + "key column with a constant, or set '" + SCAN_ENABLED + "' to 'true'.");
         }
 
-        return new PullPlan(source, queryId, select.input().step(), select.transientProjection(), keys, limit);
+        return new PullPlan(source, queryId, select.input().step(), select.transientProjection(), keys,
+                limit);
     }
 
     private void checkClauses() {
@@ -76,7 +80,8 @@ final class PullPlanner {
     }
 
     private SqlException needsPush(Position position, String feature) {
-        return new SqlException(position, "A pull query cannot use " + feature + ". Add EMIT CHANGES to make it a push query.",
+        return new SqlException(position,
+                "A pull query cannot use " + feature + ". Add EMIT CHANGES to make it a push query.",
                 query.limit() == null ? Corrections.append(query.position(), " EMIT CHANGES")
                         : Corrections.prepend(query.limit().position(), "EMIT CHANGES "));
     }
@@ -84,15 +89,20 @@ final class PullPlanner {
     private PersistentQuery materializer(Source table) {
         PersistentQuery materializer = context.catalog().materializer(table.name());
         if (materializer == null) {
-            String create = "CREATE TABLE " + SqlFormatter.name("QUERYABLE_" + table.name()) + " AS SELECT * FROM "
-                    + SqlFormatter.name(table.name()) + ";";
-            throw new SqlException(query.from().position(), "The table " + table.name() + " is not queryable, because no query "
-                    + "keeps it in a store. Add EMIT CHANGES, or query a copy: " + create, create);
+            String create =
+                    "CREATE TABLE " + SqlFormatter.name("QUERYABLE_" + table.name()) + " AS SELECT * FROM "
+                            + SqlFormatter.name(table.name()) + ";";
+            throw new SqlException(query.from().position(),
+                    "The table " + table.name() + " is not queryable, because no query "
+                            + "keeps it in a store. Add EMIT CHANGES, or query a copy: " + create,
+                    create);
         }
         return materializer;
     }
 
-    /** Returns a superset of the matching keys, or null. WHERE is still applied to the rows that are found. */
+    /**
+     * Returns a superset of the matching keys, or null. WHERE is still applied to the rows that are found.
+     */
     private List<Row> keys(List<Column> columns) {
         List<List<Object>> keys = List.of(List.of());
         for (Column column : columns) {
@@ -108,7 +118,9 @@ final class PullPlanner {
         return keys.stream().map(key -> new Row(key.toArray())).toList();
     }
 
-    /** Returns the values that the column can have where the condition holds, or null if they are not limited. */
+    /**
+     * Returns the values that the column can have where the condition holds, or null if they are not limited.
+     */
     private static Set<Object> candidates(Expression condition, Column column) {
         if (!(condition instanceof Operation operation)) {
             return null;
@@ -116,13 +128,15 @@ final class PullPlanner {
 
         List<Expression> operands = operation.operands();
         return switch (operation.operator()) {
-            case AND -> operands.stream().map(part -> candidates(part, column)).filter(Objects::nonNull).findFirst().orElse(null);
+            case AND -> operands.stream().map(part -> candidates(part, column)).filter(Objects::nonNull)
+                    .findFirst().orElse(null);
             case OR -> union(operands, part -> candidates(part, column));
             case EQUAL, IN -> {
                 if (isColumn(operands.get(0), column)) {
                     yield union(operands.subList(1, operands.size()), part -> constant(part, column.type()));
                 }
-                yield operands.size() == 2 && isColumn(operands.get(1), column) ? constant(operands.get(0), column.type()) : null;
+                yield operands.size() == 2 && isColumn(operands.get(1), column)
+                        ? constant(operands.get(0), column.type()) : null;
             }
             default -> null;
         };
@@ -148,7 +162,8 @@ final class PullPlanner {
     /** Returns null if the expression is not a constant that fits the type. */
     private static Set<Object> constant(Expression expression, SqlType type) {
         try {
-            Object value = ExpressionCompiler.compileAs(expression, Scope.EMPTY, type).evaluator().evaluate(new Object[0]);
+            Object value = ExpressionCompiler.compileAs(expression, Scope.EMPTY, type).evaluator()
+                    .evaluate(new Object[0]);
             return value == null ? Set.of() : Set.of(value);
         } catch (RuntimeException e) {
             return null;

@@ -13,7 +13,8 @@ import java.util.List;
  * @param sink null for a push query and for the query of a SOURCE table
  * @param limit null without LIMIT
  */
-public record QueryPlan(Step root, Projection projection, boolean table, KeyWindow window, Source sink, Long limit) {
+public record QueryPlan(Step root, Projection projection, boolean table, KeyWindow window, Source sink,
+        Long limit) {
     public List<Column> columns() {
         return sink == null ? projection.columns() : sink.schema().columns();
     }
@@ -25,11 +26,13 @@ public record QueryPlan(Step root, Projection projection, boolean table, KeyWind
     }
 
     public boolean emitFinal() {
-        return root instanceof Step.Aggregate aggregate && aggregate.window() != null && aggregate.window().emitFinal();
+        return root instanceof Step.Aggregate aggregate && aggregate.window() != null
+                && aggregate.window().emitFinal();
     }
 
     /** Returns one line for each step, in the order of execution. */
     public String explain() {
-        return PlanText.explain(root, projection) + (sink == null ? "" : "Write " + PlanText.describe(sink) + "\n");
+        return PlanText.explain(root, projection)
+                + (sink == null ? "" : "Write " + PlanText.describe(sink) + "\n");
     }
 }

@@ -68,17 +68,21 @@ final class QueryPlanner {
     private void checkClauses() {
         if (query.emit() != null && query.emit().isFinal() && query.window() == null) {
             Position emit = query.emit().position();
-            throw new SqlException(emit, "EMIT FINAL needs a windowed aggregation.", emit.replacedBy("EMIT CHANGES"));
+            throw new SqlException(emit, "EMIT FINAL needs a windowed aggregation.",
+                    emit.replacedBy("EMIT CHANGES"));
         }
 
         if (query.groupBy().isEmpty() && query.window() != null) {
-            throw new SqlException(query.window().position(), "WINDOW needs GROUP BY. To have one group, add GROUP BY 1.");
+            throw new SqlException(query.window().position(),
+                    "WINDOW needs GROUP BY. To have one group, add GROUP BY 1.");
         }
         if (query.groupBy().isEmpty() && query.having() != null) {
-            throw new SqlException(query.having().position(), "HAVING needs GROUP BY. To filter rows, use WHERE.");
+            throw new SqlException(query.having().position(),
+                    "HAVING needs GROUP BY. To filter rows, use WHERE.");
         }
         if (!query.groupBy().isEmpty() && !query.partitionBy().isEmpty()) {
-            throw new SqlException(query.partitionBy().get(0).position(), "GROUP BY already sets the key. Remove PARTITION BY.");
+            throw new SqlException(query.partitionBy().get(0).position(),
+                    "GROUP BY already sets the key. Remove PARTITION BY.");
         }
     }
 
@@ -89,11 +93,13 @@ final class QueryPlanner {
         for (int i = 0; i <= index; i++) {
             Query.Relation earlier = i == 0 ? query.from() : query.joins().get(i - 1).relation();
             if (context.catalog().require(earlier.name()).topic().name().equals(topic)) {
-                throw new SqlException(added.position(), "A query cannot read the same topic twice. Copy " + added.name()
-                        + " with CREATE ... AS SELECT, and join the copy.");
+                throw new SqlException(added.position(),
+                        "A query cannot read the same topic twice. Copy " + added.name()
+                                + " with CREATE ... AS SELECT, and join the copy.");
             }
             if (earlier.alias().equals(added.alias())) {
-                throw new SqlException(added.position(), "The alias " + added.alias() + " is already used. Choose another.");
+                throw new SqlException(added.position(),
+                        "The alias " + added.alias() + " is already used. Choose another.");
             }
         }
     }
@@ -102,21 +108,26 @@ final class QueryPlanner {
         Source source = context.catalog().require(relation.name());
         boolean joined = !query.joins().isEmpty();
         if (joined && source.encoding().value().format() == Format.KAFKA) {
-            throw new SqlException(relation.position(), "A source with the value format KAFKA cannot be joined. Copy "
-                    + source.name() + " with CREATE ... WITH (VALUE_FORMAT = 'JSON') AS SELECT, and join the copy.");
+            throw new SqlException(relation.position(),
+                    "A source with the value format KAFKA cannot be joined. Copy "
+                            + source.name()
+                            + " with CREATE ... WITH (VALUE_FORMAT = 'JSON') AS SELECT, and join the copy.");
         }
         RowScope scope = RowScope.of(source, relation.alias(), context.functionConfig());
         List<Expression> key = scope.fields().stream().filter(field -> field.role() == Field.Role.KEY)
                 .<Expression>map(field -> field.reference(relation.position())).toList();
         Step scan = new Step.Scan(source, joined ? unusedColumns(scope, relation.alias()) : List.of());
-        return new Relation(scan, scope, RelationKey.of(key, source.encoding().window(), source), source.table());
+        return new Relation(scan, scope, RelationKey.of(key, source.encoding().window(), source),
+                source.table());
     }
 
     private List<Integer> unusedColumns(RowScope scope, String alias) {
         Predicate<String> applies = qualifier -> qualifier == null || qualifier.equals(alias);
-        boolean all = query.items().stream().anyMatch(item -> item instanceof AllColumns star && applies.test(star.qualifier()));
-        Set<String> named = columnsIn(query).filter(column -> applies.test(column.qualifier())).map(ColumnRef::name)
-                .collect(Collectors.toSet());
+        boolean all = query.items().stream()
+                .anyMatch(item -> item instanceof AllColumns star && applies.test(star.qualifier()));
+        Set<String> named =
+                columnsIn(query).filter(column -> applies.test(column.qualifier())).map(ColumnRef::name)
+                        .collect(Collectors.toSet());
         return scope.fields().stream()
                 .filter(field -> !named.contains(field.name()) && (!all || field.role() == Field.Role.PSEUDO))
                 .map(Field::index).toList();
@@ -137,7 +148,8 @@ final class QueryPlanner {
             }
         }
 
-        return all.stream().filter(Objects::nonNull).flatMap(Expression::walk).filter(ColumnRef.class::isInstance)
+        return all.stream().filter(Objects::nonNull).flatMap(Expression::walk)
+                .filter(ColumnRef.class::isInstance)
                 .map(ColumnRef.class::cast);
     }
 
@@ -146,7 +158,8 @@ final class QueryPlanner {
         Set<Expression> key = new LinkedHashSet<>();
         for (Expression expression : expressions) {
             if (!key.add(scope.qualify(expression))) {
-                throw new SqlException(expression.position(), "This expression is already part of the key. Remove it.");
+                throw new SqlException(expression.position(),
+                        "This expression is already part of the key. Remove it.");
             }
         }
         return List.copyOf(key);
@@ -155,10 +168,12 @@ final class QueryPlanner {
     private Relation partitionBy(Relation input) {
         Expression first = query.partitionBy().get(0);
         if (input.table()) {
-            throw new SqlException(first.position(), "PARTITION BY needs a stream. To give a table another key, use GROUP BY.");
+            throw new SqlException(first.position(),
+                    "PARTITION BY needs a stream. To give a table another key, use GROUP BY.");
         }
 
-        boolean keyless = query.partitionBy().size() == 1 && first instanceof Literal literal && literal.value() == null;
+        boolean keyless = query.partitionBy().size() == 1 && first instanceof Literal literal
+                && literal.value() == null;
         List<Expression> key = keyless ? List.of() : keyExpressions(query.partitionBy(), input.scope());
         List<Formula> formulas = key.stream().map(input.scope()::compileKey).toList();
 
@@ -175,16 +190,20 @@ final class QueryPlanner {
     private static Relation explode(Relation input, List<SelectList.Item> items) {
         List<Formula> lists = new ArrayList<>();
         RowScope scope = input.scope();
-        for (Call call : FunctionCalls.find(items.stream().map(SelectList.Item::expression), FunctionRegistry::isTable)) {
+        for (Call call : FunctionCalls.find(items.stream().map(SelectList.Item::expression),
+                FunctionRegistry::isTable)) {
             if (input.table()) {
-                throw new SqlException(call.position(), call.name() + " needs a stream, because a table has one row for each "
-                        + "key. Declare a stream over the table's topic.");
+                throw new SqlException(call.position(),
+                        call.name() + " needs a stream, because a table has one row for each "
+                                + "key. Declare a stream over the table's topic.");
             }
 
             List<Formula> arguments = call.arguments().stream().map(input.scope()::compile).toList();
-            TableFunction function = FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::table);
+            TableFunction function =
+                    FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::table);
             lists.add(new Formula(scope.text(call), new SqlType.ArrayOf(function.type()),
-                    row -> function.apply(arguments.stream().map(argument -> argument.evaluator().evaluate(row)).toArray())));
+                    row -> function.apply(arguments.stream()
+                            .map(argument -> argument.evaluator().evaluate(row)).toArray())));
             scope = scope.append(call, function.type());
         }
 
@@ -204,9 +223,12 @@ final class QueryPlanner {
         return new Relation(new Step.Explode(input.step(), lists, shared), scope, input.key(), false);
     }
 
-    /** Whether it reads columns and nothing that varies. A call without arguments, such as UUID(), can vary. */
+    /**
+     * Whether it reads columns and nothing that varies. A call without arguments, such as UUID(), can vary.
+     */
     private static boolean isSameInExplodedRows(Expression expression) {
         return expression.walk().anyMatch(ColumnRef.class::isInstance) && expression.walk().noneMatch(
-                part -> part instanceof Call call && (call.arguments().isEmpty() || FunctionRegistry.isTable(call.name())));
+                part -> part instanceof Call call
+                        && (call.arguments().isEmpty() || FunctionRegistry.isTable(call.name())));
     }
 }

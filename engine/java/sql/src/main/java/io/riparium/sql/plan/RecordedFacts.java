@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Keeps the facts that a statement was planned with, so that replaying it gives the same plan. Not thread-safe. */
+/**
+ * Keeps the facts that a statement was planned with, so that replaying it gives the same plan. Not
+ * thread-safe.
+ */
 public final class RecordedFacts implements ClusterFacts {
     private final ClusterFacts live;
     private final Map<String, String> facts;
@@ -38,7 +41,8 @@ public final class RecordedFacts implements ClusterFacts {
     public Topic topic(String name) {
         String fact = fact("topic:" + name, () -> {
             Topic topic = live.topic(name);
-            return topic == null ? "" : topic.partitions() + "," + topic.replicas() + "," + topic.retentionMs();
+            return topic == null ? ""
+                    : topic.partitions() + "," + topic.replicas() + "," + topic.retentionMs();
         });
         if (fact.isEmpty()) {
             return null;

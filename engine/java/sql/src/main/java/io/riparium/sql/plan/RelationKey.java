@@ -17,22 +17,28 @@ record RelationKey(List<Part> parts, KeyWindow window, Source partitionedLike) {
      * A key column.
      *
      * @param selectable the expressions that stand for the column in SELECT, the preferred one first
-     * @param equal the expressions that have its value in every row, which excludes the optional side of an outer join
+     * @param equal the expressions that have its value in every row, which excludes the optional side of an
+     * outer join
      */
     record Part(List<Expression> selectable, List<Expression> equal) {}
 
     static RelationKey of(List<Expression> expressions, KeyWindow window, Source partitionedLike) {
-        List<Part> parts = expressions.stream().map(expression -> new Part(List.of(expression), List.of(expression))).toList();
+        List<Part> parts = expressions.stream()
+                .map(expression -> new Part(List.of(expression), List.of(expression))).toList();
         return new RelationKey(parts, window, partitionedLike);
     }
 
     /** Whether the qualified expressions give the key columns in their order. */
     boolean matches(List<Expression> expressions) {
         return parts.size() == expressions.size()
-                && IntStream.range(0, parts.size()).allMatch(i -> parts.get(i).equal().contains(expressions.get(i)));
+                && IntStream.range(0, parts.size())
+                        .allMatch(i -> parts.get(i).equal().contains(expressions.get(i)));
     }
 
-    /** Whether the partition of a key can be computed. A registry format's bytes contain the producer's schema ID. */
+    /**
+     * Whether the partition of a key can be computed. A registry format's bytes contain the producer's schema
+     * ID.
+     */
     boolean hasKnownPartitions() {
         return partitionedLike == null || !partitionedLike.encoding().key().format().usesRegistry();
     }

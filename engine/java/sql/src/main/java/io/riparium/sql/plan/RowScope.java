@@ -27,7 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The layout of the rows that a step gives. Expressions are qualified first, so that {@code a} and {@code s.a} are equal.
+ * The layout of the rows that a step gives. Expressions are qualified first, so that {@code a} and {@code
+ * s.a} are equal.
  *
  * @param computed the qualified expressions whose values earlier steps have put into the row
  */
@@ -52,7 +53,8 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
     /** Returns the layout of this row followed by the other. */
     RowScope concat(RowScope right) {
         List<Field> all = new ArrayList<>(fields);
-        right.fields.forEach(field -> all.add(new Field(field.qualifier(), field.column(), field.role(), width + field.index())));
+        right.fields.forEach(field -> all
+                .add(new Field(field.qualifier(), field.column(), field.role(), width + field.index())));
         return new RowScope(all, Map.of(), width + right.width, functionConfig);
     }
 
@@ -73,10 +75,13 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
 
     Expression qualify(Expression expression) {
         return expression.rewrite(
-                part -> part instanceof ColumnRef column ? field(column).reference(part.position()) : withRowTime(part));
+                part -> part instanceof ColumnRef column ? field(column).reference(part.position())
+                        : withRowTime(part));
     }
 
-    /** An aggregate without arguments, such as MAX(*), reads ROWTIME. Returns null for any other expression. */
+    /**
+     * An aggregate without arguments, such as MAX(*), reads ROWTIME. Returns null for any other expression.
+     */
     Expression withRowTime(Expression expression) {
         if (!(expression instanceof Call call) || !call.arguments().isEmpty() || call.name().equals("COUNT")
                 || !FunctionRegistry.isAggregate(call.name())) {
@@ -87,7 +92,8 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
         Position at = call.position();
         ColumnRef time = times.get(0).reference(at);
         if (times.size() > 1) {
-            throw new SqlException(at, call.name() + " without an argument reads ROWTIME, which is ambiguous in a join.",
+            throw new SqlException(at,
+                    call.name() + " without an argument reads ROWTIME, which is ambiguous in a join.",
                     at.replacedBy(call.name() + "(" + SqlFormatter.format(time) + ")"));
         }
 
@@ -107,7 +113,8 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
     Formula compileKey(Expression qualified) {
         Formula key = compile(qualified);
         if (key.type() == Primitive.NULL || Types.containsMap(key.type())) {
-            throw new SqlException(qualified.position(), "A key cannot be NULL or contain a MAP. Choose another expression.");
+            throw new SqlException(qualified.position(),
+                    "A key cannot be NULL or contain a MAP. Choose another expression.");
         }
         return key;
     }
@@ -115,7 +122,8 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
     /** Formats an expression, with qualifiers only in a join. */
     String text(Expression expression) {
         return SqlFormatter.format(qualifiers().size() > 1 ? expression : expression.rewrite(
-                part -> part instanceof ColumnRef column ? new ColumnRef(part.position(), null, column.name()) : null));
+                part -> part instanceof ColumnRef column ? new ColumnRef(part.position(), null, column.name())
+                        : null));
     }
 
     @Override
@@ -130,7 +138,8 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
 
     /** Returns the fields of one source, or all fields if the qualifier is null. */
     List<Field> fieldsOf(String qualifier, Position position) {
-        List<Field> found = fields.stream().filter(field -> qualifier == null || qualifier.equals(field.qualifier())).toList();
+        List<Field> found = fields.stream()
+                .filter(field -> qualifier == null || qualifier.equals(field.qualifier())).toList();
         if (found.isEmpty()) {
             throw new SqlException(position, qualifier + " is not a source of this query. Use "
                     + String.join(" or ", qualifiers()) + ", or -> for a field of a struct.");
@@ -147,8 +156,10 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
             throw unknown(column, visible.stream().map(Field::name).distinct().toList());
         }
         if (matches.size() > 1) {
-            List<String> options = matches.stream().map(field -> SqlFormatter.format(field.reference(position))).toList();
-            throw new SqlException(position, column.name() + " is ambiguous. Write " + String.join(" or ", options) + ".",
+            List<String> options =
+                    matches.stream().map(field -> SqlFormatter.format(field.reference(position))).toList();
+            throw new SqlException(position,
+                    column.name() + " is ambiguous. Write " + String.join(" or ", options) + ".",
                     position.replacedBy(options.get(0)));
         }
 
@@ -158,11 +169,14 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
     private static SqlException unknown(ColumnRef column, List<String> known) {
         Position at = column.position();
         if (Schema.isReserved(column.name())) {
-            return new SqlException(at, column.name() + " is available only on a windowed source, and in the SELECT list of a "
-                    + "windowed aggregation outside aggregate functions. Use it in a second query on the result.");
+            return new SqlException(at, column.name()
+                    + " is available only on a windowed source, and in the SELECT list of a "
+                    + "windowed aggregation outside aggregate functions. Use it in a second query on "
+                    + "the result.");
         }
         int nameStart = column.qualifier() == null ? at.start() : at.start() + at.text().indexOf('.') + 1;
-        Name name = new Name(new Position(at.statement(), nameStart, at.end(), at.line(), at.column()), column.name());
+        Name name = new Name(new Position(at.statement(), nameStart, at.end(), at.line(), at.column()),
+                column.name());
         return Spelling.unknown("column", name, known, "The columns are " + String.join(", ", known) + ".");
     }
 }

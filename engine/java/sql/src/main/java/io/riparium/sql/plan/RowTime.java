@@ -42,13 +42,17 @@ public final class RowTime {
         toMillis = ExpressionCompiler.compile(Parser.expression(conversion), scope).evaluator();
     }
 
-    /** Returns milliseconds since 1970. Throws a RuntimeException if the time is NULL, earlier or cannot be parsed. */
+    /**
+     * Returns milliseconds since 1970. Throws a RuntimeException if the time is NULL, earlier or cannot be
+     * parsed.
+     */
     public long of(Row key, Row value) {
         Object time = index >= keyCount ? value.get(index - keyCount) : key == null ? null : key.get(index);
         if (time != null && toMillis.evaluate(new Object[]{time}) instanceof Long millis && millis >= 0) {
             return millis;
         }
-        throw new IllegalArgumentException("The TIMESTAMP column " + name + (time == null ? " is NULL." : " is before 1970."));
+        throw new IllegalArgumentException(
+                "The TIMESTAMP column " + name + (time == null ? " is NULL." : " is before 1970."));
     }
 
     /** Returns the column that WITH declares, or null. */
@@ -58,25 +62,31 @@ public final class RowTime {
 
         if (text == null) {
             if (pattern != null) {
-                throw with.error("TIMESTAMP_FORMAT", "TIMESTAMP_FORMAT needs a column. Add TIMESTAMP = 'column'.");
+                throw with.error("TIMESTAMP_FORMAT",
+                        "TIMESTAMP_FORMAT needs a column. Add TIMESTAMP = 'column'.");
             }
             return null;
         }
 
-        String name = text.matches("`.+`|\".+\"") ? text.substring(1, text.length() - 1) : text.toUpperCase(Locale.ROOT);
+        String name = text.matches("`.+`|\".+\"") ? text.substring(1, text.length() - 1)
+                : text.toUpperCase(Locale.ROOT);
         SqlType type = schema.columns().stream().filter(column -> column.name().equals(name)).findFirst()
-                .orElseThrow(() -> with.error("TIMESTAMP", "There is no column " + name + ". The columns are " + schema + "."))
+                .orElseThrow(() -> with.error("TIMESTAMP",
+                        "There is no column " + name + ". The columns are " + schema + "."))
                 .type();
 
         if (type == Primitive.STRING) {
             if (pattern == null) {
-                throw with.error("TIMESTAMP_FORMAT", "A STRING column needs a TIMESTAMP_FORMAT.", "'yyyy-MM-dd''T''HH:mm:ssX'");
+                throw with.error("TIMESTAMP_FORMAT", "A STRING column needs a TIMESTAMP_FORMAT.",
+                        "'yyyy-MM-dd''T''HH:mm:ssX'");
             }
             with.check("TIMESTAMP_FORMAT", () -> DateTimeFormatter.ofPattern(pattern));
         } else if (type != Primitive.BIGINT && type != Primitive.TIMESTAMP) {
-            throw with.error("TIMESTAMP", name + " is " + type + ". Choose a BIGINT, TIMESTAMP or STRING column.");
+            throw with.error("TIMESTAMP",
+                    name + " is " + type + ". Choose a BIGINT, TIMESTAMP or STRING column.");
         } else if (pattern != null) {
-            throw with.error("TIMESTAMP_FORMAT", "TIMESTAMP_FORMAT applies only to a STRING column. Remove it.");
+            throw with.error("TIMESTAMP_FORMAT",
+                    "TIMESTAMP_FORMAT applies only to a STRING column. Remove it.");
         }
 
         return new TimestampColumn(name, pattern);

@@ -50,7 +50,8 @@ final class SelectExpander {
                 addFields(fields);
             } else if (item instanceof SingleColumn column) {
                 Expression expression = qualify(column.expression());
-                add(item, expression, column.alias() == null ? defaultName(expression, false) : column.alias().value());
+                add(item, expression,
+                        column.alias() == null ? defaultName(expression, false) : column.alias().value());
             }
         }
         return items;
@@ -62,14 +63,16 @@ final class SelectExpander {
             if (!(part instanceof ColumnRef column)) {
                 return scope.withRowTime(part);
             }
-            boolean ownBound = query.window() != null && Schema.names(Schema.WINDOW_BOUNDS).contains(column.name());
+            boolean ownBound =
+                    query.window() != null && Schema.names(Schema.WINDOW_BOUNDS).contains(column.name());
             return ownBound ? new ColumnRef(part.position(), null, column.name()) : scope.qualify(part);
         });
     }
 
     private void addColumns(AllColumns star) {
         List<Field> fields = new ArrayList<>(scope.fieldsOf(star.qualifier(), star.position()));
-        fields.removeIf(field -> field.role() == Field.Role.PSEUDO || (persistent && field.role() == Field.Role.WINDOW_BOUND));
+        fields.removeIf(field -> field.role() == Field.Role.PSEUDO
+                || (persistent && field.role() == Field.Role.WINDOW_BOUND));
 
         Set<Expression> expressions = new LinkedHashSet<>();
         if (!query.partitionBy().isEmpty() && star.qualifier() == null) {
@@ -88,19 +91,24 @@ final class SelectExpander {
 
     private void addFields(AllFields item) {
         Expression expression = qualify(item.struct());
-        SqlType type = ExpressionCompiler.compile(expression, this::resolveType, scope.functionConfig()).type();
+        SqlType type =
+                ExpressionCompiler.compile(expression, this::resolveType, scope.functionConfig()).type();
         if (!(type instanceof SqlType.Struct struct)) {
             throw new SqlException(item.position(), "->* needs a STRUCT, but this is " + type + ".",
                     item.position().replacedBy(item.struct().position().text()));
         }
 
         for (Column field : struct.fields()) {
-            Expression access = new FieldAccess(item.position(), expression, new Name(item.position(), field.name()));
+            Expression access =
+                    new FieldAccess(item.position(), expression, new Name(item.position(), field.name()));
             add(item, access, defaultName(access, true));
         }
     }
 
-    /** A scope that is good only for types, as aggregate and table functions do not have their place in the row yet. */
+    /**
+     * A scope that is good only for types, as aggregate and table functions do not have their place in the
+     * row yet.
+     */
     private Compiled resolveType(Expression expression) {
         if (!(expression instanceof Call call)) {
             return scope.resolve(expression);
@@ -113,14 +121,17 @@ final class SelectExpander {
 
         List<Formula> arguments = call.arguments().stream().map(scope::compile).toList();
         return Compiled.column(aggregate
-                ? FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::aggregate).type()
-                : FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::table).type(), 0);
+                ? FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::aggregate)
+                        .type()
+                : FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::table).type(),
+                0);
     }
 
     private String defaultName(Expression expression, boolean underStar) {
         if (expression instanceof ColumnRef column) {
             boolean prefixed = underStar ? !query.joins().isEmpty() : scope.named(column.name()).size() > 1;
-            return prefixed && column.qualifier() != null ? column.qualifier() + "_" + column.name() : column.name();
+            return prefixed && column.qualifier() != null ? column.qualifier() + "_" + column.name()
+                    : column.name();
         }
         if (expression instanceof FieldAccess access) {
             return unusedName(access.field().value());
@@ -146,7 +157,8 @@ final class SelectExpander {
 
     private void add(SelectItem item, Expression expression, String name) {
         if (persistent && Schema.isReserved(name)) {
-            throw needsAlias(item, name + " is reserved for a pseudo column.", name.replaceFirst("ROW|WINDOW", "$0_"));
+            throw needsAlias(item, name + " is reserved for a pseudo column.",
+                    name.replaceFirst("ROW|WINDOW", "$0_"));
         }
         if (!names.add(name)) {
             throw needsAlias(item, "There is already a column " + name + ".", name);
@@ -159,7 +171,8 @@ final class SelectExpander {
         String corrected = null;
         if (item instanceof SingleColumn column) {
             corrected = column.alias() == null
-                    ? Corrections.append(item.position(), " AS " + alias) : column.alias().position().replacedBy(alias);
+                    ? Corrections.append(item.position(), " AS " + alias)
+                    : column.alias().position().replacedBy(alias);
         }
         return new SqlException(item.position(), problem + " Choose another name with AS.", corrected);
     }

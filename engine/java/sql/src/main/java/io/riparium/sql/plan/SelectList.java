@@ -67,7 +67,8 @@ final class SelectList {
         if (values.isEmpty()) {
             Item last = items.get(items.size() - 1);
             Position at = last.origin().position();
-            throw new SqlException(at, "A persistent query must select a value column besides the key. AS_VALUE copies a key.",
+            throw new SqlException(at,
+                    "A persistent query must select a value column besides the key. AS_VALUE copies a key.",
                     Corrections.append(at, ", AS_VALUE(" + input.scope().text(last.expression()) + ")"));
         }
 
@@ -84,7 +85,8 @@ final class SelectList {
                     && Types.widens(formula.type(), target.type())) {
                 UnaryOperator<Object> widen = Casts.converter(formula.type(), target.type());
                 formulas.put(target.name(),
-                        new Formula(formula.text(), target.type(), row -> widen.apply(formula.evaluator().evaluate(row))));
+                        new Formula(formula.text(), target.type(),
+                                row -> widen.apply(formula.evaluator().evaluate(row))));
             }
         }
     }
@@ -101,13 +103,16 @@ final class SelectList {
             return new SqlType.MapOf(withoutNull(map.key()), withoutNull(map.value()));
         } else if (type instanceof SqlType.Struct struct) {
             return new SqlType.Struct(
-                    struct.fields().stream().map(field -> new Column(field.name(), withoutNull(field.type()))).toList());
+                    struct.fields().stream().map(field -> new Column(field.name(), withoutNull(field.type())))
+                            .toList());
         }
         return type == Primitive.NULL ? Primitive.STRING : type;
     }
 
     private Projection project(List<Item> selected) {
-        return new Projection(selected.stream().map(item -> new Column(item.name(), formulas.get(item.name()).type())).toList(),
+        return new Projection(
+                selected.stream().map(item -> new Column(item.name(), formulas.get(item.name()).type()))
+                        .toList(),
                 selected.stream().map(item -> formulas.get(item.name())).toList(),
                 selected.stream().map(item -> keyIndex(item.expression())).toList());
     }
@@ -119,7 +124,8 @@ final class SelectList {
                 return i;
             }
         }
-        int bound = expression instanceof ColumnRef column ? Schema.names(Schema.WINDOW_BOUNDS).indexOf(column.name()) : -1;
+        int bound = expression instanceof ColumnRef column
+                ? Schema.names(Schema.WINDOW_BOUNDS).indexOf(column.name()) : -1;
         return bound < 0 || input.key().window() == null ? -1 : parts.size() + bound;
     }
 
@@ -129,7 +135,8 @@ final class SelectList {
                 .map(part -> input.scope().text(part.selectable().get(0))).collect(Collectors.joining(", "));
         if (!missing.isEmpty()) {
             Position first = items.get(0).origin().position();
-            throw new SqlException(first, "A persistent query must select the key of its result. Add " + missing + " to SELECT.",
+            throw new SqlException(first,
+                    "A persistent query must select the key of its result. Add " + missing + " to SELECT.",
                     Corrections.prepend(first, missing + ", "));
         }
 
@@ -142,8 +149,10 @@ final class SelectList {
             if (matches.size() > 1) {
                 Item copy = matches.get(matches.get(1).origin() instanceof SingleColumn ? 1 : 0);
                 Position at = copy.expression().position();
-                throw new SqlException(at, "A key column can be selected only once. AS_VALUE copies it into the value.",
-                        copy.origin() instanceof SingleColumn ? at.replacedBy("AS_VALUE(" + at.text() + ")") : null);
+                throw new SqlException(at,
+                        "A key column can be selected only once. AS_VALUE copies it into the value.",
+                        copy.origin() instanceof SingleColumn ? at.replacedBy("AS_VALUE(" + at.text() + ")")
+                                : null);
             }
 
             if (matches.size() == 1) {

@@ -40,7 +40,8 @@ final class SourcePlanner {
     }
 
     CatalogChange create(CreateSource create, long queryNumber) {
-        CatalogChange unchanged = SourceRules.ifNameTaken(catalog, create.name(), create.orReplace(), create.ifNotExists());
+        CatalogChange unchanged =
+                SourceRules.ifNameTaken(catalog, create.name(), create.orReplace(), create.ifNotExists());
         if (unchanged != null) {
             return unchanged;
         }
@@ -49,7 +50,8 @@ final class SourcePlanner {
         SourceRules.requireCompatible(catalog.sources().get(source.name()), source, create.name());
         requireNoQuery(create.name());
 
-        CatalogChange change = CatalogChange.creating(catalog, source, source.table() ? "Table created" : "Stream created");
+        CatalogChange change =
+                CatalogChange.creating(catalog, source, source.table() ? "Table created" : "Stream created");
         if (source.table() && source.readOnly()) {
             return new PersistentQueryPlanner(context, queryNumber).materialize(change);
         }
@@ -62,8 +64,9 @@ final class SourcePlanner {
         SourceRules.requireWritable(source, alter.name());
         requireNoQuery(alter.name());
         if (source.encoding().value().schemaId() != null) {
-            throw new SqlException(alter.name().position(), "VALUE_SCHEMA_ID defines the columns of " + alter.name()
-                    + ". Drop it, and create it with the ID of a schema that has the new ones.");
+            throw new SqlException(alter.name().position(),
+                    "VALUE_SCHEMA_ID defines the columns of " + alter.name()
+                            + ". Drop it, and create it with the ID of a schema that has the new ones.");
         }
 
         key.addAll(source.schema().key());
@@ -81,8 +84,9 @@ final class SourcePlanner {
             throw new SqlException(alter.columns().get(0).position(), e.getMessage());
         }
 
-        Source altered = new Source(source.name(), source.table(), schema(), source.topic(), source.encoding(),
-                source.timestamp(), false, source.statement());
+        Source altered =
+                new Source(source.name(), source.table(), schema(), source.topic(), source.encoding(),
+                        source.timestamp(), false, source.statement());
         return CatalogChange.creating(catalog, altered, source.table() ? "Table altered" : "Stream altered");
     }
 
@@ -93,11 +97,13 @@ final class SourcePlanner {
 
         WithClause with = new WithClause(name, create.properties());
         if (!with.has("KAFKA_TOPIC")) {
-            throw with.error("KAFKA_TOPIC", "KAFKA_TOPIC is missing. Add WITH (KAFKA_TOPIC = 'topic', VALUE_FORMAT = 'JSON').");
+            throw with.error("KAFKA_TOPIC",
+                    "KAFKA_TOPIC is missing. Add WITH (KAFKA_TOPIC = 'topic', VALUE_FORMAT = 'JSON').");
         }
 
         FormatResolver formats = new FormatResolver(context, with);
-        Encoding encoding = new Encoding(formats.key(null), formats.value(null, value.size()), formats.window());
+        Encoding encoding =
+                new Encoding(formats.key(null), formats.value(null, value.size()), formats.window());
         TopicResolver.checkRetention(with, table, encoding.window());
         Topic topic = TopicResolver.resolve(context, with, with.text("KAFKA_TOPIC"), null, 0);
 
@@ -105,7 +111,8 @@ final class SourcePlanner {
         formats.requireUndeclared(false, value);
 
         if (key.isEmpty() && encoding.key().format().usesRegistry()) {
-            formats.registeredColumns(topic.name(), true, encoding.key()).forEach(column -> key.add(unique(column, name)));
+            formats.registeredColumns(topic.name(), true, encoding.key())
+                    .forEach(column -> key.add(unique(column, name)));
         }
         if (value.isEmpty() && encoding.value().format().usesRegistry()) {
             // Connectors often repeat the key in the value. The key column then stands for both.
@@ -117,22 +124,27 @@ final class SourcePlanner {
         requireColumns(create, encoding);
         Schema schema = schema();
         formats.validate(schema, encoding);
-        return new Source(name.value(), table, schema, topic, encoding, RowTime.declared(with, schema), create.readOnly(),
+        return new Source(name.value(), table, schema, topic, encoding, RowTime.declared(with, schema),
+                create.readOnly(),
                 context.position().statement());
     }
 
     private void requireColumns(CreateSource create, Encoding encoding) {
         Position position = create.name().position();
-        boolean keyOnlyStream = !create.kind().table() && !key.isEmpty() && !encoding.value().format().usesRegistry();
+        boolean keyOnlyStream =
+                !create.kind().table() && !key.isEmpty() && !encoding.value().format().usesRegistry();
         if (value.isEmpty() && !keyOnlyStream) {
-            throw new SqlException(position, create.name() + " has no value columns. Declare at least one; only AVRO, PROTOBUF "
-                    + "and JSON_SR take them from the schema registry.");
+            throw new SqlException(position,
+                    create.name() + " has no value columns. Declare at least one; only AVRO, PROTOBUF "
+                            + "and JSON_SR take them from the schema registry.");
         }
 
         if (create.kind().table() && key.isEmpty()) {
             List<ColumnDefinition> columns = create.columns();
-            throw new SqlException(position, "A table needs a PRIMARY KEY column, which is read from the record's key.",
-                    columns.size() < 2 ? null : Corrections.append(columns.get(0).position(), " PRIMARY KEY"));
+            throw new SqlException(position,
+                    "A table needs a PRIMARY KEY column, which is read from the record's key.",
+                    columns.size() < 2 ? null
+                            : Corrections.append(columns.get(0).position(), " PRIMARY KEY"));
         }
     }
 
@@ -143,7 +155,8 @@ final class SourcePlanner {
             case HEADER, HEADERS -> declareHeader(definition, column);
             case KEY, PRIMARY_KEY -> {
                 if (table != (definition.role() == ColumnRole.PRIMARY_KEY)) {
-                    throw new SqlException(definition.rolePosition(), "Streams have KEY columns, and tables PRIMARY KEY columns.",
+                    throw new SqlException(definition.rolePosition(),
+                            "Streams have KEY columns, and tables PRIMARY KEY columns.",
                             definition.rolePosition().replacedBy(table ? "PRIMARY KEY" : "KEY"));
                 }
                 key.add(column);
@@ -157,10 +170,13 @@ final class SourcePlanner {
         Position position = definition.position();
 
         if (!column.type().equals(expected)) {
-            throw new SqlException(position, "A " + definition.role() + " column must have the type " + expected + ".");
+            throw new SqlException(position,
+                    "A " + definition.role() + " column must have the type " + expected + ".");
         }
-        if (headers.stream().anyMatch(other -> headerKey == null || other.key() == null || other.key().equals(headerKey))) {
-            throw new SqlException(position, "Declare either one HEADERS column, or one HEADER column for each header key.");
+        if (headers.stream().anyMatch(
+                other -> headerKey == null || other.key() == null || other.key().equals(headerKey))) {
+            throw new SqlException(position,
+                    "Declare either one HEADERS column, or one HEADER column for each header key.");
         }
 
         headers.add(new HeaderColumn(column, headerKey));
@@ -168,17 +184,20 @@ final class SourcePlanner {
 
     private Column unique(Column column, Name at) {
         if (Schema.isReserved(column.name())) {
-            throw new SqlException(at.position(), column.name() + " is reserved for a pseudo column. Choose another name.");
+            throw new SqlException(at.position(),
+                    column.name() + " is reserved for a pseudo column. Choose another name.");
         }
         if (!names.add(column.name())) {
-            throw new SqlException(at.position(), "There is already a column " + column.name() + ". Choose another name.");
+            throw new SqlException(at.position(),
+                    "There is already a column " + column.name() + ". Choose another name.");
         }
         return column;
     }
 
     private void requireNoQuery(Name name) {
         if (catalog.materializer(name.value()) != null) {
-            throw new SqlException(name.position(), name + " is the result of a query. Use CREATE OR REPLACE ... AS SELECT.");
+            throw new SqlException(name.position(),
+                    name + " is the result of a query. Use CREATE OR REPLACE ... AS SELECT.");
         }
     }
 

@@ -16,11 +16,15 @@ final class SourceRules {
 
     static void requireKind(Source source, SourceKind kind) {
         if (source.table() != kind.table()) {
-            throw new SqlException(kind.position(), source.name() + " is a " + source.kind() + ".", Corrections.otherKind(kind));
+            throw new SqlException(kind.position(), source.name() + " is a " + source.kind() + ".",
+                    Corrections.otherKind(kind));
         }
     }
 
-    /** Answers a CREATE whose name is taken. Returns null if the statement goes on to create or replace the source. */
+    /**
+     * Answers a CREATE whose name is taken. Returns null if the statement goes on to create or replace the
+     * source.
+     */
     static CatalogChange ifNameTaken(Catalog catalog, Name name, boolean orReplace, boolean ifNotExists) {
         Source existing = catalog.sources().get(name.value());
         if (existing == null || (orReplace && !ifNotExists)) {
@@ -29,7 +33,8 @@ final class SourceRules {
 
         String message = "The " + existing.kind().toLowerCase(Locale.ROOT) + " " + name + " already exists.";
         if (!ifNotExists) {
-            throw new SqlException(name.position(), message + " Drop it first, or use OR REPLACE or IF NOT EXISTS.",
+            throw new SqlException(name.position(),
+                    message + " Drop it first, or use OR REPLACE or IF NOT EXISTS.",
                     Corrections.prepend(name.position(), "IF NOT EXISTS "));
         }
         return CatalogChange.of(catalog, message);
@@ -44,7 +49,8 @@ final class SourceRules {
     }
 
     static SqlException cannotReplace(Name name, String problem) {
-        return new SqlException(name.position(), "Cannot replace " + name + ": " + problem + ". Drop it and create it again.");
+        return new SqlException(name.position(),
+                "Cannot replace " + name + ": " + problem + ". Drop it and create it again.");
     }
 
     /** Returns why no rows can be inserted into the source, or null. */
@@ -53,7 +59,8 @@ final class SourceRules {
             return source.name() + " is read-only. Declare it without SOURCE to change its topic.";
         }
         if (Topic.isSystemTopic(source.topic().name())) {
-            return source.name() + " is read-only, because '" + source.topic().name() + "' is a system topic.";
+            return source.name() + " is read-only, because '" + source.topic().name()
+                    + "' is a system topic.";
         }
         return null;
     }

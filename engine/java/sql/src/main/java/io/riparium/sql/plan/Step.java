@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An operator of a query. Steps pass records of a key and a row. A key has the values of the key columns, followed by the
- * start and the end of its window if it has one. A row has every readable column, and is null in a table's tombstone.
+ * An operator of a query. Steps pass records of a key and a row. A key has the values of the key columns,
+ * followed by the start and the end of its window if it has one. A row has every readable column, and is null
+ * in a table's tombstone.
  */
 public sealed interface Step {
     /** Returns the only input or the left one. A scan has none. */
@@ -23,7 +24,10 @@ public sealed interface Step {
         return steps;
     }
 
-    /** Reads rows with the layout of Source.rowColumns(). Unused columns become NULL, so that joins do not store them. */
+    /**
+     * Reads rows with the layout of Source.rowColumns(). Unused columns become NULL, so that joins do not
+     * store them.
+     */
     record Scan(Source source, List<Integer> unused) implements Step {
         @Override
         public Step input() {
@@ -34,7 +38,10 @@ public sealed interface Step {
     /** Applies WHERE. In a table, a row that does not match becomes a tombstone. */
     record Filter(Step input, Formula condition, boolean table) implements Step {}
 
-    /** Makes a row for each index of the lists. It appends their elements, and then the shared values, evaluated once. */
+    /**
+     * Makes a row for each index of the lists. It appends their elements, and then the shared values,
+     * evaluated once.
+     */
     record Explode(Step input, List<Formula> lists, List<Formula> shared) implements Step {}
 
     /** Replaces the key columns and appends their values to the row, which has the given width before. */
@@ -47,13 +54,15 @@ public sealed interface Step {
      * An input of a join.
      *
      * @param rekey whether the join key differs from the key that the records have
-     * @param partitionedLike the source whose key format assigns the partitions in the join; null for the internal format
+     * @param partitionedLike the source whose key format assigns the partitions in the join; null for the
+     * internal format
      */
     record JoinInput(Step step, int width, Formula key, KeyWindow window, boolean rekey, boolean repartition,
             Source partitionedLike) {}
 
     /** Gives the left row, the right row and the first key column. Joins are numbered from 1. */
-    record Join(int number, JoinKind kind, JoinType type, JoinInput left, JoinInput right, Within within) implements Step {
+    record Join(int number, JoinKind kind, JoinType type, JoinInput left, JoinInput right,
+            Within within) implements Step {
         @Override
         public Step input() {
             return left.step();
@@ -64,6 +73,7 @@ public sealed interface Step {
     record AggregateCall(String text, AggregateFunction function, List<Formula> arguments) {}
 
     /** Gives the elements of the key, then the result of each call. The window and HAVING may be null. */
-    record Aggregate(Step input, boolean ofTable, List<Formula> key, boolean repartition, List<AggregateCall> calls,
+    record Aggregate(Step input, boolean ofTable, List<Formula> key, boolean repartition,
+            List<AggregateCall> calls,
             WindowSpec window, Formula having) implements Step {}
 }

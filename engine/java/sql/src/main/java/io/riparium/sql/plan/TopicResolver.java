@@ -14,18 +14,21 @@ final class TopicResolver {
     /** Refuses RETENTION_MS for a table whose topic is only compacted, where it would have no effect. */
     static void checkRetention(WithClause with, boolean table, KeyWindow window) {
         if (with.has("RETENTION_MS") && table && window == null) {
-            throw with.error("RETENTION_MS", "RETENTION_MS applies only to streams and windowed tables. Remove it.");
+            throw with.error("RETENTION_MS",
+                    "RETENTION_MS applies only to streams and windowed tables. Remove it.");
         }
     }
 
     /**
-     * A missing topic gets the settings that WITH omits from the template. Without a template it needs PARTITIONS.
-     * RETENTION_MS is raised to the minimum, unless it is -1.
+     * A missing topic gets the settings that WITH omits from the template. Without a template it needs
+     * PARTITIONS. RETENTION_MS is raised to the minimum, unless it is -1.
      */
-    static Topic resolve(PlanContext context, WithClause with, String name, Topic template, long minRetentionMs) {
+    static Topic resolve(PlanContext context, WithClause with, String name, Topic template,
+            long minRetentionMs) {
         if (!VALID_NAME.matcher(name).matches()) {
-            throw with.error("KAFKA_TOPIC", "'" + name + "' is not a valid topic name. Set KAFKA_TOPIC to at most 249 letters, "
-                    + "digits, '.', '_' and '-'.");
+            throw with.error("KAFKA_TOPIC",
+                    "'" + name + "' is not a valid topic name. Set KAFKA_TOPIC to at most 249 letters, "
+                            + "digits, '.', '_' and '-'.");
         }
 
         Long partitions = with.number("PARTITIONS", 1, Integer.MAX_VALUE);
@@ -38,20 +41,24 @@ final class TopicResolver {
 
         Topic existing = context.facts().topic(name);
         if (Topic.isSystemTopic(name) && (existing == null || template != null)) {
-            throw with.error("KAFKA_TOPIC", "The name '" + name + "' is reserved for a system topic. Choose another topic.");
+            throw with.error("KAFKA_TOPIC",
+                    "The name '" + name + "' is reserved for a system topic. Choose another topic.");
         }
 
         if (existing != null) {
             requireMatch(with, "PARTITIONS", partitions, existing.partitions());
             requireMatch(with, "REPLICAS", replicas, existing.replicas());
-            requireMatch(with, "RETENTION_MS", Objects.equals(declared, existing.retentionMs()) ? declared : retention,
+            requireMatch(with, "RETENTION_MS",
+                    Objects.equals(declared, existing.retentionMs()) ? declared : retention,
                     existing.retentionMs());
             return existing;
         }
 
         if (partitions == null && template == null) {
-            throw with.error("PARTITIONS", "The topic '" + name + "' does not exist. Check the name, which is case-sensitive, "
-                    + "or add PARTITIONS to create it.", "1");
+            throw with.error("PARTITIONS",
+                    "The topic '" + name + "' does not exist. Check the name, which is case-sensitive, "
+                            + "or add PARTITIONS to create it.",
+                    "1");
         }
         Topic defaults = template == null ? new Topic(name, 1, -1, null) : template;
         return new Topic(name, partitions == null ? defaults.partitions() : partitions.intValue(),

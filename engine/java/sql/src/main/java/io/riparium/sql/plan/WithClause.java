@@ -13,11 +13,15 @@ import java.util.function.Supplier;
 
 /** Typed access to the properties in WITH. An absent property gives null. */
 final class WithClause {
-    private static final List<String> KNOWN = List.of("KAFKA_TOPIC", "PARTITIONS", "REPLICAS", "RETENTION_MS", "FORMAT",
-            "KEY_FORMAT", "VALUE_FORMAT", "KEY_DELIMITER", "VALUE_DELIMITER", "WRAP_SINGLE_VALUE", "TIMESTAMP",
-            "TIMESTAMP_FORMAT", "WINDOW_TYPE", "WINDOW_SIZE", "KEY_SCHEMA_FULL_NAME", "VALUE_SCHEMA_FULL_NAME",
-            "VALUE_AVRO_SCHEMA_FULL_NAME", "KEY_SCHEMA_ID", "VALUE_SCHEMA_ID", "KEY_PROTOBUF_NULLABLE_REPRESENTATION",
-            "VALUE_PROTOBUF_NULLABLE_REPRESENTATION");
+    private static final List<String> KNOWN =
+            List.of("KAFKA_TOPIC", "PARTITIONS", "REPLICAS", "RETENTION_MS", "FORMAT",
+                    "KEY_FORMAT", "VALUE_FORMAT", "KEY_DELIMITER", "VALUE_DELIMITER", "WRAP_SINGLE_VALUE",
+                    "TIMESTAMP",
+                    "TIMESTAMP_FORMAT", "WINDOW_TYPE", "WINDOW_SIZE", "KEY_SCHEMA_FULL_NAME",
+                    "VALUE_SCHEMA_FULL_NAME",
+                    "VALUE_AVRO_SCHEMA_FULL_NAME", "KEY_SCHEMA_ID", "VALUE_SCHEMA_ID",
+                    "KEY_PROTOBUF_NULLABLE_REPRESENTATION",
+                    "VALUE_PROTOBUF_NULLABLE_REPRESENTATION");
 
     private final Name owner;
     private final Map<String, Property> properties = new LinkedHashMap<>();
@@ -26,7 +30,8 @@ final class WithClause {
         this.owner = owner;
         for (Property entry : entries) {
             if (!KNOWN.contains(entry.name().value())) {
-                throw Spelling.unknown("property", entry.name(), KNOWN, "WITH takes " + String.join(", ", KNOWN) + ".");
+                throw Spelling.unknown("property", entry.name(), KNOWN,
+                        "WITH takes " + String.join(", ", KNOWN) + ".");
             }
             properties.put(entry.name().value(), entry);
         }
@@ -89,7 +94,8 @@ final class WithClause {
         } else if (properties.isEmpty()) {
             corrected = Corrections.append(owner.position(), " WITH (" + name + " = " + value + ")");
         } else {
-            corrected = Corrections.prepend(properties.values().iterator().next().name().position(), name + " = " + value + ", ");
+            corrected = Corrections.prepend(properties.values().iterator().next().name().position(),
+                    name + " = " + value + ", ");
         }
 
         return new SqlException(position(name), reason, corrected);

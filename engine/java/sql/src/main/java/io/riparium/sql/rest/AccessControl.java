@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 
-/** Refuses all but the owner and other SQL servers, and web pages, because the server holds the cluster's credentials. Thread-safe. */
+/**
+ * Refuses all but the owner and other SQL servers, and web pages, because the server holds the cluster's
+ * credentials. Thread-safe.
+ */
 final class AccessControl {
     private final BrowserPolicy browsers;
     /** Finding a socket's owner takes milliseconds, so it is done once for each connection. */
@@ -29,23 +32,30 @@ final class AccessControl {
         if (!trusted.containsKey(request.connection())) {
             PeerKind peer = PeerKind.of(address(request.remoteAddress()), address(request.localAddress()));
             if (peer != PeerKind.OWNER && peer != PeerKind.SQL_SERVER) {
-                throw new ServerException(ServerException.FORBIDDEN, "The SQL server holds the cluster's credentials, so only "
-                        + "the OS user who runs it may call it. Send the request as that user, from the same host, not from a function.");
+                throw new ServerException(ServerException.FORBIDDEN,
+                        "The SQL server holds the cluster's credentials, so only "
+                                + "the OS user who runs it may call it. Send the request as that user, from "
+                                + "the same host, not from a function.");
             }
             trusted.put(request.connection(), peer);
         }
 
         // Browsers do not use cleartext HTTP/2, so their requests always have a Host header.
         Optional<String> denial =
-                browsers.denial(request.getHeader("Host"), request.getHeader("Origin"), request.getHeader("Sec-Fetch-Site"));
+                browsers.denial(request.getHeader("Host"), request.getHeader("Origin"),
+                        request.getHeader("Sec-Fetch-Site"));
         if (denial.isPresent()) {
             throw new ServerException(ServerException.FORBIDDEN, denial.get());
         }
     }
 
-    /** Connect's API admits no SQL server. Riparium's client sends the header with every other statement (decision 0128). */
+    /**
+     * Connect's API admits no SQL server. Riparium's client sends the header with every other statement
+     * (decision 0128).
+     */
     boolean allowsConnectors(HttpServerRequest request) {
-        return trusted.get(request.connection()) == PeerKind.OWNER && request.getHeader("Riparium-No-Connectors") == null;
+        return trusted.get(request.connection()) == PeerKind.OWNER
+                && request.getHeader("Riparium-No-Connectors") == null;
     }
 
     private static InetSocketAddress address(SocketAddress address) {

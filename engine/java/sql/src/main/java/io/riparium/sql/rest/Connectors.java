@@ -86,10 +86,12 @@ final class Connectors {
         JsonNode info = found.require();
         ConnectClient.Response status = connect.get(path(name) + "/status");
         // Connect refuses this request if topic.tracking.enable is false.
-        List<String> topics = connect.get(path(name) + "/topics").body().path(name.value()).path("topics").valueStream()
-                .map(JsonNode::asText).sorted().toList();
+        List<String> topics =
+                connect.get(path(name) + "/topics").body().path(name.value()).path("topics").valueStream()
+                        .map(JsonNode::asText).sorted().toList();
         List<Source> sources = engine.catalog().sources().values().stream()
-                .filter(source -> topics.contains(source.topic().name())).sorted(Comparator.comparing(Source::name)).toList();
+                .filter(source -> topics.contains(source.topic().name()))
+                .sorted(Comparator.comparing(Source::name)).toList();
 
         ObjectNode entity = Entities.entity("connector_description").put("connectorClass", className(info));
         entity.set("status", status.isNotFound() ? unassigned(info) : status.require());
@@ -102,14 +104,17 @@ final class Connectors {
         JsonNode statuses = connect.get(CONNECTORS + "?expand=status").require();
 
         ArrayNode connectors = Json.array();
-        connect.get(CONNECTORS + "?expand=info").require().propertyStream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
-            JsonNode info = entry.getValue().path("info");
-            JsonNode status = statuses.path(entry.getKey()).path("status");
-            if (type == null || type.equalsIgnoreCase(info.path("type").asText())) {
-                connectors.addObject().put("name", entry.getKey()).put("type", info.path("type").asText())
-                        .put("className", className(info)).put("state", state(status.isObject() ? status : unassigned(info)));
-            }
-        });
+        connect.get(CONNECTORS + "?expand=info").require().propertyStream().sorted(Map.Entry.comparingByKey())
+                .forEach(entry -> {
+                    JsonNode info = entry.getValue().path("info");
+                    JsonNode status = statuses.path(entry.getKey()).path("status");
+                    if (type == null || type.equalsIgnoreCase(info.path("type").asText())) {
+                        connectors.addObject().put("name", entry.getKey())
+                                .put("type", info.path("type").asText())
+                                .put("className", className(info))
+                                .put("state", state(status.isObject() ? status : unassigned(info)));
+                    }
+                });
 
         return Entities.entity("connector_list").set("connectors", connectors);
     }
@@ -134,13 +139,15 @@ final class Connectors {
     private static String state(JsonNode status) {
         String state = status.path("connector").path("state").asText();
         JsonNode tasks = status.path("tasks");
-        long running = tasks.valueStream().filter(task -> task.path("state").asText().equals("RUNNING")).count();
+        long running =
+                tasks.valueStream().filter(task -> task.path("state").asText().equals("RUNNING")).count();
         boolean stalled = state.equals("RUNNING") && running == 0 && !tasks.isEmpty();
         return (stalled ? "WARNING" : state) + " (" + running + "/" + tasks.size() + " tasks RUNNING)";
     }
 
     private static JsonNode unassigned(JsonNode info) {
-        ObjectNode status = Json.object().put("name", info.path("name").asText()).put("type", info.path("type").asText());
+        ObjectNode status =
+                Json.object().put("name", info.path("name").asText()).put("type", info.path("type").asText());
         status.putObject("connector").put("state", "UNASSIGNED").put("worker_id", "");
         return status.set("tasks", Json.array());
     }

@@ -29,7 +29,8 @@ import java.util.Map;
 record Descriptions(SqlEngine engine) {
     ObjectNode describe(Statement.Describe describe) {
         Source source = engine.withCatalog(catalog -> catalog.require(describe.name()));
-        return Entities.entity("sourceDescription").set("sourceDescription", source(source).put("extended", describe.extended()));
+        return Entities.entity("sourceDescription").set("sourceDescription",
+                source(source).put("extended", describe.extended()));
     }
 
     static ObjectNode describeFunction(Name name) {
@@ -38,27 +39,32 @@ record Descriptions(SqlEngine engine) {
             throw Spelling.unknown("function", name, names, "See SHOW FUNCTIONS.");
         }
         List<FunctionInfo> overloads = FunctionRegistry.describe(name.value());
-        return Entities.entity("describe_function").put("name", name.value()).put("type", overloads.get(0).kind().name())
-                .put("description", overloads.get(0).summary()).set("functions", Entities.list(overloads, Entities::function));
+        return Entities.entity("describe_function").put("name", name.value())
+                .put("type", overloads.get(0).kind().name())
+                .put("description", overloads.get(0).summary())
+                .set("functions", Entities.list(overloads, Entities::function));
     }
 
     ObjectNode explain(ParsedStatement parsed, Statement.Explain explain, Map<String, String> properties) {
         Name id = explain.queryId();
         ObjectNode description = id == null
-                ? statement(new ParsedStatement(explain.statement(), parsed.position(), parsed.warnings()), properties)
+                ? statement(new ParsedStatement(explain.statement(), parsed.position(), parsed.warnings()),
+                        properties)
                 : query(engine.findQuery(id.value()).orElseThrow(
-                        () -> Spelling.unknown("query", id, engine.catalog().queries().keySet(), "See SHOW QUERIES.")));
+                        () -> Spelling.unknown("query", id, engine.catalog().queries().keySet(),
+                                "See SHOW QUERIES.")));
         return Entities.entity("queryDescription").set("queryDescription", description);
     }
 
     ObjectNode source(Source source) {
         KeyWindow window = source.encoding().window();
         int replicas = source.topic().replicas();
-        ObjectNode json = Entities.source(source).put("windowType", window == null ? null : window.type().name())
-                .put("timestamp", source.timestamp() == null ? "" : source.timestamp().name())
-                .put("partitions", source.topic().partitions())
-                .put("replication", replicas > 0 ? replicas : engine.context().streams().replicas())
-                .put("statement", source.statement());
+        ObjectNode json =
+                Entities.source(source).put("windowType", window == null ? null : window.type().name())
+                        .put("timestamp", source.timestamp() == null ? "" : source.timestamp().name())
+                        .put("partitions", source.topic().partitions())
+                        .put("replication", replicas > 0 ? replicas : engine.context().streams().replicas())
+                        .put("statement", source.statement());
 
         json.set("fields", Entities.fields(source.schema()));
         json.set("readQueries", queries(engine.catalog().readers(source.name())));
@@ -68,18 +74,23 @@ record Descriptions(SqlEngine engine) {
     ObjectNode query(RunningQuery query) {
         QueryDefinition definition = query.definition();
         ObjectNode json = plan(definition.statement(), definition.plan(),
-                engine.context().describeTopology(definition.plan(), definition.properties(), !query.isPersistent()));
+                engine.context().describeTopology(definition.plan(), definition.properties(),
+                        !query.isPersistent()));
         json.setAll(Entities.query(query));
 
         ObjectNode properties = json.putObject("overriddenProperties");
-        definition.properties().forEach((name, value) -> properties.put(name, PropertyPolicy.displayValue(name, value)));
+        definition.properties()
+                .forEach((name, value) -> properties.put(name, PropertyPolicy.displayValue(name, value)));
         query.failure().ifPresent(failure -> json.putArray("queryErrors").addObject()
-                .put("errorMessage", failure.message()).put("timestamp", failure.timestampMs()).put("type", "UNKNOWN"));
+                .put("errorMessage", failure.message()).put("timestamp", failure.timestampMs())
+                .put("type", "UNKNOWN"));
         return json;
     }
 
     private ArrayNode queries(List<PersistentQuery> queries) {
-        return Entities.list(queries.stream().flatMap(query -> engine.persistentQueries().find(query.id()).stream()).toList(),
+        return Entities.list(
+                queries.stream().flatMap(query -> engine.persistentQueries().find(query.id()).stream())
+                        .toList(),
                 Entities::query);
     }
 
@@ -93,7 +104,8 @@ record Descriptions(SqlEngine engine) {
         QueryPlan plan = engine.plan(parsed, properties, planner -> parsed.statement() instanceof Query query
                 ? planner.push(query, facts) : planner.change(facts, 0).query());
         if (plan == null) {
-            throw new SqlException(parsed.position(), "The statement would start no query, because the name exists.");
+            throw new SqlException(parsed.position(),
+                    "The statement would start no query, because the name exists.");
         }
 
         boolean push = parsed.statement() instanceof Query;
@@ -101,7 +113,8 @@ record Descriptions(SqlEngine engine) {
     }
 
     private static ObjectNode plan(String statement, QueryPlan plan, String topology) {
-        ObjectNode json = outline(statement, plan.columns(), plan.sources(), plan.explain()).put("topology", topology);
+        ObjectNode json =
+                outline(statement, plan.columns(), plan.sources(), plan.explain()).put("topology", topology);
         if (plan.sink() != null) {
             json.putArray("sinks").add(plan.sink().name());
             json.set("fields", Entities.fields(plan.sink().schema()));
@@ -109,8 +122,10 @@ record Descriptions(SqlEngine engine) {
         return json;
     }
 
-    private static ObjectNode outline(String statement, List<Column> columns, List<Source> sources, String executionPlan) {
-        ObjectNode json = Json.object().put("id", "").put("statementText", statement).put("executionPlan", executionPlan)
+    private static ObjectNode outline(String statement, List<Column> columns, List<Source> sources,
+            String executionPlan) {
+        ObjectNode json = Json.object().put("id", "").put("statementText", statement)
+                .put("executionPlan", executionPlan)
                 .put("topology", "").putNull("state");
         json.putArray("sinks");
         json.putArray("queryErrors");

@@ -38,7 +38,8 @@ final class Entities {
     }
 
     static ObjectNode source(Source source) {
-        return Json.object().put("type", source.kind()).put("name", source.name()).put("topic", source.topic().name())
+        return Json.object().put("type", source.kind()).put("name", source.name())
+                .put("topic", source.topic().name())
                 .put("keyFormat", source.encoding().key().format().name())
                 .put("valueFormat", source.encoding().value().format().name())
                 .put("isWindowed", source.encoding().window() != null);
@@ -62,7 +63,8 @@ final class Entities {
     static ArrayNode fields(Schema schema) {
         return list(schema.columns(), column -> {
             ObjectNode field = field(column);
-            return schema.value().contains(column) ? field : field.put("type", schema.key().contains(column) ? "KEY" : "HEADER");
+            return schema.value().contains(column) ? field
+                    : field.put("type", schema.key().contains(column) ? "KEY" : "HEADER");
         });
     }
 
@@ -90,6 +92,7 @@ final class Entities {
 
     static ObjectNode function(FunctionInfo function) {
         return Json.object().put("name", function.name()).put("type", function.kind().name())
-                .put("category", function.category()).put("signature", function.signature()).put("summary", function.summary());
+                .put("category", function.category()).put("signature", function.signature())
+                .put("summary", function.summary());
     }
 }

@@ -29,7 +29,8 @@ final class Errors {
 
     /** An error that has no position of its own gets that of the statement. */
     static ObjectNode statement(Throwable error, StatementText statement) {
-        ObjectNode json = generic(error).put("@type", "statement_error").put("statementText", statement.text());
+        ObjectNode json =
+                generic(error).put("@type", "statement_error").put("statementText", statement.text());
         json.putArray("entities");
 
         if (error instanceof SqlException rejection) {
@@ -40,7 +41,8 @@ final class Errors {
         }
 
         return json.put("line", statement.line()).put("column", statement.column())
-                .put("message", "line " + statement.line() + ":" + statement.column() + ": " + json.get("message").asText());
+                .put("message", "line " + statement.line() + ":" + statement.column() + ": "
+                        + json.get("message").asText());
     }
 
     private static int code(Throwable error) {

@@ -10,9 +10,10 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Keeps each write of an HTTP/2 response in one piece, because npm's ksqldb-client parses each piece as a row. Frames are merged
- * or cut when they exceed the flow-control window or the client's read buffer, which both have 64 KiB by default. So after each
- * burst, a PING confirms that the client has caught up. Runs on the event loop.
+ * Keeps each write of an HTTP/2 response in one piece, because npm's ksqldb-client parses each piece as a
+ * row. Frames are merged or cut when they exceed the flow-control window or the client's read buffer, which
+ * both have 64 KiB by default. So after each burst, a PING confirms that the client has caught up. Runs on
+ * the event loop.
  */
 final class FramePacer {
     private record Write(int bytes, Runnable action) {}
@@ -52,10 +53,11 @@ final class FramePacer {
     private void ping() {
         pinging = true;
         // The reply arrives during a read, when Vert.x would defer the flush and merge the frames.
-        connection.ping(Buffer.buffer(new byte[Long.BYTES])).onComplete(reply -> context.runOnContext(ignored -> {
-            pinging = false;
-            unconfirmedBytes = 0;
-            drain();
-        }));
+        connection.ping(Buffer.buffer(new byte[Long.BYTES]))
+                .onComplete(reply -> context.runOnContext(ignored -> {
+                    pinging = false;
+                    unconfirmedBytes = 0;
+                    drain();
+                }));
     }
 }

@@ -23,7 +23,8 @@ record InferenceEndpoint(SqlEngine engine) {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
 
-        try (TopicScanner scanner = new TopicScanner(engine.context().cluster(), topic, "inference", Map.of())) {
+        try (TopicScanner scanner =
+                new TopicScanner(engine.context().cluster(), topic, "inference", Map.of())) {
             scanner.seekBeforeEnd(RECORDS_PER_PARTITION);
             scanner.readToEnd(() -> records.size() >= MAX_RECORDS || bytes.get() >= MAX_BYTES, record -> {
                 records.add(record);
@@ -31,6 +32,7 @@ record InferenceEndpoint(SqlEngine engine) {
             });
         }
 
-        return Json.tree(StreamInference.infer(topic, records, engine.catalog().sources().keySet(), engine.context().serdes()));
+        return Json.tree(StreamInference.infer(topic, records, engine.catalog().sources().keySet(),
+                engine.context().serdes()));
     }
 }

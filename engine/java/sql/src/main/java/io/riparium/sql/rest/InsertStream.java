@@ -19,7 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** One request to POST /inserts-stream. Each row that was sent to Kafka is acknowledged, and a failure ends the stream. */
+/**
+ * One request to POST /inserts-stream. Each row that was sent to Kafka is acknowledged, and a failure ends
+ * the stream.
+ */
 final class InsertStream {
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
     /** Some clients send all rows before they read. This has room for about 100,000 acknowledgements. */
@@ -53,7 +56,8 @@ final class InsertStream {
 
     private static Source target(Catalog catalog, String name) {
         boolean quoted = name.matches("`.+`|\".+\"");
-        Source source = catalog.sources().get(quoted ? name.substring(1, name.length() - 1) : name.toUpperCase(Locale.ROOT));
+        Source source = catalog.sources()
+                .get(quoted ? name.substring(1, name.length() - 1) : name.toUpperCase(Locale.ROOT));
         if (source == null) {
             throw ServerException.badStatement("The target " + name + " does not exist. See SHOW STREAMS.");
         }
@@ -65,7 +69,8 @@ final class InsertStream {
         List<Future<?>> batch = new ArrayList<>();
         try {
             if (!exchange.response().awaitCapacity(MAX_UNREAD, STALL_TIMEOUT)) {
-                throw ServerException.badRequest("Read the acknowledgements while you send, or send fewer rows in a request.");
+                throw ServerException.badRequest(
+                        "Read the acknowledgements while you send, or send fewer rows in a request.");
             }
 
             do {
@@ -75,7 +80,8 @@ final class InsertStream {
                     if (batch.isEmpty()) {
                         cluster.prepareToWrite(target.topic().name());
                     }
-                    batch.add(inserter.apply(InsertedRow.of(target, JsonValues.readObject(target.schema().columns(), line))));
+                    batch.add(inserter.apply(
+                            InsertedRow.of(target, JsonValues.readObject(target.schema().columns(), line))));
                 }
             } while (batch.size() < MAX_BATCH_ROWS && exchange.body().hasLine());
         } catch (RuntimeException e) {

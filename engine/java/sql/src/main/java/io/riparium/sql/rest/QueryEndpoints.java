@@ -30,7 +30,8 @@ record QueryEndpoints(SqlEngine engine) {
             if (!(request.parsed().statement() instanceof Query query)) {
                 throw ServerException.badStatement("Expected a pull query.");
             }
-            PullPlan plan = engine.plan(request.parsed(), request.properties(), planner -> planner.pull(query));
+            PullPlan plan =
+                    engine.plan(request.parsed(), request.properties(), planner -> planner.pull(query));
             engine.transientQueries().pullPartition(request, plan, body.path("partition").asInt());
         });
     }
@@ -38,7 +39,8 @@ record QueryEndpoints(SqlEngine engine) {
     JsonNode close(JsonNode request) {
         String id = Json.text(request, "queryId");
         if (!engine.transientQueries().terminate(id)) {
-            throw ServerException.badRequest("No push query on this server has the ID " + id + ". See SHOW QUERIES.");
+            throw ServerException
+                    .badRequest("No push query on this server has the ID " + id + ". See SHOW QUERIES.");
         }
         return Json.object();
     }
@@ -53,7 +55,8 @@ record QueryEndpoints(SqlEngine engine) {
 
     private RunningQuery find(String id) {
         return engine.findQuery(id).orElseThrow(
-                () -> new ServerException(ServerException.NOT_FOUND, "No query has the ID " + id + ". See SHOW QUERIES."));
+                () -> new ServerException(ServerException.NOT_FOUND,
+                        "No query has the ID " + id + ". See SHOW QUERIES."));
     }
 
     private void run(JsonNode body, ResultWriter writer, Consumer<QueryRequest> query) {
@@ -69,7 +72,8 @@ record QueryEndpoints(SqlEngine engine) {
                 if (!statements.hasNext()) {
                     query.accept(new QueryRequest(parsed, session.properties(), writer));
                 } else if (!session.apply(parsed.statement())) {
-                    throw ServerException.badStatement("Send one query in each request. Only SET and DEFINE may precede it.");
+                    throw ServerException.badStatement(
+                            "Send one query in each request. Only SET and DEFINE may precede it.");
                 }
             } catch (RuntimeException | StackOverflowError | LinkageError e) {
                 writer.fail(Errors.statement(e, text));

@@ -16,7 +16,8 @@ final class QueryWriter extends ResultWriter {
     @Override
     public void header(Header header) {
         ObjectNode json = Json.object().put("queryId", header.queryId())
-                .put("schema", header.columns().stream().map(Column::toString).collect(Collectors.joining(", ")));
+                .put("schema",
+                        header.columns().stream().map(Column::toString).collect(Collectors.joining(", ")));
         json.set("warnings", Entities.warnings(header.warnings()));
         started = true;
         response.startStream(Response.JSON);
@@ -26,7 +27,8 @@ final class QueryWriter extends ResultWriter {
 
     @Override
     public void row(String values, boolean tombstone) {
-        response.write("{\"row\":{\"columns\":" + values + (tombstone ? ",\"tombstone\":true" : "") + "}},\n");
+        response.write(
+                "{\"row\":{\"columns\":" + values + (tombstone ? ",\"tombstone\":true" : "") + "}},\n");
     }
 
     @Override

@@ -70,7 +70,8 @@ final class RequestBody {
             position = end;
 
             if (bytes.length() > MAX_BYTES) {
-                throw new ServerException(ServerException.TOO_LARGE, "A request or a row may have at most 1 MiB. Divide it.");
+                throw new ServerException(ServerException.TOO_LARGE,
+                        "A request or a row may have at most 1 MiB. Divide it.");
             }
         }
 
@@ -94,8 +95,10 @@ final class RequestBody {
                     request.resume();
                 }
             });
-            if (!Threads.await(this, () -> position < received.length() || ended || aborted, timeout) || aborted) {
-                throw new ServerException(ServerException.REQUEST_TIMEOUT, "The rest of the request did not arrive.");
+            if (!Threads.await(this, () -> position < received.length() || ended || aborted, timeout)
+                    || aborted) {
+                throw new ServerException(ServerException.REQUEST_TIMEOUT,
+                        "The rest of the request did not arrive.");
             }
         }
 
@@ -103,7 +106,8 @@ final class RequestBody {
     }
 
     private synchronized void onChunk(Buffer next) {
-        received = (position == 0 ? received : Buffer.buffer(received.getBytes(position, received.length()))).appendBuffer(next);
+        received = (position == 0 ? received : Buffer.buffer(received.getBytes(position, received.length())))
+                .appendBuffer(next);
         position = 0;
         if (received.length() > READ_AHEAD_BYTES) {
             request.pause();

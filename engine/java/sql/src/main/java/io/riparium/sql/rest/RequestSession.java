@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The statements, properties and variables of one request. SET and DEFINE last until its end. One thread only. */
+/**
+ * The statements, properties and variables of one request. SET and DEFINE last until its end. One thread
+ * only.
+ */
 final class RequestSession {
     private static final int MAX_ENTRIES = 200;
     private static final int MAX_VALUE_LENGTH = 16 << 10;
@@ -85,14 +88,16 @@ final class RequestSession {
         if (value != null) {
             engine.context().config().requireOverridable(canonical, value);
         }
-        update(overrides, canonical, value == null ? null : PropertyPolicy.validate(Map.of(name, value)).get(canonical));
+        update(overrides, canonical,
+                value == null ? null : PropertyPolicy.validate(Map.of(name, value)).get(canonical));
     }
 
     private static void update(Map<String, String> entries, String name, String valueOrNull) {
         entries.compute(name, (key, previous) -> valueOrNull);
         if (entries.size() > MAX_ENTRIES || valueOrNull != null && valueOrNull.length() > MAX_VALUE_LENGTH) {
-            throw ServerException.badRequest("A request may have at most " + MAX_ENTRIES + " properties and as many variables, "
-                    + "each of at most " + MAX_VALUE_LENGTH + " characters.");
+            throw ServerException.badRequest(
+                    "A request may have at most " + MAX_ENTRIES + " properties and as many variables, "
+                            + "each of at most " + MAX_VALUE_LENGTH + " characters.");
         }
     }
 

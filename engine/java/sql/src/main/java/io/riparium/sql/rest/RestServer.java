@@ -21,7 +21,10 @@ import org.apache.kafka.streams.state.HostInfo;
 
 /** Serves HTTP/1.1 and cleartext HTTP/2 on one port, until the process ends. Thread-safe. */
 public final class RestServer {
-    /** The threads beyond those of push queries. They exceed the limits of pull queries and insert streams together. */
+    /**
+     * The threads beyond those of push queries. They exceed the limits of pull queries and insert streams
+     * together.
+     */
     private static final int SHARED_WORKERS = 256;
 
     private final AccessControl access;
@@ -34,14 +37,16 @@ public final class RestServer {
         URI listener = config.listener();
         String host = listener.getHost().replaceAll("[\\[\\]]", "");
         access = new AccessControl(host);
-        workers = new ThreadPoolExecutor(0, SHARED_WORKERS + config.number(ServerConfig.MAX_PUSH_QUERIES), 30, TimeUnit.SECONDS,
+        workers = new ThreadPoolExecutor(0, SHARED_WORKERS + config.number(ServerConfig.MAX_PUSH_QUERIES), 30,
+                TimeUnit.SECONDS,
                 new SynchronousQueue<>(), Threads.named("sql-request"));
 
         HttpServer server = createVertx()
                 .createHttpServer(new HttpServerOptions().setHandle100ContinueAutomatically(true))
                 .requestHandler(this::accept);
         Threads.await(server.listen(listener.getPort(), host).toCompletionStage().toCompletableFuture());
-        address = new HostInfo(host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host, server.actualPort());
+        address = new HostInfo(host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host,
+                server.actualPort());
     }
 
     public HostInfo address() {
@@ -59,7 +64,8 @@ public final class RestServer {
         System.setProperty("io.netty.allocator.maxOrder", "6");
         return Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)
                 .setMaxEventLoopExecuteTime(TimeUnit.SECONDS.toNanos(30))
-                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)
+                        .setFileCachingEnabled(false)));
     }
 
     private void accept(HttpServerRequest request) {
@@ -67,7 +73,8 @@ public final class RestServer {
         try {
             workers.execute(() -> handle(request, exchange));
         } catch (RejectedExecutionException e) {
-            exchange.response().sendError(Errors.generic(ServerException.unavailable("The server is busy. Try again.")));
+            exchange.response()
+                    .sendError(Errors.generic(ServerException.unavailable("The server is busy. Try again.")));
             exchange.body().discard();
         }
     }
@@ -76,7 +83,8 @@ public final class RestServer {
         try {
             access.check(request);
             if (router == null) {
-                throw new ServerException(ServerException.NOT_READY, "The server is still reading its command topic. Try again.");
+                throw new ServerException(ServerException.NOT_READY,
+                        "The server is still reading its command topic. Try again.");
             }
 
             router.route(access.allowsConnectors(request) ? exchange.allowingConnectors() : exchange);

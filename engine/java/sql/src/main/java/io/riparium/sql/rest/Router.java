@@ -30,7 +30,8 @@ final class Router {
         add("POST", "/ksql", new StatementEndpoint(engine)::handle);
         add("POST", "/query", queries::query);
         add("POST", "/query-stream", queries::queryStream);
-        add("POST", "/inserts-stream", exchange -> inserts.run(() -> new InsertStream(engine, exchange).run()));
+        add("POST", "/inserts-stream",
+                exchange -> inserts.run(() -> new InsertStream(engine, exchange).run()));
         add("POST", Peers.PULL_PATH, queries::pullPartition);
         add("GET", "/healthcheck", status::health);
 
@@ -48,9 +49,11 @@ final class Router {
 
     void route(Exchange exchange) {
         Route route = routes.stream().filter(candidate -> candidate.path().test(exchange.path())).findFirst()
-                .orElseThrow(() -> new ServerException(ServerException.NOT_FOUND, "Unknown path. Send statements to /ksql."));
+                .orElseThrow(() -> new ServerException(ServerException.NOT_FOUND,
+                        "Unknown path. Send statements to /ksql."));
         if (!route.method().equals(exchange.method())) {
-            throw new ServerException(ServerException.METHOD_NOT_ALLOWED, "Use " + route.method() + " for this path.");
+            throw new ServerException(ServerException.METHOD_NOT_ALLOWED,
+                    "Use " + route.method() + " for this path.");
         }
         route.handler().accept(exchange);
     }

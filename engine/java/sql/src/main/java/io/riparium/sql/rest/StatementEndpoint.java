@@ -26,7 +26,8 @@ record StatementEndpoint(SqlEngine engine) {
         for (StatementText text : session.statements()) {
             try {
                 if (length > MAX_RESPONSE_LENGTH) {
-                    throw new ServerException(ServerException.TOO_LARGE, "The response is too large. Send the rest separately.");
+                    throw new ServerException(ServerException.TOO_LARGE,
+                            "The response is too large. Send the rest separately.");
                 }
 
                 ParsedStatement parsed = session.parse(text);
@@ -34,7 +35,8 @@ record StatementEndpoint(SqlEngine engine) {
                     InsertedRow row = engine.plan(parsed, session.properties(), Planner::insertValues);
                     Threads.await(engine.inserter(row.target()).apply(row));
                 } else if (!session.apply(parsed.statement())) {
-                    ObjectNode entity = execute(parsed, session, exchange).put("statementText", parsed.text());
+                    ObjectNode entity =
+                            execute(parsed, session, exchange).put("statementText", parsed.text());
                     entity.set("warnings", Entities.warnings(parsed.warnings()));
                     entities.add(entity);
                     length += entity.toString().length();
@@ -51,11 +53,14 @@ record StatementEndpoint(SqlEngine engine) {
     private ObjectNode execute(ParsedStatement parsed, RequestSession session, Exchange exchange) {
         Statement statement = parsed.statement();
         if (statement instanceof Query || statement instanceof Statement.Print) {
-            throw new ServerException(ServerException.WRONG_ENDPOINT, "Send SELECT and PRINT to /query or /query-stream.");
+            throw new ServerException(ServerException.WRONG_ENDPOINT,
+                    "Send SELECT and PRINT to /query or /query-stream.");
         } else if (statement instanceof Statement.ConnectorStatement connector) {
             if (!exchange.allowsConnectors()) {
-                throw new ServerException(ServerException.FORBIDDEN, "Connectors can read files and run code, so only the OS "
-                        + "user who runs the server may manage them. Send the statement by itself, as that user.");
+                throw new ServerException(ServerException.FORBIDDEN,
+                        "Connectors can read files and run code, so only the OS "
+                                + "user who runs the server may manage them. Send the statement by itself, "
+                                + "as that user.");
             }
             return new Connectors(engine).execute(connector);
         } else if (statement instanceof Statement.Show show) {
@@ -70,6 +75,7 @@ record StatementEndpoint(SqlEngine engine) {
 
         CommandLog.Outcome outcome = engine.change(parsed, session.properties());
         return Entities.entity("currentStatus").put("commandId", outcome.commandId())
-                .put("commandSequenceNumber", outcome.offset()).set("commandStatus", Entities.commandStatus(outcome));
+                .put("commandSequenceNumber", outcome.offset())
+                .set("commandStatus", Entities.commandStatus(outcome));
     }
 }

@@ -20,9 +20,11 @@ record StatusEndpoints(SqlEngine engine) {
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(5);
 
     JsonNode info() {
-        return Json.object().set("KsqlServerInfo", Json.object().put("version", API_VERSION).put("product", "Riparium")
-                .put("kafkaClusterId", engine.clusterId()).put("ksqlServiceId", engine.context().config().serviceId())
-                .put("serverStatus", engine.commands().problem().isEmpty() ? "RUNNING" : "DEGRADED"));
+        return Json.object().set("KsqlServerInfo",
+                Json.object().put("version", API_VERSION).put("product", "Riparium")
+                        .put("kafkaClusterId", engine.clusterId())
+                        .put("ksqlServiceId", engine.context().config().serviceId())
+                        .put("serverStatus", engine.commands().problem().isEmpty() ? "RUNNING" : "DEGRADED"));
     }
 
     void health(Exchange exchange) {
@@ -38,7 +40,8 @@ record StatusEndpoints(SqlEngine engine) {
 
     JsonNode commandStatuses() {
         ObjectNode statuses = Json.object();
-        engine.commands().log().outcomesById().forEach((id, outcome) -> statuses.put(id, outcome.status().name()));
+        engine.commands().log().outcomesById()
+                .forEach((id, outcome) -> statuses.put(id, outcome.status().name()));
         return Json.object().set("commandStatuses", statuses);
     }
 
@@ -47,7 +50,8 @@ record StatusEndpoints(SqlEngine engine) {
         return engine.commands().log().outcomesById().values().stream()
                 .filter(outcome -> outcome.commandId().replace("`", "").equals(id.replace("`", "")))
                 .findFirst().map(Entities::commandStatus)
-                .orElseThrow(() -> new ServerException(ServerException.NOT_FOUND, "Unknown command " + id + ". See /status."));
+                .orElseThrow(() -> new ServerException(ServerException.NOT_FOUND,
+                        "Unknown command " + id + ". See /status."));
     }
 
     /** Servers know each other through the consumer groups of their persistent queries. */

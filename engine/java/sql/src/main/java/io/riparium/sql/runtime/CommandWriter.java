@@ -27,7 +27,10 @@ import java.util.Objects;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.TopicConfig;
 
-/** Validates a statement and appends it to the command topic. Only this server does its side effects. Thread-safe. */
+/**
+ * Validates a statement and appends it to the command topic. Only this server does its side effects.
+ * Thread-safe.
+ */
 final class CommandWriter {
     private static final Duration CONFLICT_TIMEOUT = Duration.ofSeconds(60);
 
@@ -46,7 +49,8 @@ final class CommandWriter {
         CommandLog.Outcome outcome;
         do {
             outcome = attempt(parsed, properties);
-        } while (outcome.status() == CommandLog.Status.CONFLICT && System.nanoTime() - start < CONFLICT_TIMEOUT.toNanos());
+        } while (outcome.status() == CommandLog.Status.CONFLICT
+                && System.nanoTime() - start < CONFLICT_TIMEOUT.toNanos());
 
         if (outcome.status() != CommandLog.Status.SUCCESS) {
             throw ServerException.unavailable("The statement had no effect. " + outcome.message());
@@ -61,7 +65,8 @@ final class CommandWriter {
         });
 
         RecordedFacts facts = RecordedFacts.recording(context.facts());
-        ServiceState.Transition transition = before.state().apply(parsed, properties, facts, before.position(), plan -> Map.of());
+        ServiceState.Transition transition =
+                before.state().apply(parsed, properties, facts, before.position(), plan -> Map.of());
         String commandId = commandId(parsed.statement());
         if (transition.state() == before.state()) {
             return new CommandLog.Outcome(before.position() - 1, commandId, CommandLog.Status.SUCCESS,
@@ -70,8 +75,10 @@ final class CommandWriter {
 
         prepare(before.state(), transition);
         QueryDefinition started = transition.started();
-        CommandLog.Outcome outcome = commands.append(commandId, new Command(Planner.VERSION, before.position(), parsed.text(),
-                properties, facts.toMap(), started == null ? Map.of() : context.startOffsets(started.plan(), properties)));
+        CommandLog.Outcome outcome = commands.append(commandId,
+                new Command(Planner.VERSION, before.position(), parsed.text(),
+                        properties, facts.toMap(),
+                        started == null ? Map.of() : context.startOffsets(started.plan(), properties)));
 
         if (outcome.status() == CommandLog.Status.SUCCESS) {
             before.state().queries().keySet().stream()
@@ -89,8 +96,9 @@ final class CommandWriter {
     private void prepare(ServiceState before, ServiceState.Transition transition) {
         int limit = context.config().number(ServerConfig.MAX_PERSISTENT_QUERIES);
         if (transition.state().queries().size() > Math.max(limit, before.queries().size())) {
-            throw ServerException.badStatement("The service has reached its limit of " + limit + " persistent queries ("
-                    + ServerConfig.MAX_PERSISTENT_QUERIES + "). Terminate one first.");
+            throw ServerException
+                    .badStatement("The service has reached its limit of " + limit + " persistent queries ("
+                            + ServerConfig.MAX_PERSISTENT_QUERIES + "). Terminate one first.");
         }
 
         QueryDefinition started = transition.started();
@@ -110,7 +118,8 @@ final class CommandWriter {
     private void createTopic(Source source, boolean sink) {
         Topic topic = source.topic();
         context.serdes().register(topic.name(), true, source.encoding().key(), source.schema().key(), sink);
-        context.serdes().register(topic.name(), false, source.encoding().value(), source.schema().value(), sink);
+        context.serdes().register(topic.name(), false, source.encoding().value(), source.schema().value(),
+                sink);
 
         Map<String, String> config = new HashMap<>(context.streams().topicConfig());
         config.put(TopicConfig.CLEANUP_POLICY_CONFIG, source.cleanupPolicy());
@@ -119,8 +128,10 @@ final class CommandWriter {
         }
 
         Topics topics = context.cluster().topics();
-        int replicas = topic.replicas() > 0 ? Math.min(topic.replicas(), Short.MAX_VALUE) : topics.defaultReplicas();
-        topics.createIfMissing(new NewTopic(topic.name(), topic.partitions(), (short) replicas).configs(config));
+        int replicas =
+                topic.replicas() > 0 ? Math.min(topic.replicas(), Short.MAX_VALUE) : topics.defaultReplicas();
+        topics.createIfMissing(
+                new NewTopic(topic.name(), topic.partitions(), (short) replicas).configs(config));
     }
 
     private void deleteTopic(Source source) {
@@ -130,8 +141,9 @@ final class CommandWriter {
             context.serdes().deleteSubject(topic, true, source.encoding().key());
             context.serdes().deleteSubject(topic, false, source.encoding().value());
         } catch (RuntimeException e) {
-            throw ServerException.badStatement(source.name() + " was dropped, but its topic '" + topic + "' or its schemas "
-                    + "remain. Delete them yourself. " + ServerException.describe(e));
+            throw ServerException.badStatement(
+                    source.name() + " was dropped, but its topic '" + topic + "' or its schemas "
+                            + "remain. Delete them yourself. " + ServerException.describe(e));
         }
     }
 
@@ -154,7 +166,8 @@ final class CommandWriter {
         }
 
         Statement.ControlQuery control = (Statement.ControlQuery) statement;
-        return control.action().name().toLowerCase(Locale.ROOT) + "/" + Objects.toString(control.queryId(), "ALL") + "/execute";
+        return control.action().name().toLowerCase(Locale.ROOT) + "/"
+                + Objects.toString(control.queryId(), "ALL") + "/execute";
     }
 
     private static String commandId(Statement.SourceKind kind, Name name, String action) {

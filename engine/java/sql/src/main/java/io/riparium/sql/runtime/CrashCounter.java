@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Detects a crash loop, such as that of a query that exhausts the heap. Its file has one byte for each crash. Thread-safe. */
+/**
+ * Detects a crash loop, such as that of a query that exhausts the heap. Its file has one byte for each crash.
+ * Thread-safe.
+ */
 final class CrashCounter {
     private static final Logger LOG = LoggerFactory.getLogger(CrashCounter.class);
     private static final int CRASHES_IN_LOOP = 3;
@@ -23,7 +26,10 @@ final class CrashCounter {
         file = stateDirectory.resolve("server.crashes");
     }
 
-    /** Counts this run as a crash until it has become stable. Returns whether the earlier runs form a crash loop. */
+    /**
+     * Counts this run as a crash until it has become stable. Returns whether the earlier runs form a crash
+     * loop.
+     */
     boolean recordStart() {
         CompletableFuture.delayedExecutor(STABLE_MINUTES, TimeUnit.MINUTES).execute(this::reset);
         try {

@@ -56,7 +56,10 @@ public final class SqlEngine {
     private final TransientQueries transientQueries;
     private final CommandWriter writer;
 
-    /** Waits for the cluster and replays the command topic. The address is asked for last, as binding runs in parallel. */
+    /**
+     * Waits for the cluster and replays the command topic. The address is asked for last, as binding runs in
+     * parallel.
+     */
     public SqlEngine(ServerConfig config, StateDirectory directory, Supplier<HostInfo> address) {
         KafkaCluster cluster = new KafkaCluster(config);
         clusterId = whenReachable(() -> cluster.id(CONNECT_TIMEOUT));
@@ -71,10 +74,13 @@ public final class SqlEngine {
         topic.problem().ifPresent(LOG::warn);
         commands = topic;
 
-        Map<String, String> topicConfig = whenReachable(() -> cluster.topics().outputConfig(config.prefix() + "dry_run"));
-        StreamsProperties streams = new StreamsProperties(config, directory.serverId(), address.get(), replicas, topicConfig);
+        Map<String, String> topicConfig =
+                whenReachable(() -> cluster.topics().outputConfig(config.prefix() + "dry_run"));
+        StreamsProperties streams =
+                new StreamsProperties(config, directory.serverId(), address.get(), replicas, topicConfig);
         context = new QueryContext(cluster, new SerdeFactory(config.with(Map.of())), streams,
-                new QueryCleaner(config, cluster, directory, commands.log()), new ProcessingLog(cluster, streams));
+                new QueryCleaner(config, cluster, directory, commands.log()),
+                new ProcessingLog(cluster, streams));
 
         crashes = new CrashCounter(config.stateDirectory());
         persistentQueries = new PersistentQueries(context, crashes.recordStart());
@@ -93,7 +99,10 @@ public final class SqlEngine {
         declareProcessingLog();
     }
 
-    /** The stream is an ordinary command, so that all servers agree on it and an older stream of that name stays. */
+    /**
+     * The stream is an ordinary command, so that all servers agree on it and an older stream of that name
+     * stays.
+     */
     private void declareProcessingLog() {
         try {
             String statement = context.log().prepare();
@@ -105,11 +114,16 @@ public final class SqlEngine {
         }
     }
 
-    /** Stops all queries. It gives up after a few seconds, which loses nothing: uncommitted input is read again. */
+    /**
+     * Stops all queries. It gives up after a few seconds, which loses nothing: uncommitted input is read
+     * again.
+     */
     public void stop() {
         crashes.reset();
-        CompletableFuture<Void> transients = CompletableFuture.runAsync(() -> transientQueries.close(STOP_TIMEOUT));
-        CompletableFuture.allOf(persistentQueries.close(), transients.thenCompose(ignored -> context.cleaner().idle()))
+        CompletableFuture<Void> transients =
+                CompletableFuture.runAsync(() -> transientQueries.close(STOP_TIMEOUT));
+        CompletableFuture
+                .allOf(persistentQueries.close(), transients.thenCompose(ignored -> context.cleaner().idle()))
                 .completeOnTimeout(null, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
@@ -139,7 +153,8 @@ public final class SqlEngine {
 
     /** The persistent queries, and this server's push queries. */
     public List<RunningQuery> queries() {
-        return Stream.concat(persistentQueries.all().stream(), transientQueries.pushQueries().stream()).toList();
+        return Stream.concat(persistentQueries.all().stream(), transientQueries.pushQueries().stream())
+                .toList();
     }
 
     public Optional<RunningQuery> findQuery(String id) {
@@ -148,7 +163,8 @@ public final class SqlEngine {
 
     /** Runs a statement that changes the catalog or controls a query. */
     public CommandLog.Outcome change(ParsedStatement parsed, Map<String, String> properties) {
-        if (parsed.statement() instanceof Statement.ControlQuery control && control.action() == Statement.QueryAction.TERMINATE
+        if (parsed.statement() instanceof Statement.ControlQuery control
+                && control.action() == Statement.QueryAction.TERMINATE
                 && control.queryId() != null && transientQueries.terminate(control.queryId().value())) {
             return new CommandLog.Outcome(-1, CommandWriter.commandId(control), CommandLog.Status.SUCCESS,
                     "Query terminated.", null);
@@ -163,13 +179,15 @@ public final class SqlEngine {
             transientQueries.print(request, print);
         } else if (parsed.statement() instanceof Query query) {
             if (query.emit() == null) {
-                transientQueries.pull(request, plan(parsed, request.properties(), planner -> planner.pull(query)));
+                transientQueries.pull(request,
+                        plan(parsed, request.properties(), planner -> planner.pull(query)));
             } else {
                 transientQueries.push(request,
                         plan(parsed, request.properties(), planner -> planner.push(query, context.facts())));
             }
         } else {
-            throw new SqlException(parsed.position(), "This endpoint runs only SELECT and PRINT. Send the statement to /ksql.");
+            throw new SqlException(parsed.position(),
+                    "This endpoint runs only SELECT and PRINT. Send the statement to /ksql.");
         }
     }
 
@@ -177,7 +195,10 @@ public final class SqlEngine {
         return withCatalog(catalog -> step.apply(new Planner(catalog, properties, parsed)));
     }
 
-    /** Repeats a rejected step if this server was behind, because another server may just have created the name. */
+    /**
+     * Repeats a rejected step if this server was behind, because another server may just have created the
+     * name.
+     */
     public <T> T withCatalog(Function<Catalog, T> step) {
         Catalog catalog = catalog();
         try {
@@ -192,7 +213,10 @@ public final class SqlEngine {
         }
     }
 
-    /** Returns a function that sends rows to the source's topic. Its futures complete when the rows are durable. */
+    /**
+     * Returns a function that sends rows to the source's topic. Its futures complete when the rows are
+     * durable.
+     */
     public Function<InsertedRow, Future<?>> inserter(Source target) {
         context.cluster().prepareToWrite(target.topic().name());
         SourceCodec codec = new SourceCodec(target, context.serdes());

@@ -25,8 +25,10 @@ final class DefinitionParser {
     static Name sourceName(Tokens tokens) {
         if (tokens.peek().kind() == Kind.WORD && (tokens.peek(1).is("-") || tokens.peek(1).is("."))) {
             Position text = tokens.unquotedText();
-            throw new SqlException(text, "The name of a stream or table cannot contain '-' or '.' without back-ticks. "
-                    + "Use '_', and name the topic in KAFKA_TOPIC.", text.replacedBy(text.text().replaceAll("[-.]", "_")));
+            throw new SqlException(text,
+                    "The name of a stream or table cannot contain '-' or '.' without back-ticks. "
+                            + "Use '_', and name the topic in KAFKA_TOPIC.",
+                    text.replacedBy(text.text().replaceAll("[-.]", "_")));
         }
         return tokens.name("the name of a stream or table");
     }
@@ -34,7 +36,8 @@ final class DefinitionParser {
     static Name connectorName(Tokens tokens) {
         if (tokens.peek().kind() == Kind.WORD && (tokens.peek(1).is("-") || tokens.peek(1).is("."))) {
             Position text = tokens.unquotedText();
-            throw new SqlException(text, "A name with '-' or '.' needs back-ticks.", text.replacedBy('`' + text.text() + '`'));
+            throw new SqlException(text, "A name with '-' or '.' needs back-ticks.",
+                    text.replacedBy('`' + text.text() + '`'));
         }
         return tokens.name("the name of a connector");
     }
@@ -46,7 +49,8 @@ final class DefinitionParser {
         if (tokens.peek().is("CONNECTOR")) {
             throw new SqlException(tokens.position(), "Write SOURCE or SINK before CONNECTOR.");
         }
-        if (tokens.accept("SINK", "CONNECTOR") || tokens.peek(1).is("CONNECTOR") && tokens.accept("SOURCE", "CONNECTOR")) {
+        if (tokens.accept("SINK", "CONNECTOR")
+                || tokens.peek(1).is("CONNECTOR") && tokens.accept("SOURCE", "CONNECTOR")) {
             return createConnector();
         }
 
@@ -58,25 +62,30 @@ final class DefinitionParser {
         Name name = sourceName(tokens);
 
         Position columnsStart = tokens.position();
-        List<Statement.ColumnDefinition> columns = tokens.accept("(") ? tokens.list(this::column, ")") : List.of();
+        List<Statement.ColumnDefinition> columns =
+                tokens.accept("(") ? tokens.list(this::column, ")") : List.of();
         Position columnList = tokens.since(columnsStart);
         List<Statement.Property> properties = tokens.accept("WITH", "(") ? properties(false) : List.of();
 
         if (columns.isEmpty() && tokens.peek().is("SELECT")) {
-            throw new SqlException(tokens.position(), "Add AS before SELECT.", tokens.position().replacedBy("AS SELECT"));
+            throw new SqlException(tokens.position(), "Add AS before SELECT.",
+                    tokens.position().replacedBy("AS SELECT"));
         }
         if (!tokens.accept("AS")) {
             if (properties.isEmpty()) {
                 throw missingProperties(name);
             }
-            return new Statement.CreateSource(kind, name, orReplace, ifNotExists, readOnly, columns, properties);
+            return new Statement.CreateSource(kind, name, orReplace, ifNotExists, readOnly, columns,
+                    properties);
         }
 
         if (readOnly) {
-            throw new SqlException(source, "A query cannot write to a SOURCE stream or table. Remove SOURCE.", source.removed());
+            throw new SqlException(source, "A query cannot write to a SOURCE stream or table. Remove SOURCE.",
+                    source.removed());
         }
         if (!columns.isEmpty()) {
-            throw new SqlException(columnList, "The query defines the columns. Remove this list.", columnList.removed());
+            throw new SqlException(columnList, "The query defines the columns. Remove this list.",
+                    columnList.removed());
         }
 
         return new Statement.CreateAsSelect(kind, name, orReplace, ifNotExists, properties, query.get());
@@ -117,7 +126,8 @@ final class DefinitionParser {
         tokens.expect("WITH");
         tokens.expect("(");
         Map<String, String> config = properties(true).stream()
-                .collect(Collectors.toUnmodifiableMap(entry -> entry.name().value(), entry -> entry.value().value().toString()));
+                .collect(Collectors.toUnmodifiableMap(entry -> entry.name().value(),
+                        entry -> entry.value().value().toString()));
         return new Statement.CreateConnector(name, ifNotExists, config);
     }
 
@@ -141,7 +151,8 @@ final class DefinitionParser {
         Statement.ColumnDefinition column = column();
         Position role = column.rolePosition();
         if (role != null) {
-            throw new SqlException(role, "ALTER can add only value columns. Remove " + role.text() + ".", role.removed());
+            throw new SqlException(role, "ALTER can add only value columns. Remove " + role.text() + ".",
+                    role.removed());
         }
         return column;
     }
@@ -171,11 +182,13 @@ final class DefinitionParser {
 
         if (tokens.peek().is("NOT") && tokens.peek(1).is("NULL")) {
             Position constraint = tokens.position().through(tokens.peek(1).position());
-            throw new SqlException(constraint, "Every column can be NULL. Remove NOT NULL.", constraint.removed());
+            throw new SqlException(constraint, "Every column can be NULL. Remove NOT NULL.",
+                    constraint.removed());
         }
 
         Position rolePosition = role == Statement.ColumnRole.VALUE ? null : tokens.since(roleStart);
-        return new Statement.ColumnDefinition(tokens.since(name.position()), name, type, role, rolePosition, headerKey);
+        return new Statement.ColumnDefinition(tokens.since(name.position()), name, type, role, rolePosition,
+                headerKey);
     }
 
     private List<Statement.Property> properties(boolean ofConnector) {
@@ -184,13 +197,17 @@ final class DefinitionParser {
         return properties;
     }
 
-    /** A connector's keys are case-sensitive. Without quotes they would become upper case, and Connect would ignore them. */
+    /**
+     * A connector's keys are case-sensitive. Without quotes they would become upper case, and Connect would
+     * ignore them.
+     */
     private Statement.Property property(boolean ofConnector) {
         Position start = tokens.position();
         if (ofConnector && tokens.peek().kind() == Kind.WORD) {
             throw SyntaxErrors.notAString(tokens, "the name of a connector's property");
         }
-        String name = tokens.peek().kind() == Kind.STRING ? tokens.next().value() : tokens.anyName("a property name").value();
+        String name = tokens.peek().kind() == Kind.STRING ? tokens.next().value()
+                : tokens.anyName("a property name").value();
 
         tokens.expect("=");
         Literal value = Literals.accept(tokens);
@@ -198,9 +215,11 @@ final class DefinitionParser {
             throw SyntaxErrors.notAString(tokens, "the value of " + name);
         }
         if (value.value() == null) {
-            throw new SqlException(value.position(), name + " cannot be NULL. Give it a value, or remove it.");
+            throw new SqlException(value.position(),
+                    name + " cannot be NULL. Give it a value, or remove it.");
         }
 
-        return new Statement.Property(new Name(start, ofConnector ? name : name.toUpperCase(Locale.ROOT)), value);
+        return new Statement.Property(new Name(start, ofConnector ? name : name.toUpperCase(Locale.ROOT)),
+                value);
     }
 }

@@ -7,7 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** An immutable expression. equals() and hashCode() ignore positions. The parser bounds the depth, so recursion is safe. */
+/**
+ * An immutable expression. equals() and hashCode() ignore positions. The parser bounds the depth, so
+ * recursion is safe.
+ */
 public sealed interface Expression {
     Position position();
 
@@ -48,7 +51,10 @@ public sealed interface Expression {
         return withChildren(List.copyOf(rewritten));
     }
 
-    /** A constant. A minus sign before a number is part of it. A time unit as an argument is a string such as 'DAYS'. */
+    /**
+     * A constant. A minus sign before a number is part of it. A time unit as an argument is a string such as
+     * 'DAYS'.
+     */
     record Literal(Position position, SqlType type, Object value) implements Expression {}
 
     /** A column. The qualifier is a source's name or alias, or null. */
@@ -57,7 +63,10 @@ public sealed interface Expression {
     /** A use of a parameter of an enclosing lambda. */
     record LambdaVariable(Position position, String name) implements Expression {}
 
-    /** A call of a scalar, aggregate or table function, whose name is in upper case. An asterisk is no argument. */
+    /**
+     * A call of a scalar, aggregate or table function, whose name is in upper case. An asterisk is no
+     * argument.
+     */
     record Call(Position position, String name, List<Expression> arguments) implements Expression {
         @Override
         public List<Expression> children() {
@@ -110,7 +119,8 @@ public sealed interface Expression {
     }
 
     /** {@code STRUCT(name := value, ...)}. */
-    record StructConstructor(Position position, List<String> names, List<Expression> children) implements Expression {
+    record StructConstructor(Position position, List<String> names,
+            List<Expression> children) implements Expression {
         @Override
         public Expression withChildren(List<Expression> values) {
             return new StructConstructor(position, names, values);

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 final class ExpressionParser {
     /** Bounds the parser's own recursion. */
     private static final int MAX_NESTING = 64;
-    /** Bounds the recursion of all code that reads the tree. A chain such as a + b + c has one level for each operator. */
+    /**
+     * Bounds the recursion of all code that reads the tree. A chain such as a + b + c has one level for each
+     * operator.
+     */
     private static final int MAX_DEPTH = 200;
     private static final Map<String, Operator> COMPARISONS = Map.of(
             "=", Operator.EQUAL, "<>", Operator.NOT_EQUAL, "!=", Operator.NOT_EQUAL, "<", Operator.LESS,
@@ -34,7 +37,8 @@ final class ExpressionParser {
     }
 
     Expression expression() {
-        Expression expression = nested(() -> junction(Operator.OR, () -> junction(Operator.AND, this::negation)));
+        Expression expression =
+                nested(() -> junction(Operator.OR, () -> junction(Operator.AND, this::negation)));
         if (nesting == 0) {
             checkDepth(expression, 1);
         }
@@ -47,7 +51,8 @@ final class ExpressionParser {
         do {
             operands.add(operand.get());
         } while (tokens.accept(operator.symbol()));
-        return operands.size() == 1 ? operands.get(0) : new Operation(tokens.since(start), operator, List.copyOf(operands));
+        return operands.size() == 1 ? operands.get(0)
+                : new Operation(tokens.since(start), operator, List.copyOf(operands));
     }
 
     private Expression negation() {
@@ -68,13 +73,16 @@ final class ExpressionParser {
             return value;
         }
 
-        Expression test = switch (is ? tokens.oneOf("NULL", "DISTINCT") : tokens.oneOf("BETWEEN", "IN", "LIKE")) {
-            case "NULL" -> operation(start, Operator.IS_NULL, value);
-            case "DISTINCT" -> operation(start, Operator.IS_DISTINCT_FROM, value, operandAfter("FROM"));
-            case "BETWEEN" -> operation(start, Operator.BETWEEN, value, binary(0), operandAfter("AND"));
-            case "IN" -> in(start, value);
-            default -> like(start, value);
-        };
+        Expression test =
+                switch (is ? tokens.oneOf("NULL", "DISTINCT") : tokens.oneOf("BETWEEN", "IN", "LIKE")) {
+                    case "NULL" -> operation(start, Operator.IS_NULL, value);
+                    case "DISTINCT" ->
+                        operation(start, Operator.IS_DISTINCT_FROM, value, operandAfter("FROM"));
+                    case "BETWEEN" ->
+                        operation(start, Operator.BETWEEN, value, binary(0), operandAfter("AND"));
+                    case "IN" -> in(start, value);
+                    default -> like(start, value);
+                };
         return negated ? operation(start, Operator.NOT, test) : test;
     }
 
@@ -101,7 +109,8 @@ final class ExpressionParser {
         if (escape.codePointCount(0, escape.length()) != 1) {
             throw new SqlException(position, "ESCAPE takes exactly one character, as in ESCAPE '!'.");
         }
-        return operation(start, Operator.LIKE, value, pattern, new Literal(position, Primitive.STRING, escape));
+        return operation(start, Operator.LIKE, value, pattern,
+                new Literal(position, Primitive.STRING, escape));
     }
 
     private Expression binary(int level) {
@@ -156,7 +165,8 @@ final class ExpressionParser {
     private Expression nested(Supplier<Expression> parser) {
         if (++nesting > MAX_NESTING) {
             throw new SqlException(tokens.position(),
-                    "The expression is nested more than " + MAX_NESTING + " levels deep. Split it over two queries.");
+                    "The expression is nested more than " + MAX_NESTING
+                            + " levels deep. Split it over two queries.");
         }
         Expression expression = parser.get();
         nesting--;
@@ -166,7 +176,8 @@ final class ExpressionParser {
     private static void checkDepth(Expression expression, int depth) {
         if (depth > MAX_DEPTH) {
             throw new SqlException(expression.position(),
-                    "The expression chains more than " + MAX_DEPTH + " operands. Group them with parentheses.");
+                    "The expression chains more than " + MAX_DEPTH
+                            + " operands. Group them with parentheses.");
         }
         for (Expression child : expression.children()) {
             checkDepth(child, depth + 1);

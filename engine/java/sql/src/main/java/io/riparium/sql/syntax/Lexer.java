@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 final class Lexer {
     static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w++)}");
     private static final Pattern NUMBER = Pattern.compile("(\\d++\\.?+\\d*+|\\.\\d++)([eE][-+]?\\d++)?");
-    private static final List<String> LONG_SYMBOLS = List.of("->", "=>", ":=", "<=", ">=", "<>", "!=", "||", "==", "&&", "::");
+    private static final List<String> LONG_SYMBOLS =
+            List.of("->", "=>", ":=", "<=", ">=", "<>", "!=", "||", "==", "&&", "::");
     private static final char BYTE_ORDER_MARK = 0xFEFF;
 
     private final String text;
@@ -59,7 +60,8 @@ final class Lexer {
             return Kind.WORD;
         }
 
-        end += LONG_SYMBOLS.stream().anyMatch(symbol -> text.startsWith(symbol, start)) ? 2 : Character.charCount(first);
+        end += LONG_SYMBOLS.stream().anyMatch(symbol -> text.startsWith(symbol, start)) ? 2
+                : Character.charCount(first);
         return Kind.SYMBOL;
     }
 

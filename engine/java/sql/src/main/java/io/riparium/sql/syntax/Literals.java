@@ -45,7 +45,8 @@ public final class Literals {
 
     private static Literal number(Position position, String text) {
         if (text.length() > Decimals.MAX_PRECISION) {
-            throw new SqlException(position, "The number is longer than " + Decimals.MAX_PRECISION + " characters. Round it.");
+            throw new SqlException(position,
+                    "The number is longer than " + Decimals.MAX_PRECISION + " characters. Round it.");
         }
 
         if (text.contains("e") || text.contains("E")) {
@@ -63,7 +64,8 @@ public final class Literals {
 
         int bits = value.unscaledValue().bitLength();
         if (bits >= Long.SIZE) {
-            throw new SqlException(position, "The number is too large for BIGINT. Add a decimal point to make it a DECIMAL.",
+            throw new SqlException(position,
+                    "The number is too large for BIGINT. Add a decimal point to make it a DECIMAL.",
                     position.replacedBy(text + ".0"));
         }
         return bits < Integer.SIZE

@@ -1,6 +1,8 @@
 package io.riparium.sql.syntax;
 
-/** What an Operation does with its operands. A negated form such as NOT IN is NOT applied to the plain form. */
+/**
+ * What an Operation does with its operands. A negated form such as NOT IN is NOT applied to the plain form.
+ */
 public enum Operator {
     /** Two or more operands. */
     OR("OR"), AND("AND"),

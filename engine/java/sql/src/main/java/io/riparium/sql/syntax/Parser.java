@@ -12,8 +12,10 @@ import java.util.function.Function;
 
 /** Parses statements. The methods work on any thread, use bounded time and stack, and throw SqlException. */
 public final class Parser {
-    private static final List<String> FIRST_WORDS = List.of("SELECT", "CREATE", "INSERT", "DROP", "ALTER", "SHOW", "LIST",
-            "DESCRIBE", "EXPLAIN", "PRINT", "TERMINATE", "PAUSE", "RESUME", "SET", "UNSET", "DEFINE", "UNDEFINE");
+    private static final List<String> FIRST_WORDS =
+            List.of("SELECT", "CREATE", "INSERT", "DROP", "ALTER", "SHOW", "LIST",
+                    "DESCRIBE", "EXPLAIN", "PRINT", "TERMINATE", "PAUSE", "RESUME", "SET", "UNSET", "DEFINE",
+                    "UNDEFINE");
 
     private final List<String> warnings = new ArrayList<>();
     private final Tokens tokens;
@@ -29,7 +31,8 @@ public final class Parser {
     }
 
     /** Parses one result of {@link Script#split}. The names of variables match in any case. */
-    public static ParsedStatement parse(StatementText text, Map<String, String> variables, Map<String, SqlType> customTypes) {
+    public static ParsedStatement parse(StatementText text, Map<String, String> variables,
+            Map<String, SqlType> customTypes) {
         Parser parser = new Parser(text, variables, customTypes);
         Position start = parser.tokens.position();
         Statement statement = parser.statement();
@@ -53,9 +56,11 @@ public final class Parser {
     /** Parses a positive duration inside a string, such as the value of WINDOW_SIZE. */
     public static Duration duration(Literal literal) {
         try {
-            return fragment(String.valueOf(literal.value()), parser -> WindowParser.duration(parser.tokens, 1));
+            return fragment(String.valueOf(literal.value()),
+                    parser -> WindowParser.duration(parser.tokens, 1));
         } catch (SqlException error) {
-            throw new SqlException(literal.position(), "This is not a duration such as '5 MINUTES'. " + error.reason());
+            throw new SqlException(literal.position(),
+                    "This is not a duration such as '5 MINUTES'. " + error.reason());
         }
     }
 
@@ -69,7 +74,8 @@ public final class Parser {
     private void expectEnd() {
         if (!tokens.accept(";") && FIRST_WORDS.contains(tokens.peek().keyword())) {
             Position last = tokens.peek(-1).position();
-            throw new SqlException(tokens.position(), "End the statement before " + tokens.peek().value() + " with a semicolon.",
+            throw new SqlException(tokens.position(),
+                    "End the statement before " + tokens.peek().value() + " with a semicolon.",
                     last.replacedBy(last.text() + ";"));
         }
         if (tokens.peek().kind() != Kind.END) {
@@ -117,9 +123,11 @@ public final class Parser {
         }
 
         Position listStart = tokens.position();
-        List<Name> columns = tokens.accept("(") ? tokens.list(() -> tokens.name("a column name"), ")") : List.of();
+        List<Name> columns =
+                tokens.accept("(") ? tokens.list(() -> tokens.name("a column name"), ")") : List.of();
         if (tokens.at("SELECT")) {
-            throw new SqlException(listStart, "INSERT ... SELECT takes no column list. Name the columns with AS in the query.",
+            throw new SqlException(listStart,
+                    "INSERT ... SELECT takes no column list. Name the columns with AS in the query.",
                     tokens.since(listStart).removed());
         }
 
@@ -161,7 +169,8 @@ public final class Parser {
 
         String listing = tokens.accept("ALL", "TOPICS")
                 ? "ALL_TOPICS"
-                : tokens.oneOf("STREAMS", "TABLES", "QUERIES", "TOPICS", "FUNCTIONS", "PROPERTIES", "TYPES", "VARIABLES");
+                : tokens.oneOf("STREAMS", "TABLES", "QUERIES", "TOPICS", "FUNCTIONS", "PROPERTIES", "TYPES",
+                        "VARIABLES");
         return new Statement.Show(Statement.Listing.valueOf(listing), tokens.accept("EXTENDED"));
     }
 
@@ -180,10 +189,12 @@ public final class Parser {
             }
             if (first.is("EXTENDED")) {
                 throw new SqlException(first.position(), "EXTENDED must come after the name.",
-                        first.position().through(second.position()).replacedBy(second.position().text() + " EXTENDED"));
+                        first.position().through(second.position())
+                                .replacedBy(second.position().text() + " EXTENDED"));
             }
             if (first.is("STREAM") || first.is("TABLE")) {
-                throw new SqlException(first.position(), "DESCRIBE takes only the name. Remove " + first.value() + ".",
+                throw new SqlException(first.position(),
+                        "DESCRIBE takes only the name. Remove " + first.value() + ".",
                         first.position().removed());
             }
             if (tokens.accept("CONNECTOR")) {
@@ -205,7 +216,8 @@ public final class Parser {
                 || statement instanceof Statement.InsertSelect) {
             return new Statement.Explain(null, statement);
         }
-        throw new SqlException(start, "This statement has no query to explain. Give a query ID, or a statement with SELECT.");
+        throw new SqlException(start,
+                "This statement has no query to explain. Give a query ID, or a statement with SELECT.");
     }
 
     private Statement print() {
@@ -220,7 +232,8 @@ public final class Parser {
 
         boolean fromBeginning = tokens.accept("FROM", "BEGINNING");
         long interval = tokens.accept("INTERVAL") ? tokens.integer("the interval", 1, Long.MAX_VALUE) : 1;
-        Long limit = tokens.accept("LIMIT") ? tokens.integer("the number of records", 0, Long.MAX_VALUE) : null;
+        Long limit =
+                tokens.accept("LIMIT") ? tokens.integer("the number of records", 0, Long.MAX_VALUE) : null;
         return new Statement.Print(topic, fromBeginning, interval, limit);
     }
 
@@ -231,7 +244,8 @@ public final class Parser {
     private Name variableName() {
         Name name = tokens.anyName("a variable name");
         if (!name.value().matches("\\w+")) {
-            throw new SqlException(name.position(), "Use only the letters A to Z, digits and '_' in the name of a variable.");
+            throw new SqlException(name.position(),
+                    "Use only the letters A to Z, digits and '_' in the name of a variable.");
         }
         return new Name(name.position(), name.value().toUpperCase(Locale.ROOT));
     }

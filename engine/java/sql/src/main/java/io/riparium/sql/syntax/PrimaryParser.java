@@ -80,11 +80,13 @@ final class PrimaryParser {
             throw tokens.unexpected("an expression");
         }
         if (word.equals("INTERVAL") && (following.kind() == Kind.STRING || following.kind() == Kind.NUMBER)) {
-            throw new SqlException(start, "INTERVAL is not supported. Use TIMESTAMPADD(unit, count, timestamp) or TIMESTAMPSUB.");
+            throw new SqlException(start,
+                    "INTERVAL is not supported. Use TIMESTAMPADD(unit, count, timestamp) or TIMESTAMPSUB.");
         }
         if (following.kind() == Kind.STRING && TypeParser.NAMES.contains(word)) {
             throw new SqlException(start, "Typed literals are not supported. Use CAST.",
-                    start.through(following.position()).replacedBy("CAST(" + following.position().text() + " AS " + word + ")"));
+                    start.through(following.position())
+                            .replacedBy("CAST(" + following.position().text() + " AS " + word + ")"));
         }
     }
 
@@ -118,15 +120,18 @@ final class PrimaryParser {
             operands.add(expressionAfter("THEN"));
         } while (tokens.at("WHEN"));
 
-        operands.add(tokens.accept("ELSE") ? expression.get() : new Literal(tokens.position(), Primitive.NULL, null));
+        operands.add(tokens.accept("ELSE") ? expression.get()
+                : new Literal(tokens.position(), Primitive.NULL, null));
         tokens.expect("END");
         return new Operation(tokens.since(start),
                 searched ? Operator.SEARCHED_CASE : Operator.SIMPLE_CASE, List.copyOf(operands));
     }
 
     private Expression map(Position start) {
-        List<List<Expression>> entries = optionalList(() -> List.of(expression.get(), expressionAfter(":=")), ")");
-        return new Operation(tokens.since(start), Operator.MAP, entries.stream().flatMap(List::stream).toList());
+        List<List<Expression>> entries =
+                optionalList(() -> List.of(expression.get(), expressionAfter(":=")), ")");
+        return new Operation(tokens.since(start), Operator.MAP,
+                entries.stream().flatMap(List::stream).toList());
     }
 
     private Expression struct(Position start) {
@@ -145,7 +150,8 @@ final class PrimaryParser {
         }
         if (name.equals("COUNT") && tokens.accept("DISTINCT")) {
             throw new SqlException(start, "COUNT(DISTINCT ...) is not supported. Use COUNT_DISTINCT.",
-                    start.through(tokens.position()).replacedBy("COUNT_DISTINCT(" + tokens.position().text()));
+                    start.through(tokens.position())
+                            .replacedBy("COUNT_DISTINCT(" + tokens.position().text()));
         }
 
         List<Expression> arguments = new ArrayList<>();

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.List;
 
 /** A SELECT. An absent clause is null or an empty list. The position ends before the semicolon. */
-public record Query(Position position, List<SelectItem> items, Relation from, List<Join> joins, Window window, Expression where,
-        List<Expression> groupBy, List<Expression> partitionBy, Expression having, Emit emit, Limit limit) implements Statement {
+public record Query(Position position, List<SelectItem> items, Relation from, List<Join> joins, Window window,
+        Expression where,
+        List<Expression> groupBy, List<Expression> partitionBy, Expression having, Emit emit,
+        Limit limit) implements Statement {
 
     /** An entry of the SELECT list. */
     public sealed interface SelectItem {
@@ -27,15 +29,20 @@ public record Query(Position position, List<SelectItem> items, Relation from, Li
     public enum JoinType { INNER, LEFT, RIGHT, FULL }
 
     /** A join on {@code left = right}, in the order of the text. WITHIN may be null. */
-    public record Join(Position position, JoinType type, Relation relation, Within within, Expression left, Expression right) {}
+    public record Join(Position position, JoinType type, Relation relation, Within within, Expression left,
+            Expression right) {}
 
     /** The window of a join. The grace period may be null. */
     public record Within(Position position, Duration before, Duration after, Duration grace) {}
 
     public enum WindowType { TUMBLING, HOPPING, SESSION }
 
-    /** The size is the gap of a session. The other durations may be null. The parser checks that 0 &lt; advance &le; size. */
-    public record Window(Position position, WindowType type, Duration size, Duration advance, Duration retention,
+    /**
+     * The size is the gap of a session. The other durations may be null. The parser checks that 0 &lt;
+     * advance &le; size.
+     */
+    public record Window(Position position, WindowType type, Duration size, Duration advance,
+            Duration retention,
             Duration grace) {}
 
     /** EMIT FINAL or EMIT CHANGES. */

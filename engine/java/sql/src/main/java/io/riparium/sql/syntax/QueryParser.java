@@ -54,7 +54,8 @@ final class QueryParser {
 
         Query.Relation from = relation();
         if (tokens.at(",")) {
-            throw new SqlException(tokens.position(), "FROM takes one source. Add others with JOIN ... ON a.column = b.column.");
+            throw new SqlException(tokens.position(),
+                    "FROM takes one source. Add others with JOIN ... ON a.column = b.column.");
         }
 
         List<ParsedClause> clauses = new ArrayList<>();
@@ -66,7 +67,8 @@ final class QueryParser {
 
         rejectOrderBy();
         checkOrder(clauses);
-        return new Query(tokens.since(start), items, from, List.copyOf(joins), window, where, groupBy, partitionBy, having, emit,
+        return new Query(tokens.since(start), items, from, List.copyOf(joins), window, where, groupBy,
+                partitionBy, having, emit,
                 limit);
     }
 
@@ -95,13 +97,16 @@ final class QueryParser {
         }
 
         Name name = DefinitionParser.sourceName(tokens);
-        if (tokens.peek(1).is("(") && Set.of("TUMBLING", "HOPPING", "SESSION").contains(tokens.peek().keyword())) {
+        if (tokens.peek(1).is("(")
+                && Set.of("TUMBLING", "HOPPING", "SESSION").contains(tokens.peek().keyword())) {
             Position type = tokens.position();
-            throw new SqlException(type, "Add WINDOW before " + type.text() + ".", type.replacedBy("WINDOW " + type.text()));
+            throw new SqlException(type, "Add WINDOW before " + type.text() + ".",
+                    type.replacedBy("WINDOW " + type.text()));
         }
 
         Name alias = tokens.alias();
-        return new Query.Relation(tokens.since(name.position()), name, (alias == null ? name : alias).value());
+        return new Query.Relation(tokens.since(name.position()), name,
+                (alias == null ? name : alias).value());
     }
 
     private Clause nextClause() {
@@ -110,7 +115,8 @@ final class QueryParser {
                 return clause;
             }
         }
-        return Arrays.stream(Query.JoinType.values()).anyMatch(type -> tokens.at(type.name())) ? Clause.JOIN : null;
+        return Arrays.stream(Query.JoinType.values()).anyMatch(type -> tokens.at(type.name())) ? Clause.JOIN
+                : null;
     }
 
     private void parse(Clause clause, Position start) {
@@ -139,7 +145,9 @@ final class QueryParser {
                 ? tokens.list(expressions::expression, ")") : tokens.list(expressions::expression);
     }
 
-    /** Tells {@code (a, b)} from an expression that starts with a parenthesis, such as {@code (a + b) * 2}. */
+    /**
+     * Tells {@code (a, b)} from an expression that starts with a parenthesis, such as {@code (a + b) * 2}.
+     */
     private boolean atParenthesizedList() {
         int depth = tokens.peek().is("(") ? 1 : 0;
         for (int i = 1; depth > 0 && tokens.peek(i).kind() != Token.Kind.END; i++) {
@@ -169,7 +177,8 @@ final class QueryParser {
 
     private Query.Join join(Position start, Query.JoinType type) {
         if (joins.size() == MAX_JOINS) {
-            throw new SqlException(start, "The query has more than " + MAX_JOINS + " joins. Split it into several.");
+            throw new SqlException(start,
+                    "The query has more than " + MAX_JOINS + " joins. Split it into several.");
         }
 
         Query.Relation relation = relation();
@@ -180,13 +189,15 @@ final class QueryParser {
         Expression condition = expressions.expression();
         if (!(condition instanceof Operation equality) || equality.operator() != Operator.EQUAL) {
             throw new SqlException(condition.position(),
-                    "A join takes exactly one equality, as in ON a.id = b.id. Move other conditions to WHERE.");
+                    "A join takes exactly one equality, as in ON a.id = b.id. Move other "
+                            + "conditions to WHERE.");
         }
 
         if (within == null && tokens.at("WITHIN")) {
             String onText = tokens.since(on).text();
             Position late = windows.within().position();
-            throw new SqlException(late, "WITHIN must come before ON.", on.through(late).replacedBy(late.text() + " " + onText));
+            throw new SqlException(late, "WITHIN must come before ON.",
+                    on.through(late).replacedBy(late.text() + " " + onText));
         }
 
         return new Query.Join(tokens.since(start), type, relation, within,
@@ -203,7 +214,8 @@ final class QueryParser {
             tokens.next();
         }
         throw new SqlException(start,
-                "ORDER BY is not supported. Sort the result in the client, or use TOPK for the largest values.",
+                "ORDER BY is not supported. Sort the result in the client, or use TOPK for the "
+                        + "largest values.",
                 tokens.since(start).removed());
     }
 
@@ -224,7 +236,8 @@ final class QueryParser {
                         .sorted(Comparator.comparing(ParsedClause::clause))
                         .map(parsed -> parsed.position().text())
                         .collect(Collectors.joining(" "));
-                throw new SqlException(current.position(), current.clause() + " must come before " + previous + ".",
+                throw new SqlException(current.position(),
+                        current.clause() + " must come before " + previous + ".",
                         tokens.since(clauses.get(0).position()).replacedBy(ordered));
             }
         }

@@ -44,7 +44,8 @@ public final class Spelling {
         boolean differsInCase = name.value().equalsIgnoreCase(match);
 
         if (!differsInCase && what.equals("column") && position.text().equals('"' + name.value() + '"')) {
-            return new SqlException(position, message + "Double quotes enclose names. For a string, use single quotes.",
+            return new SqlException(position,
+                    message + "Double quotes enclose names. For a string, use single quotes.",
                     position.replacedBy(SqlFormatter.string(name.value())));
         }
         if (match == null) {
@@ -83,7 +84,8 @@ public final class Spelling {
 
                 int replace = cost[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
                 cost[i][j] = Math.min(replace, Math.min(cost[i - 1][j], cost[i][j - 1]) + 1);
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
+                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2)
+                        && a.charAt(i - 2) == b.charAt(j - 1)) {
                     cost[i][j] = Math.min(cost[i][j], cost[i - 2][j - 2] + 1);
                 }
             }

@@ -23,13 +23,15 @@ import java.util.stream.IntStream;
 public final class SqlFormatter {
     private static final Pattern PLAIN_NAME = Pattern.compile("[A-Z_][A-Z0-9_]*");
     private static final Set<Operator> SELF_DELIMITING =
-            Set.of(Operator.SUBSCRIPT, Operator.ARRAY, Operator.MAP, Operator.SEARCHED_CASE, Operator.SIMPLE_CASE);
+            Set.of(Operator.SUBSCRIPT, Operator.ARRAY, Operator.MAP, Operator.SEARCHED_CASE,
+                    Operator.SIMPLE_CASE);
 
     private SqlFormatter() {}
 
     /** Adds back-ticks if the name needs them. */
     public static String name(String name) {
-        boolean plain = PLAIN_NAME.matcher(name).matches() && !Keywords.RESERVED.contains(name) && !name.equals("ARRAY");
+        boolean plain = PLAIN_NAME.matcher(name).matches() && !Keywords.RESERVED.contains(name)
+                && !name.equals("ARRAY");
         return plain ? name : "`" + name.replace("`", "``") + "`";
     }
 
@@ -50,7 +52,8 @@ public final class SqlFormatter {
         }
         if (expression instanceof Call call) {
             boolean countsRows = call.name().equals("COUNT") && call.arguments().isEmpty();
-            return name(call.name()) + "(" + (countsRows ? "*" : join(call.arguments(), SqlFormatter::format)) + ")";
+            return name(call.name()) + "(" + (countsRows ? "*" : join(call.arguments(), SqlFormatter::format))
+                    + ")";
         }
         if (expression instanceof Cast cast) {
             return "CAST(" + format(cast.value()) + " AS " + cast.type() + ")";
@@ -78,7 +81,8 @@ public final class SqlFormatter {
 
         return switch (operation.operator()) {
             case NOT -> "NOT " + parts.get(0);
-            case NEGATE -> operation.operands().get(0) instanceof Literal ? "-(" + parts.get(0) + ")" : "-" + parts.get(0);
+            case NEGATE -> operation.operands().get(0) instanceof Literal ? "-(" + parts.get(0) + ")"
+                    : "-" + parts.get(0);
             case IS_NULL -> parts.get(0) + " IS NULL";
             case SUBSCRIPT -> parts.get(0) + "[" + parts.get(1) + "]";
             case BETWEEN -> parts.get(0) + " BETWEEN " + parts.get(1) + " AND " + parts.get(2);
@@ -103,7 +107,8 @@ public final class SqlFormatter {
     }
 
     private static String operand(Expression expression) {
-        boolean enclose = expression instanceof Operation operation && !SELF_DELIMITING.contains(operation.operator());
+        boolean enclose =
+                expression instanceof Operation operation && !SELF_DELIMITING.contains(operation.operator());
         return enclose ? "(" + format(expression) + ")" : format(expression);
     }
 

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /** An immutable statement. An absent part is null or empty. */
-public sealed interface Statement permits Query, Statement.CreateSource, Statement.CreateAsSelect, Statement.InsertSelect,
-        Statement.InsertValues, Statement.DropSource, Statement.AlterSource, Statement.CreateType, Statement.DropType,
-        Statement.ControlQuery, Statement.Show, Statement.Describe, Statement.DescribeFunction, Statement.Explain,
+public sealed interface Statement
+        permits Query, Statement.CreateSource, Statement.CreateAsSelect, Statement.InsertSelect,
+        Statement.InsertValues, Statement.DropSource, Statement.AlterSource, Statement.CreateType,
+        Statement.DropType,
+        Statement.ControlQuery, Statement.Show, Statement.Describe, Statement.DescribeFunction,
+        Statement.Explain,
         Statement.Print, Statement.SetProperty, Statement.Define, Statement.ConnectorStatement {
 
     /** The word STREAM or TABLE. */
@@ -20,7 +23,8 @@ public sealed interface Statement permits Query, Statement.CreateSource, Stateme
     }
 
     /** A declared column. The role's position is null for VALUE, and only HEADER has a header key. */
-    record ColumnDefinition(Position position, Name name, SqlType type, ColumnRole role, Position rolePosition,
+    record ColumnDefinition(Position position, Name name, SqlType type, ColumnRole role,
+            Position rolePosition,
             String headerKey) {}
 
     /** An entry of WITH. Names are unique, and in upper case except for a connector. */
@@ -30,14 +34,16 @@ public sealed interface Statement permits Query, Statement.CreateSource, Stateme
     record CreateSource(SourceKind kind, Name name, boolean orReplace, boolean ifNotExists, boolean readOnly,
             List<ColumnDefinition> columns, List<Property> properties) implements Statement {}
 
-    record CreateAsSelect(SourceKind kind, Name name, boolean orReplace, boolean ifNotExists, List<Property> properties,
+    record CreateAsSelect(SourceKind kind, Name name, boolean orReplace, boolean ifNotExists,
+            List<Property> properties,
             Query query) implements Statement {}
 
     record InsertSelect(Name target, Query query) implements Statement {}
 
     record InsertValues(Name target, List<Name> columns, List<Expression> values) implements Statement {}
 
-    record DropSource(SourceKind kind, Name name, boolean ifExists, boolean deleteTopic) implements Statement {}
+    record DropSource(SourceKind kind, Name name, boolean ifExists,
+            boolean deleteTopic) implements Statement {}
 
     /** ALTER ... ADD COLUMN. All columns have the role VALUE. */
     record AlterSource(SourceKind kind, Name name, List<ColumnDefinition> columns) implements Statement {}
@@ -75,7 +81,8 @@ public sealed interface Statement permits Query, Statement.CreateSource, Stateme
     /** A request to Kafka Connect. It is never stored, so a record in the command topic cannot make one. */
     sealed interface ConnectorStatement extends Statement {}
 
-    record CreateConnector(Name name, boolean ifNotExists, Map<String, String> config) implements ConnectorStatement {}
+    record CreateConnector(Name name, boolean ifNotExists,
+            Map<String, String> config) implements ConnectorStatement {}
 
     record DropConnector(Name name, boolean ifExists) implements ConnectorStatement {}
 

@@ -6,8 +6,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 
 /**
- * A statement with its variables replaced, which maps positions back to the request. Values are not searched for further
- * variables. Between quotes, a value cannot end the quotes, and an undefined variable is plain text.
+ * A statement with its variables replaced, which maps positions back to the request. Values are not searched
+ * for further variables. Between quotes, a value cannot end the quotes, and an undefined variable is plain
+ * text.
  */
 final class Substitution {
     static final int MAX_LENGTH = 1_000_000;

@@ -27,7 +27,8 @@ final class Tokens {
             kind = lexer.next();
             Position position = source.position(lexer.start(), lexer.end());
             if (tokens.size() > MAX_TOKENS) {
-                throw new SqlException(position, "The statement has more than " + MAX_TOKENS + " tokens. Split it into several.");
+                throw new SqlException(position,
+                        "The statement has more than " + MAX_TOKENS + " tokens. Split it into several.");
             }
             tokens.add(new Token(kind, value(kind, position), position));
         } while (kind != Kind.END);
@@ -41,11 +42,13 @@ final class Tokens {
                 String quote = text.substring(0, 1);
                 yield text.substring(1, text.length() - 1).replace(quote + quote, quote);
             }
-            case VARIABLE -> throw new SqlException(position, "The variable " + text + " is not defined. Run DEFINE "
-                    + text.substring(2, text.length() - 1) + " = 'value'; first.");
+            case VARIABLE ->
+                throw new SqlException(position, "The variable " + text + " is not defined. Run DEFINE "
+                        + text.substring(2, text.length() - 1) + " = 'value'; first.");
             case UNTERMINATED -> throw new SqlException(position, text.startsWith("/*")
                     ? "The comment is not closed. End it with */."
-                    : "The quote " + text.charAt(0) + " is not closed. Close it. Inside the text, write it twice.");
+                    : "The quote " + text.charAt(0)
+                            + " is not closed. Close it. Inside the text, write it twice.");
             default -> text;
         };
     }
@@ -168,14 +171,19 @@ final class Tokens {
                 return value;
             }
         }
-        throw unexpected(description + " (a whole number from " + min + (max == Long.MAX_VALUE ? ")" : " to " + max + ")"));
+        throw unexpected(description + " (a whole number from " + min
+                + (max == Long.MAX_VALUE ? ")" : " to " + max + ")"));
     }
 
-    /** Consumes the tokens that follow each other without a space, such as sensor-data.v1, and returns their range. */
+    /**
+     * Consumes the tokens that follow each other without a space, such as sensor-data.v1, and returns their
+     * range.
+     */
     Position unquotedText() {
         Position start = next().position();
         while (position().start() == peek(-1).position().end()
-                && (peek().kind() == Kind.WORD || peek().kind() == Kind.NUMBER || peek().is("-") || peek().is("."))) {
+                && (peek().kind() == Kind.WORD || peek().kind() == Kind.NUMBER || peek().is("-")
+                        || peek().is("."))) {
             next();
         }
         return since(start);
@@ -187,7 +195,8 @@ final class Tokens {
         elements.add(element.get());
 
         while (accept(",")) {
-            boolean atFromClause = peek().is("FROM") && peek(1).isName() && !TypeParser.NAMES.contains(peek(1).value());
+            boolean atFromClause =
+                    peek().is("FROM") && peek(1).isName() && !TypeParser.NAMES.contains(peek(1).value());
             if (atEnd() || atFromClause || peek().is(")") || peek().is("]") || peek().is(">")) {
                 Position comma = peek(-1).position();
                 throw new SqlException(comma, "A list cannot end with a comma. Remove it.", comma.removed());

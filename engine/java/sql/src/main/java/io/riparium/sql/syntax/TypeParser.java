@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 
 /** Parses types, and resolves the names that CREATE TYPE defined. */
 final class TypeParser {
-    static final List<String> NAMES = List.of("BOOLEAN", "INT", "INTEGER", "BIGINT", "DOUBLE", "DECIMAL", "STRING", "VARCHAR",
-            "BYTES", "DATE", "TIME", "TIMESTAMP", "ARRAY", "MAP", "STRUCT");
+    static final List<String> NAMES =
+            List.of("BOOLEAN", "INT", "INTEGER", "BIGINT", "DOUBLE", "DECIMAL", "STRING", "VARCHAR",
+                    "BYTES", "DATE", "TIME", "TIMESTAMP", "ARRAY", "MAP", "STRUCT");
 
     private final Tokens tokens;
     private final Map<String, SqlType> customTypes;
@@ -52,7 +53,8 @@ final class TypeParser {
                 yield new MapOf(type(depth + 1), lastMember(",", depth));
             }
             case "STRUCT" -> struct(depth);
-            default -> NAMES.contains(name.value()) ? primitive(name, Primitive.valueOf(name.value())) : custom(name);
+            default -> NAMES.contains(name.value()) ? primitive(name, Primitive.valueOf(name.value()))
+                    : custom(name);
         };
     }
 
@@ -72,7 +74,8 @@ final class TypeParser {
             }
 
             Position length = tokens.position().through(tokens.peek(2).position());
-            throw new SqlException(length, name + " takes no length or precision. Remove it.", length.removed());
+            throw new SqlException(length, name + " takes no length or precision. Remove it.",
+                    length.removed());
         }
 
         return type;
@@ -80,13 +83,15 @@ final class TypeParser {
 
     private SqlType decimal(Name name) {
         if (!tokens.accept("(")) {
-            throw new SqlException(name.position(), "DECIMAL needs a precision and a scale, as in DECIMAL(10, 2).",
+            throw new SqlException(name.position(),
+                    "DECIMAL needs a precision and a scale, as in DECIMAL(10, 2).",
                     name.position().replacedBy("DECIMAL(10, 2)"));
         }
 
         int precision = (int) tokens.integer("the precision", 1, Decimals.MAX_PRECISION);
         if (tokens.at(")")) {
-            throw new SqlException(tokens.position(), "DECIMAL needs a scale. Add it.", tokens.position().replacedBy(", 0)"));
+            throw new SqlException(tokens.position(), "DECIMAL needs a scale. Add it.",
+                    tokens.position().replacedBy(", 0)"));
         }
 
         tokens.expect(",");
@@ -135,11 +140,13 @@ final class TypeParser {
         }
 
         List<String> known = Stream.concat(NAMES.stream(), customTypes.keySet().stream()).toList();
-        throw Spelling.unknown("type", name, known, "Use one of " + String.join(", ", NAMES) + ", or run CREATE TYPE.");
+        throw Spelling.unknown("type", name, known,
+                "Use one of " + String.join(", ", NAMES) + ", or run CREATE TYPE.");
     }
 
     private static SqlException tooLarge(Position position) {
-        return new SqlException(position, "The type has more than " + Types.MAX_DEPTH + " levels or " + Types.MAX_PARTS
-                + " parts. Declare only the fields that you need.");
+        return new SqlException(position,
+                "The type has more than " + Types.MAX_DEPTH + " levels or " + Types.MAX_PARTS
+                        + " parts. Declare only the fields that you need.");
     }
 }

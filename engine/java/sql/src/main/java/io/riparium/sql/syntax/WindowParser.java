@@ -34,7 +34,8 @@ final class WindowParser {
         long count = tokens.integer("a duration", minCount, Long.MAX_VALUE);
         Duration duration = Duration.ofMillis(unit(tokens).toMillis(count));
         if (duration.compareTo(MAX_DURATION) > 0) {
-            throw new SqlException(start, "The duration is too long. Use at most " + MAX_DURATION.toDays() + " DAYS.");
+            throw new SqlException(start,
+                    "The duration is too long. Use at most " + MAX_DURATION.toDays() + " DAYS.");
         }
         return duration;
     }
@@ -91,7 +92,8 @@ final class WindowParser {
         Duration size = duration(tokens, 1);
 
         if (named && type == Query.WindowType.SESSION) {
-            throw new SqlException(start, "A session has an inactivity gap, not a size. Remove SIZE.", start.removed());
+            throw new SqlException(start, "A session has an inactivity gap, not a size. Remove SIZE.",
+                    start.removed());
         }
         if (!named && type != Query.WindowType.SESSION) {
             warnings.add(start + ": The keyword SIZE is missing, which ksqlDB requires. Write SIZE "
@@ -112,7 +114,8 @@ final class WindowParser {
         Position start = tokens.position();
         Duration advance = duration(tokens, 1);
         if (advance.compareTo(size) > 0) {
-            throw new SqlException(start, "ADVANCE BY is longer than SIZE, which would skip rows. Shorten it.");
+            throw new SqlException(start,
+                    "ADVANCE BY is longer than SIZE, which would skip rows. Shorten it.");
         }
         return advance;
     }

@@ -23,7 +23,9 @@ import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.processor.api.Record;
 
-/** Adds an aggregation to a topology. Only the grouping key and the arguments of the calls are repartitioned. */
+/**
+ * Adds an aggregation to a topology. Only the grouping key and the arguments of the calls are repartitioned.
+ */
 final class AggregateBuilder {
     static final String STORE = "aggregate";
     private static final String GROUP = "group";
@@ -34,7 +36,10 @@ final class AggregateBuilder {
     /** No group has a NULL in its key. */
     private static final Row TICK_KEY = new Row((Object) null);
 
-    /** A row on its way to the aggregator. Kafka Streams drops a late row silently, which leaves it not accepted. */
+    /**
+     * A row on its way to the aggregator. Kafka Streams drops a late row silently, which leaves it not
+     * accepted.
+     */
     private static final class Input {
         final Row arguments;
         final long offset;
@@ -51,8 +56,8 @@ final class AggregateBuilder {
     private final WindowSpec window;
     private final Aggregates aggregates;
     /**
-     * Kafka Streams gives no old state when a session of a single instant gets another row. To write a tombstone for it,
-     * a state has one more element if the state before it matched HAVING.
+     * Kafka Streams gives no old state when a session of a single instant gets another row. To write a
+     * tombstone for it, a state has one more element if the state before it matched HAVING.
      */
     private final boolean marksMatches;
 
@@ -76,7 +81,8 @@ final class AggregateBuilder {
 
         KGroupedStream<Row, Input> groups = grouped.groupByKey();
         if (window == null) {
-            KTable<Row, Row> states = groups.aggregate(aggregates::init, this::add, Named.as(STORE), context.store(STORE, null));
+            KTable<Row, Row> states = groups.aggregate(aggregates::init, this::add, Named.as(STORE),
+                    context.store(STORE, null));
             return results(states, key -> key);
         }
         return results(aggregateWindows(groups), Rows::windowedKey);
@@ -93,7 +99,8 @@ final class AggregateBuilder {
 
         KStream<Row, Row> keyed = context.map(input, "group-key", (record, rows) -> {
             Row key = groupOf(record.key(), record.value(), rows);
-            return key == null ? null : new Record<>(key, aggregates.arguments(record.value(), rows), record.timestamp());
+            return key == null ? null
+                    : new Record<>(key, aggregates.arguments(record.value(), rows), record.timestamp());
         });
         return context.process(keyed.repartition(context.repartitioned(GROUP, null)), GROUP,
                 (record, task) -> offer(record, record.value(), task));
@@ -109,7 +116,8 @@ final class AggregateBuilder {
         Row key = rows.project(step.key(), row);
         int missing = Arrays.asList(key.values()).indexOf(null);
         if (missing >= 0) {
-            rows.drop(DropReason.NULL_GROUP, row, () -> "The grouping expression " + step.key().get(missing) + " is NULL.");
+            rows.drop(DropReason.NULL_GROUP, row,
+                    () -> "The grouping expression " + step.key().get(missing) + " is NULL.");
         }
         return missing < 0 ? key : null;
     }
@@ -134,15 +142,18 @@ final class AggregateBuilder {
 
         // A row that is in time is also not accepted if the sessions that it would merge are too large.
         if (!input.accepted && time + window.grace() + (window.session() ? window.size() : 0) < streamTime) {
-            task.rows().drop(DropReason.LATE, null, () -> "A row of group " + Examples.content(record.key()) + " has the time "
-                    + Instant.ofEpochMilli(time) + ". Its window is closed at stream time " + Instant.ofEpochMilli(streamTime)
-                    + ". Increase GRACE PERIOD to accept such rows.");
+            task.rows().drop(DropReason.LATE, null,
+                    () -> "A row of group " + Examples.content(record.key()) + " has the time "
+                            + Instant.ofEpochMilli(time) + ". Its window is closed at stream time "
+                            + Instant.ofEpochMilli(streamTime)
+                            + ". Increase GRACE PERIOD to accept such rows.");
         } else if (window.session()) {
             clock.keepOpen(record.key(), time + window.size() + window.grace() + 1);
         } else {
             // The row's first open window is the first one that ends after both of these times.
             long after = Math.max(time, streamTime - window.grace());
-            long start = Math.max(0, after - window.size() + window.advance()) / window.advance() * window.advance();
+            long start = Math.max(0, after - window.size() + window.advance()) / window.advance()
+                    * window.advance();
             clock.keepOpen(start, start + window.size() + window.grace());
         }
     }
@@ -178,7 +189,8 @@ final class AggregateBuilder {
     }
 
     private boolean matchedBefore(Row key, Row state) {
-        return marksMatches && state.values().length > step.calls().size() && Rows.windowStart(key).equals(Rows.windowEnd(key));
+        return marksMatches && state.values().length > step.calls().size()
+                && Rows.windowStart(key).equals(Rows.windowEnd(key));
     }
 
     private KTable<Windowed<Row>, Row> aggregateWindows(KGroupedStream<Row, Input> groups) {
@@ -190,20 +202,25 @@ final class AggregateBuilder {
             return groups.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace)).emitStrategy(emit)
                     .aggregate(aggregates::init, this::add, this::merge, Named.as(STORE), windowStore());
         }
-        return groups.windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(window.advance())))
+        return groups
+                .windowedBy(TimeWindows.ofSizeAndGrace(size, grace)
+                        .advanceBy(Duration.ofMillis(window.advance())))
                 .emitStrategy(emit).aggregate(aggregates::init, this::add, Named.as(STORE), windowStore());
     }
 
     private <S extends StateStore> Materialized<Row, Row, S> windowStore() {
         Materialized<Row, Row, S> store =
-                context.<S>store(STORE, null).withRetention(Duration.ofMillis(WindowStore.retentionMs(window)));
-        return context.durable ? store.withLoggingEnabled(new HashMap<>(WindowStore.CHANGELOG_CONFIG)) : store;
+                context.<S>store(STORE, null)
+                        .withRetention(Duration.ofMillis(WindowStore.retentionMs(window)));
+        return context.durable ? store.withLoggingEnabled(new HashMap<>(WindowStore.CHANGELOG_CONFIG))
+                : store;
     }
 
     /** Stores the group and the arguments of each row, so that exactly what was added is retracted. */
     private KTable<Row, Row> aggregateTable(KStream<Row, Row> changes) {
         KStream<Row, Row> contributions =
-                context.process(changes, "group-key", (record, task) -> task.forward(record, contribution(record, task.rows())));
+                context.process(changes, "group-key",
+                        (record, task) -> task.forward(record, contribution(record, task.rows())));
         return context.table(contributions, "group-input", null)
                 .groupBy((key, row) -> KeyValue.pair((Row) row.get(0), (Row) row.get(1)),
                         Grouped.with(GROUP, context.keys(null), context.values))
@@ -237,16 +254,22 @@ final class AggregateBuilder {
                 return; // The tombstone of TICK_KEY.
             }
 
-            boolean deleted = marksMatches && !passesHaving(record.key(), record.value(), RowEvaluator.SILENT);
-            task.forward(record, deleted ? null : aggregates.output(record.key(), record.value(), task.rows()));
+            boolean deleted =
+                    marksMatches && !passesHaving(record.key(), record.value(), RowEvaluator.SILENT);
+            task.forward(record,
+                    deleted ? null : aggregates.output(record.key(), record.value(), task.rows()));
         });
     }
 
-    /** KTable.filter also tests the old state, to omit needless tombstones, so a separate branch does the counting. */
+    /**
+     * KTable.filter also tests the old state, to omit needless tombstones, so a separate branch does the
+     * counting.
+     */
     private <K> KTable<K, Row> having(KTable<K, Row> states, Function<K, Row> toKey) {
         RowEvaluator counting = new RowEvaluator(context.diagnostics, () -> "");
         states.toStream(Named.as("having-changes"))
-                .foreach((key, state) -> passesHaving(toKey.apply(key), state, counting), Named.as("having-count"));
+                .foreach((key, state) -> passesHaving(toKey.apply(key), state, counting),
+                        Named.as("having-count"));
         return states.filter((key, state) -> passesHaving(toKey.apply(key), state, RowEvaluator.SILENT)
                 || matchedBefore(toKey.apply(key), state), Named.as("having"));
     }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Applies all aggregate calls of a step together. A state and a row of arguments have one element for each call. */
+/**
+ * Applies all aggregate calls of a step together. A state and a row of arguments have one element for each
+ * call.
+ */
 final class Aggregates {
     private final List<Step.AggregateCall> calls;
     private final AggregateFunction[] functions;
@@ -20,7 +23,8 @@ final class Aggregates {
         calls = step.calls();
         functions = calls.stream().map(Step.AggregateCall::function).toArray(AggregateFunction[]::new);
         results = IntStream.range(0, functions.length)
-                .mapToObj(i -> new Formula(calls.get(i).text(), functions[i].type(), state -> functions[i].result(state[i])))
+                .mapToObj(i -> new Formula(calls.get(i).text(), functions[i].type(),
+                        state -> functions[i].result(state[i])))
                 .toList();
     }
 

@@ -31,7 +31,8 @@ final class BuildContext {
     /** The default of max.request.size, and just below that of max.message.bytes. */
     private static final int DEFAULT_MAX_SIZE = 1024 * 1024;
     private static final int BATCH_OVERHEAD = 128;
-    private static final String MAX_INTERNAL_SIZE = StreamsConfig.topicPrefix(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
+    private static final String MAX_INTERNAL_SIZE =
+            StreamsConfig.topicPrefix(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
 
     final StreamsBuilder builder;
     final SerdeFactory serdes;
@@ -48,16 +49,19 @@ final class BuildContext {
     private final boolean cached;
     private final long windowRetentionMs;
 
-    BuildContext(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config, boolean durable) {
+    BuildContext(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
+            boolean durable) {
         this.serdes = serdes;
         this.diagnostics = diagnostics;
         this.durable = durable;
         windowRetentionMs = WindowExpirer.retentionMs(plan);
         builder = new StreamsBuilder(new TopologyConfig(config));
-        cached = number(config, 0, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "cache.max.bytes.buffering") > 0;
+        cached = number(config, 0, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,
+                "cache.max.bytes.buffering") > 0;
 
         String maxSize = ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
-        maxRequestSize = (int) number(config, DEFAULT_MAX_SIZE, StreamsConfig.producerPrefix(maxSize), maxSize);
+        maxRequestSize =
+                (int) number(config, DEFAULT_MAX_SIZE, StreamsConfig.producerPrefix(maxSize), maxSize);
         maxRecordSize = recordLimit(maxRequestSize, number(config, DEFAULT_MAX_SIZE, MAX_INTERNAL_SIZE));
         maxValueSize = maxRecordSize - maxRecordSize / 8;
         values = bounded(maxValueSize);
@@ -83,7 +87,8 @@ final class BuildContext {
     }
 
     <S extends StateStore> Materialized<Row, Row, S> store(String name, KeyWindow window) {
-        Materialized<Row, Row, S> store = Materialized.<Row, Row, S>as(name).withKeySerde(keys(window)).withValueSerde(values);
+        Materialized<Row, Row, S> store =
+                Materialized.<Row, Row, S>as(name).withKeySerde(keys(window)).withValueSerde(values);
         store = cached ? store : store.withCachingDisabled();
         return durable ? store : store.withLoggingDisabled();
     }
@@ -97,7 +102,8 @@ final class BuildContext {
         // A cache would pass the removal of a window on as a tombstone.
         KTable<Row, Row> table = changes.toTable(Named.as(name + "-table"), store.withCachingDisabled());
         table.toStream(Named.as(name + "-windows"))
-                .processValues(() -> new WindowExpirer(name, windowRetentionMs), Named.as(name + "-expire"), name);
+                .processValues(() -> new WindowExpirer(name, windowRetentionMs), Named.as(name + "-expire"),
+                        name);
         return table;
     }
 
@@ -124,7 +130,8 @@ final class BuildContext {
     }
 
     private static Serde<Row> bounded(int limit) {
-        return Serdes.serdeFrom((topic, row) -> serializeWithin(row, limit), InternalSerde.ROW.deserializer());
+        return Serdes.serdeFrom((topic, row) -> serializeWithin(row, limit),
+                InternalSerde.ROW.deserializer());
     }
 
     /** Returns the first of these properties that is set. */

@@ -17,7 +17,8 @@ final class Examples {
     }
 
     static String of(ConsumerRecord<?, ?> record, Exception cause) {
-        return position(record.topic(), record.partition(), record.offset()) + message(cause) + " Key: " + content(record.key())
+        return position(record.topic(), record.partition(), record.offset()) + message(cause) + " Key: "
+                + content(record.key())
                 + ", value: " + content(record.value());
     }
 
@@ -26,7 +27,8 @@ final class Examples {
     }
 
     static String message(Throwable cause) {
-        String text = shorten(Objects.requireNonNullElse(cause.getMessage(), cause.toString()), 2 * MAX_PART_LENGTH);
+        String text = shorten(Objects.requireNonNullElse(cause.getMessage(), cause.toString()),
+                2 * MAX_PART_LENGTH);
         return text.endsWith(".") ? text : text + ".";
     }
 
@@ -34,7 +36,9 @@ final class Examples {
         if (!(value instanceof byte[] bytes)) {
             return shorten(String.valueOf(value), MAX_PART_LENGTH);
         }
-        return shorten(Bytes.wrap(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_PART_LENGTH + 1))).toString(), MAX_PART_LENGTH);
+        return shorten(
+                Bytes.wrap(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_PART_LENGTH + 1))).toString(),
+                MAX_PART_LENGTH);
     }
 
     /** Also replaces control characters, so that a record cannot forge a line of the log. */

@@ -22,7 +22,9 @@ import org.apache.kafka.streams.kstream.ValueJoiner;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 
-/** Adds a join to a topology. Kafka Streams has no RIGHT join, so that is a LEFT join with the inputs swapped. */
+/**
+ * Adds a join to a topology. Kafka Streams has no RIGHT join, so that is a LEFT join with the inputs swapped.
+ */
 final class JoinBuilder {
     /** Two rows with the same join key. In an outer join one may be null. */
     private record Match(Row left, Row right) {}
@@ -45,10 +47,12 @@ final class JoinBuilder {
     KStream<Row, Row> build(KStream<Row, Row> left, KStream<Row, Row> right) {
         KStream<Row, Match> matches = switch (join.kind()) {
             // An INNER join also runs as a LEFT join, so that unmatched rows can be counted.
-            case STREAM_TABLE -> stream(left, join.left()).leftJoin(table(right, join.right()), MATCH, Joined.as(name));
+            case STREAM_TABLE ->
+                stream(left, join.left()).leftJoin(table(right, join.right()), MATCH, Joined.as(name));
             case STREAM_STREAM -> joinStreams(stream(left, join.left()), stream(right, join.right()));
             case TABLE_TABLE -> changes(joinTables(table(left, join.left()), table(right, join.right())));
-            case FOREIGN_KEY -> changes(joinOnForeignKey(table(withForeignKey(left), join.left()), table(right, join.right())));
+            case FOREIGN_KEY -> changes(
+                    joinOnForeignKey(table(withForeignKey(left), join.left()), table(right, join.right())));
         };
         return context.process(matches, name + "-rows", this::merge);
     }
@@ -61,10 +65,13 @@ final class JoinBuilder {
         }
 
         if (join.kind() == Step.JoinKind.STREAM_TABLE && match.right() == null) {
-            task.rows().drop(DropReason.NO_JOIN_MATCH, null, () -> "At " + Instant.ofEpochMilli(record.timestamp())
+            task.rows().drop(DropReason.NO_JOIN_MATCH, null, () -> "At "
+                    + Instant.ofEpochMilli(record.timestamp())
                     + " this partition of the table had no row with " + join.right().key() + " = "
-                    + Examples.content(record.key() == null ? null : record.key().get(0)) + ". Check that the table's row is "
-                    + "older, that the key formats are right and that both producers use the murmur2 partitioner.");
+                    + Examples.content(record.key() == null ? null : record.key().get(0))
+                    + ". Check that the table's row is "
+                    + "older, that the key formats are right and that both producers use the murmur2 "
+                    + "partitioner.");
             if (join.type() == JoinType.INNER) {
                 return;
             }
@@ -80,14 +87,17 @@ final class JoinBuilder {
 
     private KStream<Row, Row> stream(KStream<Row, Row> input, Step.JoinInput side) {
         KStream<Row, Row> keyed = !side.rekey() ? input : context.map(input, name(side) + "-key",
-                (record, rows) -> record.withKey(Rows.keyOrNull(rows.project(List.of(side.key()), record.value()))));
-        boolean outer = join.type() == JoinType.FULL || join.type() == (side == join.left() ? JoinType.LEFT : JoinType.RIGHT);
+                (record, rows) -> record
+                        .withKey(Rows.keyOrNull(rows.project(List.of(side.key()), record.value()))));
+        boolean outer = join.type() == JoinType.FULL
+                || join.type() == (side == join.left() ? JoinType.LEFT : JoinType.RIGHT);
 
         return copartition(context.process(keyed, name(side) + "-nulls", (record, task) -> {
             if (record.value() == null) {
                 task.rows().dropNullValue(record.key());
             } else if (record.key() == null && !outer) {
-                task.rows().drop(DropReason.NULL_KEY, record.value(), () -> "The join key " + side.key() + " is NULL.");
+                task.rows().drop(DropReason.NULL_KEY, record.value(),
+                        () -> "The join key " + side.key() + " is NULL.");
             } else {
                 task.forward(record, record.value());
             }
@@ -102,12 +112,14 @@ final class JoinBuilder {
         if (!side.repartition()) {
             return input;
         }
-        return input.repartition(context.repartitioned(name(side), window).withStreamPartitioner(partitioner(side)));
+        return input.repartition(
+                context.repartitioned(name(side), window).withStreamPartitioner(partitioner(side)));
     }
 
     private <V> StreamPartitioner<Row, V> partitioner(Step.JoinInput side) {
         Source like = side.partitionedLike();
-        KeyCodec keys = like == null ? new KeyCodec(InternalSerde.ROW, window) : new SourceCodec(like, context.serdes).keys;
+        KeyCodec keys = like == null ? new KeyCodec(InternalSerde.ROW, window)
+                : new SourceCodec(like, context.serdes).keys;
         return keys.partitioner();
     }
 
@@ -118,9 +130,11 @@ final class JoinBuilder {
         KStream<Row, Row> right = followTime(rightInput, join.right(), fromRight);
 
         StreamJoined<Row, Row, Row> stores =
-                StreamJoined.with(context.keys(window), context.values, context.values).withName(name).withStoreName(name);
+                StreamJoined.with(context.keys(window), context.values, context.values).withName(name)
+                        .withStoreName(name);
         stores = context.durable
-                ? stores.withLoggingEnabled(new HashMap<>(WindowStore.CHANGELOG_CONFIG)) : stores.withLoggingDisabled();
+                ? stores.withLoggingEnabled(new HashMap<>(WindowStore.CHANGELOG_CONFIG))
+                : stores.withLoggingDisabled();
 
         return switch (join.type()) {
             case INNER -> left.join(right, MATCH, fromLeft, stores);
@@ -135,7 +149,8 @@ final class JoinBuilder {
     private JoinWindows windows(Duration before, Duration after) {
         Duration longer = before.compareTo(after) > 0 ? before : after;
         Duration grace = join.within().grace();
-        JoinWindows windows = grace == null ? JoinWindows.of(longer) : JoinWindows.ofTimeDifferenceAndGrace(longer, grace);
+        JoinWindows windows =
+                grace == null ? JoinWindows.of(longer) : JoinWindows.ofTimeDifferenceAndGrace(longer, grace);
         return windows.before(before).after(after);
     }
 
@@ -153,8 +168,10 @@ final class JoinBuilder {
             clock.keepOpen(close, close);
 
             if (close + windows.size() <= streamTime) {
-                task.rows().drop(DropReason.LATE, record.value(), () -> "The row's time is " + Instant.ofEpochMilli(time)
-                        + ". At stream time " + Instant.ofEpochMilli(streamTime) + " its matches may have expired.");
+                task.rows().drop(DropReason.LATE, record.value(),
+                        () -> "The row's time is " + Instant.ofEpochMilli(time)
+                                + ". At stream time " + Instant.ofEpochMilli(streamTime)
+                                + " its matches may have expired.");
             }
             task.forward(record, record.value());
         });
@@ -174,17 +191,21 @@ final class JoinBuilder {
     private KStream<Row, Row> withForeignKey(KStream<Row, Row> left) {
         return context.process(left, name + "-foreign-key", (record, task) -> {
             Row row = record.value();
-            task.forward(record, row == null ? null : Rows.append(row, task.rows().value(join.left().key(), row)));
+            task.forward(record,
+                    row == null ? null : Rows.append(row, task.rows().value(join.left().key(), row)));
         });
     }
 
     private KTable<Row, Match> joinOnForeignKey(KTable<Row, Row> left, KTable<Row, Row> right) {
-        // A NULL foreign key is looked up like any other and finds nothing, which retracts the row's earlier result.
+        // A NULL foreign key is looked up like any other and finds nothing, which retracts the row's earlier
+        // result.
         Function<Row, Row> foreignKey = row -> new Row(row.get(join.left().width()));
         TableJoined<Row, Row> joined =
-                TableJoined.<Row, Row>with(partitioner(join.left()), partitioner(join.right())).withName(name);
+                TableJoined.<Row, Row>with(partitioner(join.left()), partitioner(join.right()))
+                        .withName(name);
         return join.type() == JoinType.INNER
-                ? left.join(right, foreignKey, MATCH, joined) : left.leftJoin(right, foreignKey, MATCH, joined);
+                ? left.join(right, foreignKey, MATCH, joined)
+                : left.leftJoin(right, foreignKey, MATCH, joined);
     }
 
     private KStream<Row, Match> changes(KTable<Row, Match> table) {

@@ -14,7 +14,9 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 
-/** Serializes keys, with any window in the layout of Kafka Streams, and computes their partitions. Any thread. */
+/**
+ * Serializes keys, with any window in the layout of Kafka Streams, and computes their partitions. Any thread.
+ */
 final class KeyCodec {
     /** Kafka Streams does not tell its error handler which part of a record was unreadable. */
     static final class UnreadableKeyException extends IllegalArgumentException {
@@ -70,7 +72,8 @@ final class KeyCodec {
 
         int length = bytes.length - suffixLength;
         if (length < 0) {
-            throw new IllegalArgumentException("The key is too short to end with a " + window.type() + " window.");
+            throw new IllegalArgumentException(
+                    "The key is too short to end with a " + window.type() + " window.");
         }
 
         Row key = Rows.keyOrNull(deserializer.deserialize(topic, Arrays.copyOf(bytes, length)));
@@ -79,7 +82,10 @@ final class KeyCodec {
         return key == null ? null : Rows.append(key, start, end);
     }
 
-    /** Hashes as Kafka's Java producer does. The window is left out, so that all windows of a key share a partition. */
+    /**
+     * Hashes as Kafka's Java producer does. The window is left out, so that all windows of a key share a
+     * partition.
+     */
     Optional<Set<Integer>> partition(byte[] key, int partitions) {
         if (key == null) {
             return Optional.empty();

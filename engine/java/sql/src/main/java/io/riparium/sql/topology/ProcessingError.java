@@ -6,7 +6,8 @@ package io.riparium.sql.topology;
  * @param data the bytes or the Row that failed
  * @param inKey whether the key, and not the value, could not be read or written
  */
-public record ProcessingError(Type type, String message, Throwable cause, Object data, String topic, boolean inKey) {
+public record ProcessingError(Type type, String message, Throwable cause, Object data, String topic,
+        boolean inKey) {
     /** In the order of ksqlDB's numbers. */
     public enum Type {
         DESERIALIZATION, RECORD_PROCESSING, PRODUCTION, SERIALIZATION, STREAMS_THREAD

@@ -53,7 +53,8 @@ public final class QueryDiagnostics {
         this(queryId, processingLog, System::nanoTime);
     }
 
-    QueryDiagnostics(String queryId, Consumer<Supplier<ProcessingError>> processingLog, LongSupplier nanoTime) {
+    QueryDiagnostics(String queryId, Consumer<Supplier<ProcessingError>> processingLog,
+            LongSupplier nanoTime) {
         this.queryId = queryId;
         this.nanoTime = nanoTime;
         this.processingLog = processingLog;
@@ -68,7 +69,8 @@ public final class QueryDiagnostics {
                 StreamsConfig.DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG, RecordErrorHandler.class,
                 StreamsConfig.PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG, RecordErrorHandler.class,
                 StreamsConfig.PRODUCTION_EXCEPTION_HANDLER_CLASS_CONFIG, WriteErrorHandler.class,
-                // By default, a window that closes within a second of the last one is not emitted until another row arrives.
+                // By default, a window that closes within a second of the last one is not emitted until
+                // another row arrives.
                 StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L,
                 StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX, 0L);
     }
@@ -84,10 +86,15 @@ public final class QueryDiagnostics {
     /** Returns the reasons that have occurred. */
     public List<Drop> drops() {
         return counters.entrySet().stream().filter(entry -> entry.getValue().example != null)
-                .map(entry -> new Drop(entry.getKey(), entry.getValue().count.sum(), entry.getValue().example)).toList();
+                .map(entry -> new Drop(entry.getKey(), entry.getValue().count.sum(),
+                        entry.getValue().example))
+                .toList();
     }
 
-    /** Returns the times of the last windowed step, or else of the scans, for each partition that has had a row. */
+    /**
+     * Returns the times of the last windowed step, or else of the scans, for each partition that has had a
+     * row.
+     */
     public List<TaskTime> tasks() {
         int stage = clocks.keySet().stream().mapToInt(ClockId::stage).max().orElse(0);
 
@@ -110,8 +117,11 @@ public final class QueryDiagnostics {
     void skip(DropReason reason, ConsumerRecord<?, ?> record, Exception error) {
         drop(reason, () -> Examples.of(record, error));
         boolean inKey = error instanceof KeyCodec.UnreadableKeyException;
-        log(() -> new ProcessingError(reason == DropReason.UNREADABLE_RECORD ? Type.DESERIALIZATION : Type.RECORD_PROCESSING,
-                Examples.position(record.topic(), record.partition(), record.offset()) + Examples.message(error), error,
+        log(() -> new ProcessingError(
+                reason == DropReason.UNREADABLE_RECORD ? Type.DESERIALIZATION : Type.RECORD_PROCESSING,
+                Examples.position(record.topic(), record.partition(), record.offset())
+                        + Examples.message(error),
+                error,
                 inKey ? record.key() : record.value(), record.topic(), inKey));
     }
 

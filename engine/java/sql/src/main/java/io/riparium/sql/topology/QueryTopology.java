@@ -32,9 +32,11 @@ public final class QueryTopology {
     }
 
     /** The last argument is the configuration of the sink's topic, as far as it is known. */
-    public static Topology persistent(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
+    public static Topology persistent(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics,
+            StreamsConfig config,
             Map<String, String> sinkConfig) {
-        QueryTopology query = new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, true));
+        QueryTopology query =
+                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, true));
         if (plan.sink() == null) {
             query.results().foreach((key, row) -> diagnostics.written.increment(), Named.as("count"));
         } else {
@@ -44,9 +46,11 @@ public final class QueryTopology {
     }
 
     /** The output is called on the stream threads, and may block them. The caller applies LIMIT. */
-    public static Topology push(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
+    public static Topology push(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics,
+            StreamsConfig config,
             Consumer<ResultRow> output) {
-        QueryTopology query = new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, false));
+        QueryTopology query =
+                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, false));
         query.context.process(query.results(), "push", (record, task) -> {
             if (record.value() == null && !plan.table()) {
                 task.rows().dropNullValue(record.key());
@@ -54,7 +58,8 @@ public final class QueryTopology {
             }
 
             diagnostics.written.increment();
-            output.accept(record.value() == null ? query.tombstone(record.key()) : new ResultRow(record.value(), false));
+            output.accept(record.value() == null ? query.tombstone(record.key())
+                    : new ResultRow(record.value(), false));
         });
 
         return query.context.builder.build();
@@ -72,26 +77,31 @@ public final class QueryTopology {
 
         KTable<Row, Row> table = context.table(rows, RESULT_STORE, plan.window());
         // Any KTable.filter omits the tombstone of a key that was not in the table.
-        return (plain ? table : table.filter((key, row) -> true, Named.as("known-keys"))).toStream(Named.as("result-changes"));
+        return (plain ? table : table.filter((key, row) -> true, Named.as("known-keys")))
+                .toStream(Named.as("result-changes"));
     }
 
     private ResultRow tombstone(Row key) {
-        Object[] values = plan.projection().keyIndexes().stream().map(i -> i < 0 ? null : key.get(i)).toArray();
+        Object[] values =
+                plan.projection().keyIndexes().stream().map(i -> i < 0 ? null : key.get(i)).toArray();
         return new ResultRow(new Row(values), true);
     }
 
     private void write(KStream<Row, Row> results, SinkRules rules) {
         SourceCodec codec = new SourceCodec(plan.sink(), context.serdes);
-        Produced<byte[], byte[]> produced = Produced.with(Serdes.ByteArray(), Serdes.ByteArray()).withName("sink");
+        Produced<byte[], byte[]> produced =
+                Produced.with(Serdes.ByteArray(), Serdes.ByteArray()).withName("sink");
         if (plan.window() != null) {
-            produced = produced.withStreamPartitioner((topic, key, value, partitions) -> codec.keys.partition(key, partitions));
+            produced = produced.withStreamPartitioner(
+                    (topic, key, value, partitions) -> codec.keys.partition(key, partitions));
         }
         context.map(results, "serialize", (record, rows) -> serialize(record, codec, rules, rows))
                 .to(plan.sink().topic().name(), produced);
     }
 
     /** RecordErrorHandler counts and skips a row for which this throws. */
-    private Record<byte[], byte[]> serialize(Record<Row, Row> record, SourceCodec codec, SinkRules rules, RowEvaluator rows) {
+    private Record<byte[], byte[]> serialize(Record<Row, Row> record, SourceCodec codec, SinkRules rules,
+            RowEvaluator rows) {
         long time;
         try {
             time = codec.time(record.key(), record.value(), record.timestamp());

@@ -8,7 +8,10 @@ import org.apache.kafka.streams.errors.ErrorHandlerContext;
 import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 import org.apache.kafka.streams.processor.api.Record;
 
-/** Skips a record that cannot be read or processed. A failure of Kafka, a store or the schema registry fails the query. */
+/**
+ * Skips a record that cannot be read or processed. A failure of Kafka, a store or the schema registry fails
+ * the query.
+ */
 public final class RecordErrorHandler implements DeserializationExceptionHandler, ProcessingExceptionHandler {
     private QueryDiagnostics diagnostics;
 
@@ -29,7 +32,8 @@ public final class RecordErrorHandler implements DeserializationExceptionHandler
     }
 
     @Override
-    public ProcessingExceptionHandler.Response handleError(ErrorHandlerContext context, Record<?, ?> record, Exception error) {
+    public ProcessingExceptionHandler.Response handleError(ErrorHandlerContext context, Record<?, ?> record,
+            Exception error) {
         // FormatException is an IllegalArgumentException.
         Throwable cause = error instanceof IllegalArgumentException ? error : RowTooLargeException.in(error);
         if (cause == null || RegistryUnavailableException.isCauseOf(error)) {

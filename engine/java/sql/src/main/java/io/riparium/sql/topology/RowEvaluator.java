@@ -30,7 +30,8 @@ final class RowEvaluator {
 
     RowEvaluator(ProcessingContext context, QueryDiagnostics diagnostics) {
         this(diagnostics, () -> context.recordMetadata()
-                .map(record -> Examples.position(record.topic(), record.partition(), record.offset())).orElse(""));
+                .map(record -> Examples.position(record.topic(), record.partition(), record.offset()))
+                .orElse(""));
     }
 
     void drop(DropReason reason, Row row, Supplier<String> cause) {
@@ -41,22 +42,26 @@ final class RowEvaluator {
         if (diagnostics == null) {
             return;
         }
-        diagnostics.drop(reason, () -> position.get() + cause.get() + (row == null ? "" : " Row: " + Examples.content(row)));
+        diagnostics.drop(reason,
+                () -> position.get() + cause.get() + (row == null ? "" : " Row: " + Examples.content(row)));
         // A late row is not an error.
         if (reason.isProblem() && reason != DropReason.LATE) {
-            diagnostics.log(() -> ProcessingError.of(Type.RECORD_PROCESSING, position.get() + cause.get(), error, row));
+            diagnostics.log(() -> ProcessingError.of(Type.RECORD_PROCESSING, position.get() + cause.get(),
+                    error, row));
         }
     }
 
     void dropUnserializable(String topic, boolean inKey, Row row, FormatException error) {
         diagnostics.drop(DropReason.UNWRITABLE_ROW, () -> position.get() + Examples.message(error));
         diagnostics.log(
-                () -> new ProcessingError(Type.SERIALIZATION, position.get() + Examples.message(error), error, row, topic,
+                () -> new ProcessingError(Type.SERIALIZATION, position.get() + Examples.message(error), error,
+                        row, topic,
                         inKey));
     }
 
     void dropNullValue(Row key) {
-        drop(DropReason.NULL_VALUE, null, () -> "The record with the key " + Examples.content(key) + " has no value.");
+        drop(DropReason.NULL_VALUE, null,
+                () -> "The record with the key " + Examples.content(key) + " has no value.");
     }
 
     /** A part of the formula that fails is NULL, and counts as one error of the formula. */
@@ -96,8 +101,8 @@ final class RowEvaluator {
     }
 
     /**
-     * Outputs all rows of a record, or none if the selected columns are too much work. A trial run decides that first.
-     * Its results are discarded, because together they may not fit on the heap.
+     * Outputs all rows of a record, or none if the selected columns are too much work. A trial run decides
+     * that first. Its results are discarded, because together they may not fit on the heap.
      */
     void explode(Step.Explode step, List<Formula> selected, Row row, Consumer<Row> output) {
         List<Object[]> lists = Arrays.stream(project(step.lists(), row).values())
@@ -109,8 +114,11 @@ final class RowEvaluator {
 
         Object[] shared = project(step.shared(), row).values();
         IntFunction<Row> exploded = index -> Rows.append(
-                Rows.append(row, lists.stream().map(list -> index < list.length ? list[index] : null).toArray()), shared);
-        if (!RowBudget.current().fitsTogether(count, index -> SILENT.project(selected, exploded.apply(index)))) {
+                Rows.append(row,
+                        lists.stream().map(list -> index < list.length ? list[index] : null).toArray()),
+                shared);
+        if (!RowBudget.current().fitsTogether(count,
+                index -> SILENT.project(selected, exploded.apply(index)))) {
             drop(DropReason.UNWRITABLE_ROW, row, () -> "The record was skipped, because its " + count
                     + " rows are too much work. Select fewer large columns beside the table function.");
             return;
@@ -125,8 +133,10 @@ final class RowEvaluator {
     void run(Step step, List<Formula> selected, Row scanned, Consumer<Row> output) {
         if (step instanceof Step.Explode explode) {
             run(step.input(), selected, scanned, row -> explode(explode, selected, row, output));
-        } else if (!(step instanceof Step.Filter filter) || matches(filter.condition(), scanned, DropReason.FILTERED)) {
-            output.accept(scanned);
-        }
+        } else
+            if (!(step instanceof Step.Filter filter)
+                    || matches(filter.condition(), scanned, DropReason.FILTERED)) {
+                        output.accept(scanned);
+                    }
     }
 }

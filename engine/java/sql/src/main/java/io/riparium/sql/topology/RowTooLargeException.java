@@ -1,11 +1,15 @@
 package io.riparium.sql.topology;
 
-/** A row that the producer would refuse. It is caught before it is sent, because a failed send aborts the transaction. */
+/**
+ * A row that the producer would refuse. It is caught before it is sent, because a failed send aborts the
+ * transaction.
+ */
 final class RowTooLargeException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     RowTooLargeException(long size, int limit, String topicSetting) {
-        super("The row takes " + size + " bytes, and the limit is " + limit + ". Increase max.request.size and "
+        super("The row takes " + size + " bytes, and the limit is " + limit
+                + ". Increase max.request.size and "
                 + topicSetting + ".");
     }
 

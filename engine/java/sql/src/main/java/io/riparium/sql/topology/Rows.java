@@ -23,7 +23,8 @@ final class Rows {
 
     /** A key without columns, or whose only column is NULL, is the null key. */
     static Row keyOrNull(Row key) {
-        return key == null || key.values().length == 0 || (key.values().length == 1 && key.get(0) == null) ? null : key;
+        return key == null || key.values().length == 0 || (key.values().length == 1 && key.get(0) == null)
+                ? null : key;
     }
 
     static Row windowedKey(Windowed<Row> key) {

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * What the broker requires of the records of a sink's topic. A refused record fails its whole batch or transaction, again
- * after every restart, so rows are checked before they are sent. Any thread.
+ * What the broker requires of the records of a sink's topic. A refused record fails its whole batch or
+ * transaction, again after every restart, so rows are checked before they are sent. Any thread.
  */
 final class SinkRules {
     private final boolean compacted;
@@ -17,8 +17,10 @@ final class SinkRules {
 
     /** A key that the topic's configuration lacks sets no limit. */
     SinkRules(Map<String, String> config, int maxRequestSize) {
-        compacted = config.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_COMPACT);
-        maxSize = BuildContext.recordLimit(maxRequestSize, limit(config, TopicConfig.MAX_MESSAGE_BYTES_CONFIG));
+        compacted = config.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
+                .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
+        maxSize =
+                BuildContext.recordLimit(maxRequestSize, limit(config, TopicConfig.MAX_MESSAGE_BYTES_CONFIG));
         checksTime = !"LogAppendTime".equals(config.get(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG));
         maxBeforeMs = limit(config, TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG);
         maxAfterMs = limit(config, TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG);
@@ -27,7 +29,8 @@ final class SinkRules {
     /** Throws IllegalArgumentException or RowTooLargeException if the broker would refuse the record. */
     void check(byte[] key, long size, long time) {
         if (compacted && key == null) {
-            throw new IllegalArgumentException("The key is NULL, which a compacted topic refuses. Set a key with PARTITION BY.");
+            throw new IllegalArgumentException(
+                    "The key is NULL, which a compacted topic refuses. Set a key with PARTITION BY.");
         }
         if (size > maxSize) {
             throw new RowTooLargeException(size, maxSize, "the topic's max.message.bytes");
@@ -38,7 +41,8 @@ final class SinkRules {
             String setting = ahead > 0 ? TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG
                     : TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG;
             throw new IllegalArgumentException(
-                    "The topic refuses the time " + Instant.ofEpochMilli(time) + ". Increase its " + setting + ".");
+                    "The topic refuses the time " + Instant.ofEpochMilli(time) + ". Increase its " + setting
+                            + ".");
         }
     }
 

@@ -51,8 +51,8 @@ public final class SourceCodec {
     }
 
     /**
-     * Returns a row with the layout of Source.rowColumns(). A value from a store comes without headers: it includes the
-     * header columns, and lacks the columns that were added since it was stored.
+     * Returns a row with the layout of Source.rowColumns(). A value from a store comes without headers: it
+     * includes the header columns, and lacks the columns that were added since it was stored.
      */
     Object[] row(Row key, Row value, Headers headers, long time, int partition, long offset) {
         Schema schema = source.schema();
@@ -94,7 +94,8 @@ public final class SourceCodec {
         if (column.key() != null) {
             return bytes(headers.lastHeader(column.key()));
         }
-        return Arrays.stream(headers.toArray()).map(header -> Arrays.<Object>asList(header.key(), bytes(header))).toList();
+        return Arrays.stream(headers.toArray())
+                .map(header -> Arrays.<Object>asList(header.key(), bytes(header))).toList();
     }
 
     private static ByteBuffer bytes(Header header) {

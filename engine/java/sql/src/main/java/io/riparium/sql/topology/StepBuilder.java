@@ -11,7 +11,10 @@ import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
 
-/** Adds steps to a topology. A table flows as the stream of its changes, and gets a store only where a step needs one. */
+/**
+ * Adds steps to a topology. A table flows as the stream of its changes, and gets a store only where a step
+ * needs one.
+ */
 final class StepBuilder {
     private final BuildContext context;
     private final QueryPlan plan;
@@ -51,29 +54,36 @@ final class StepBuilder {
                 .withTimestampExtractor((record, partitionTime) -> time(codec, record));
         int[] unused = scan.unused().stream().mapToInt(Integer::intValue).toArray();
 
-        return context.process(context.builder.stream(source.topic().name(), consumed), name + "-rows", (record, task) -> {
-            context.diagnostics.read.increment();
-            task.clock(0).advance(record.timestamp());
+        return context.process(context.builder.stream(source.topic().name(), consumed), name + "-rows",
+                (record, task) -> {
+                    context.diagnostics.read.increment();
+                    task.clock(0).advance(record.timestamp());
 
-            if (source.table() && record.key() == null) {
-                task.rows().drop(DropReason.NULL_KEY, record.value(), () -> "A record of a table must have a key.");
-            } else if (record.value() == null) {
-                task.forward(limitHeaders(record), null);
-            } else {
-                RecordMetadata at = task.metadata();
-                Object[] row = codec.row(record.key(), record.value(), record.headers(), record.timestamp(),
-                        at.partition(), at.offset());
-                for (int index : unused) {
-                    row[index] = null;
-                }
-                task.forward(limitHeaders(record), new Row(row));
-            }
-        });
+                    if (source.table() && record.key() == null) {
+                        task.rows().drop(DropReason.NULL_KEY, record.value(),
+                                () -> "A record of a table must have a key.");
+                    } else if (record.value() == null) {
+                        task.forward(limitHeaders(record), null);
+                    } else {
+                        RecordMetadata at = task.metadata();
+                        Object[] row =
+                                codec.row(record.key(), record.value(), record.headers(), record.timestamp(),
+                                        at.partition(), at.offset());
+                        for (int index : unused) {
+                            row[index] = null;
+                        }
+                        task.forward(limitHeaders(record), new Row(row));
+                    }
+                });
     }
 
-    /** Headers travel with a row. Internal records leave them only the room that the largest key and value do not need. */
+    /**
+     * Headers travel with a row. Internal records leave them only the room that the largest key and value do
+     * not need.
+     */
     private FixedKeyRecord<Row, Row> limitHeaders(FixedKeyRecord<Row, Row> record) {
-        boolean fit = !hasInternalTopics || SourceCodec.size(null, null, record.headers()) <= context.maxRecordSize / 16;
+        boolean fit = !hasInternalTopics
+                || SourceCodec.size(null, null, record.headers()) <= context.maxRecordSize / 16;
         return fit ? record : record.withHeaders(new RecordHeaders());
     }
 
@@ -90,7 +100,8 @@ final class StepBuilder {
 
     private KStream<Row, Row> filter(KStream<Row, Row> input, Step.Filter filter) {
         return context.process(input, "where", (record, task) -> {
-            if (record.value() != null && task.rows().matches(filter.condition(), record.value(), DropReason.FILTERED)) {
+            if (record.value() != null
+                    && task.rows().matches(filter.condition(), record.value(), DropReason.FILTERED)) {
                 task.forward(record, record.value());
             } else if (filter.table()) {
                 task.forward(record, null);
@@ -105,7 +116,8 @@ final class StepBuilder {
             if (record.value() == null) {
                 task.rows().dropNullValue(record.key());
             } else {
-                task.rows().explode(explode, plan.projection().values(), record.value(), row -> task.forward(record, row));
+                task.rows().explode(explode, plan.projection().values(), record.value(),
+                        row -> task.forward(record, row));
             }
         });
     }
@@ -125,10 +137,12 @@ final class StepBuilder {
             Row key = Rows.keyOrNull(columns);
             if (step.windowed() && key != null) {
                 Row former = record.key();
-                key = former == null ? null : Rows.append(key, Rows.windowStart(former), Rows.windowEnd(former));
+                key = former == null ? null
+                        : Rows.append(key, Rows.windowStart(former), Rows.windowEnd(former));
             }
 
-            return record.withKey(key).withValue(record.value() == null ? null : Rows.append(row, columns.values()));
+            return record.withKey(key)
+                    .withValue(record.value() == null ? null : Rows.append(row, columns.values()));
         });
     }
 }

@@ -19,7 +19,10 @@ public final class StreamReader {
         codec = new SourceCodec(plan.source(), serdes);
     }
 
-    /** Passes on the rows that the record gives. Skips an unreadable record, but throws if the schema registry is down. */
+    /**
+     * Passes on the rows that the record gives. Skips an unreadable record, but throws if the schema registry
+     * is down.
+     */
     public void read(ConsumerRecord<byte[], byte[]> record, Consumer<Row> output) {
         diagnostics.read.increment();
         Row scanned = scan(record);
@@ -28,7 +31,8 @@ public final class StreamReader {
         }
 
         RowEvaluator rows =
-                new RowEvaluator(diagnostics, () -> Examples.position(record.topic(), record.partition(), record.offset()));
+                new RowEvaluator(diagnostics,
+                        () -> Examples.position(record.topic(), record.partition(), record.offset()));
         rows.run(plan.root(), plan.projection().values(), scanned, row -> {
             diagnostics.written.increment();
             output.accept(rows.project(plan.projection().values(), row));
@@ -46,7 +50,8 @@ public final class StreamReader {
 
             failure = DropReason.INVALID_TIMESTAMP;
             long time = codec.time(key, value, record.timestamp());
-            return new Row(codec.row(key, value, record.headers(), time, record.partition(), record.offset()));
+            return new Row(
+                    codec.row(key, value, record.headers(), time, record.partition(), record.offset()));
         } catch (RuntimeException e) {
             if (RegistryUnavailableException.isCauseOf(e)) {
                 throw e;

@@ -59,7 +59,10 @@ public final class TableReader {
         return aggregate == null ? QueryTopology.RESULT_STORE : AggregateBuilder.STORE;
     }
 
-    /** Returns null if the key can be in any partition, because the producers chose it with a partitioner of their own. */
+    /**
+     * Returns null if the key can be in any partition, because the producers chose it with a partitioner of
+     * their own.
+     */
     public KeyQueryMetadata locate(KafkaStreams streams, Row key) {
         if (aggregate == null || !aggregate.repartition()) {
             return null;
@@ -75,7 +78,8 @@ public final class TableReader {
         read(new StoreProvider() {
             @Override
             public <T> T open(QueryableStoreType<T> type) {
-                return streams.store(StoreQueryParameters.fromNameAndType(storeName(), type).withPartition(partition));
+                return streams.store(
+                        StoreQueryParameters.fromNameAndType(storeName(), type).withPartition(partition));
             }
         }, key, output);
     }
@@ -86,19 +90,24 @@ public final class TableReader {
         } else if (aggregate.window().session()) {
             ReadOnlySessionStore<Row, Row> store = stores.open(QueryableStoreTypes.sessionStore());
             emitAll(key == null ? store.fetch(null, null) : store.fetch(key),
-                    (session, state) -> new Entry(Rows.windowedKey(session), state, session.window().end()), output);
+                    (session, state) -> new Entry(Rows.windowedKey(session), state, session.window().end()),
+                    output);
         } else {
-            ReadOnlyWindowStore<Row, ValueAndTimestamp<Row>> store = stores.open(QueryableStoreTypes.timestampedWindowStore());
+            ReadOnlyWindowStore<Row, ValueAndTimestamp<Row>> store =
+                    stores.open(QueryableStoreTypes.timestampedWindowStore());
             if (key == null) {
                 emitAll(store.all(), (window, state) -> new Entry(Rows.windowedKey(window), state), output);
             } else {
                 emitAll(store.fetch(key, Instant.EPOCH, END_OF_TIME),
-                        (start, state) -> new Entry(Rows.append(key, start, start + aggregate.window().size()), state), output);
+                        (start, state) -> new Entry(
+                                Rows.append(key, start, start + aggregate.window().size()), state),
+                        output);
             }
         }
     }
 
-    private void readKeys(ReadOnlyKeyValueStore<Row, ValueAndTimestamp<Row>> store, Row key, Predicate<Row> output) {
+    private void readKeys(ReadOnlyKeyValueStore<Row, ValueAndTimestamp<Row>> store, Row key,
+            Predicate<Row> output) {
         if (key == null) {
             emitAll(store.all(), Entry::new, output);
         } else if (writer.window() != null) {
@@ -111,7 +120,8 @@ public final class TableReader {
         }
     }
 
-    private <K, V> void emitAll(KeyValueIterator<K, V> entries, BiFunction<K, V, Entry> toEntry, Predicate<Row> output) {
+    private <K, V> void emitAll(KeyValueIterator<K, V> entries, BiFunction<K, V, Entry> toEntry,
+            Predicate<Row> output) {
         try (entries) {
             boolean wanted = true;
             while (wanted && entries.hasNext()) {

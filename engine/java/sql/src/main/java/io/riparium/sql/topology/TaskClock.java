@@ -31,6 +31,7 @@ final class TaskClock {
     }
 
     synchronized TaskTime snapshot(int partition) {
-        return new TaskTime(partition, streamTime, closeTimes.isEmpty() ? null : Collections.min(closeTimes.values()));
+        return new TaskTime(partition, streamTime,
+                closeTimes.isEmpty() ? null : Collections.min(closeTimes.values()));
     }
 }

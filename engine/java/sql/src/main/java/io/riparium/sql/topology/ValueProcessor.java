@@ -9,14 +9,20 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
 import org.apache.kafka.streams.processor.internals.InternalProcessorContext;
 
-/** Runs an action for each record of one task. It keeps the key, so Kafka Streams does not repartition after it. */
+/**
+ * Runs an action for each record of one task. It keeps the key, so Kafka Streams does not repartition after
+ * it.
+ */
 final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> {
     /** Handles a record, and passes results on with {@link ValueProcessor#forward}. */
     interface Action<I, O> {
         void run(FixedKeyRecord<Row, I> record, ValueProcessor<I, O> task);
     }
 
-    /** The end of the year 9999. A later time is in another unit than milliseconds, and would close every window. */
+    /**
+     * The end of the year 9999. A later time is in another unit than milliseconds, and would close every
+     * window.
+     */
     private static final long MAX_WINDOW_TIME = 253_402_300_799_999L;
 
     private final QueryDiagnostics diagnostics;
@@ -83,8 +89,8 @@ final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> 
     }
 
     /**
-     * The first call forwards a tick at the committed stream time. Kafka Streams' aggregations forget theirs in a restart,
-     * and would reopen a closed window for a late row.
+     * The first call forwards a tick at the committed stream time. Kafka Streams' aggregations forget theirs
+     * in a restart, and would reopen a closed window for a late row.
      */
     void restoreStreamTime(int stage, Row key, O tick) {
         long committed = clock == null ? clock(stage).advance(-1) : -1;
@@ -100,7 +106,8 @@ final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> 
     /** Returns false, and counts the row, if its time cannot be put into a window. */
     boolean checkWindowTime(long time, Row row) {
         if (time > MAX_WINDOW_TIME) {
-            rows.drop(DropReason.INVALID_TIMESTAMP, row, () -> "The time " + time + " is not in milliseconds since 1970.");
+            rows.drop(DropReason.INVALID_TIMESTAMP, row,
+                    () -> "The time " + time + " is not in milliseconds since 1970.");
         }
         return time <= MAX_WINDOW_TIME;
     }

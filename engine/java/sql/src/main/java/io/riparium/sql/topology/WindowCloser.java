@@ -12,9 +12,10 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 
 /**
- * Keeps EMIT FINAL from losing windows. Kafka Streams stores a row before it emits the windows that the row closes, so a jump
- * of stream time beyond the retention expires them unseen. Before such a row, this processor sends a tick that closes all
- * open windows. The aggregator must give the tick a null state, so that nothing is stored for it.
+ * Keeps EMIT FINAL from losing windows. Kafka Streams stores a row before it emits the windows that the row
+ * closes, so a jump of stream time beyond the retention expires them unseen. Before such a row, this
+ * processor sends a tick that closes all open windows. The aggregator must give the tick a null state, so
+ * that nothing is stored for it.
  */
 final class WindowCloser<V> extends ContextualFixedKeyProcessor<Row, V, V> {
     private static final String STORE = "stream-time";
@@ -30,13 +31,18 @@ final class WindowCloser<V> extends ContextualFixedKeyProcessor<Row, V, V> {
         this.tick = tick;
     }
 
-    static <V> KStream<Row, V> insert(BuildContext context, KStream<Row, V> input, WindowSpec window, V tick) {
-        var builder = Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(STORE), Serdes.String(), Serdes.Long());
+    static <V> KStream<Row, V> insert(BuildContext context, KStream<Row, V> input, WindowSpec window,
+            V tick) {
+        var builder = Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(STORE), Serdes.String(),
+                Serdes.Long());
         context.builder.addStateStore(context.durable ? builder : builder.withLoggingDisabled());
         return input.processValues(() -> new WindowCloser<>(window, tick), Named.as("close-windows"), STORE);
     }
 
-    /** An open window starts at most one lifetime before the checkpoint, and the tick comes two lifetimes after it. */
+    /**
+     * An open window starts at most one lifetime before the checkpoint, and the tick comes two lifetimes
+     * after it.
+     */
     static long retention(WindowSpec window) {
         return Math.max(window.retention(), 3 * lifetime(window) + 1);
     }
@@ -57,7 +63,8 @@ final class WindowCloser<V> extends ContextualFixedKeyProcessor<Row, V, V> {
     public void process(FixedKeyRecord<Row, V> record) {
         long time = record.timestamp();
         if (checkpoint != null && time > checkpoint + 2 * lifetime) {
-            // The tick is more than one window after every stored row, so it touches no state of the key that it borrows.
+            // The tick is more than one window after every stored row, so it touches no state of the key that
+            // it borrows.
             context().forward(record.withValue(tick).withTimestamp(checkpoint + 2 * lifetime));
         }
 

@@ -14,8 +14,9 @@ import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /**
- * Removes old windows from the key-value store of a windowed table, which gets no tombstones for them. It emits nothing.
- * A scan of the store is spread over several records, so that it cannot time out a transaction.
+ * Removes old windows from the key-value store of a windowed table, which gets no tombstones for them. It
+ * emits nothing. A scan of the store is spread over several records, so that it cannot time out a
+ * transaction.
  */
 final class WindowExpirer extends ContextualFixedKeyProcessor<Row, Row, Void> {
     /** With the default grace period, a window can change for this long. */
@@ -35,17 +36,21 @@ final class WindowExpirer extends ContextualFixedKeyProcessor<Row, Row, Void> {
         this.retentionMs = retentionMs;
     }
 
-    /** Returns how long a query keeps a window after its end: as long as any topic that it reads or writes. */
+    /**
+     * Returns how long a query keeps a window after its end: as long as any topic that it reads or writes.
+     */
     static long retentionMs(QueryPlan plan) {
         return Stream.concat(plan.sources().stream(), Stream.ofNullable(plan.sink())).map(Source::topic)
-                .mapToLong(topic -> Objects.requireNonNullElse(topic.retentionMs(), KAFKA_DEFAULT_RETENTION_MS))
-                .map(retention -> retention < 0 ? Long.MAX_VALUE : retention).reduce(MIN_RETENTION_MS, Math::max);
+                .mapToLong(
+                        topic -> Objects.requireNonNullElse(topic.retentionMs(), KAFKA_DEFAULT_RETENTION_MS))
+                .map(retention -> retention < 0 ? Long.MAX_VALUE : retention)
+                .reduce(MIN_RETENTION_MS, Math::max);
     }
 
     @Override
     public void process(FixedKeyRecord<Row, Row> record) {
-        // One row from the future must not empty the store. A window's start is used because the record's time may be
-        // that of a later copy.
+        // One row from the future must not empty the store. A window's start is used because the record's
+        // time may be that of a later copy.
         long now = Math.min(Rows.windowStart(record.key()), context().currentSystemTimeMs());
         if (now < nextScan) {
             return;

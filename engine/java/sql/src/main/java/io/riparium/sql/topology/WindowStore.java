@@ -18,7 +18,10 @@ import org.apache.kafka.common.config.TopicConfig;
  * @param retentionMs at least the stream time for which it keeps an entry
  */
 public record WindowStore(String namePattern, boolean session, long retentionMs) {
-    /** Brokers would compare the rows' times with their clock, and delete open windows over old events (decision 0118). */
+    /**
+     * Brokers would compare the rows' times with their clock, and delete open windows over old events
+     * (decision 0118).
+     */
     public static final Map<String, String> CHANGELOG_CONFIG =
             Map.of(TopicConfig.RETENTION_MS_CONFIG, "-1", TopicConfig.RETENTION_BYTES_CONFIG, "-1");
     private static final Duration MAX_DEFAULT_JOIN_GRACE = Duration.ofDays(1);
@@ -32,8 +35,9 @@ public record WindowStore(String namePattern, boolean session, long retentionMs)
             } else if (step instanceof Step.Join join && join.kind() == Step.JoinKind.STREAM_STREAM) {
                 Query.Within within = join.within();
                 Duration grace = within.grace() == null ? MAX_DEFAULT_JOIN_GRACE : within.grace();
-                stores.add(new WindowStore("join" + join.number() + "-(outer-)?(this|other)-join-store", false,
-                        within.before().plus(within.after()).plus(grace).toMillis()));
+                stores.add(
+                        new WindowStore("join" + join.number() + "-(outer-)?(this|other)-join-store", false,
+                                within.before().plus(within.after()).plus(grace).toMillis()));
             }
         }
 
@@ -45,8 +49,9 @@ public record WindowStore(String namePattern, boolean session, long retentionMs)
     }
 
     /**
-     * Returns the time by which the store expires the entry with this changelog key. A session's key ends with its end and
-     * its start (SessionKeySchema), and a window's key with its start and a sequence number (WindowKeySchema).
+     * Returns the time by which the store expires the entry with this changelog key. A session's key ends
+     * with its end and its start (SessionKeySchema), and a window's key with its start and a sequence number
+     * (WindowKeySchema).
      */
     public long timeOf(byte[] key) {
         return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES - (session ? Long.BYTES : Integer.BYTES));

@@ -19,7 +19,8 @@ public final class WriteErrorHandler extends DefaultProductionExceptionHandler {
     }
 
     @Override
-    public Response handleError(ErrorHandlerContext context, ProducerRecord<byte[], byte[]> record, Exception error) {
+    public Response handleError(ErrorHandlerContext context, ProducerRecord<byte[], byte[]> record,
+            Exception error) {
         boolean refused = error instanceof RecordTooLargeException || error instanceof InvalidRecordException
                 || error instanceof InvalidTimestampException;
         return refused ? skip(context, error) : super.handleError(context, record, error);
@@ -27,7 +28,8 @@ public final class WriteErrorHandler extends DefaultProductionExceptionHandler {
 
     @Override
     @SuppressWarnings("rawtypes")
-    public Response handleSerializationError(ErrorHandlerContext context, ProducerRecord record, Exception error,
+    public Response handleSerializationError(ErrorHandlerContext context, ProducerRecord record,
+            Exception error,
             SerializationExceptionOrigin origin) {
         return skip(context, error);
     }

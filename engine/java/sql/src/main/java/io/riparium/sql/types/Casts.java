@@ -31,7 +31,10 @@ public final class Casts {
         this.explicit = explicit;
     }
 
-    /** Returns null if there is no such cast. The converter keeps null, and throws a RuntimeException for a bad value. */
+    /**
+     * Returns null if there is no such cast. The converter keeps null, and throws a RuntimeException for a
+     * bad value.
+     */
     public static UnaryOperator<Object> converter(SqlType from, SqlType to) {
         return new Casts(false).of(from, to);
     }
@@ -135,8 +138,10 @@ public final class Casts {
         try {
             return parser.apply(text.strip());
         } catch (IllegalArgumentException | DateTimeException error) {
-            String quoted = text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "..." : text;
-            throw new IllegalArgumentException("'" + quoted + "' is not a valid " + to + "." + formatHint(to), error);
+            String quoted =
+                    text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "..." : text;
+            throw new IllegalArgumentException("'" + quoted + "' is not a valid " + to + "." + formatHint(to),
+                    error);
         }
     }
 
@@ -179,7 +184,8 @@ public final class Casts {
         List<UnaryOperator<Object>> readers = new ArrayList<>();
         for (Column field : to.fields()) {
             int index = names.indexOf(field.name());
-            UnaryOperator<Object> convert = of(index < 0 ? Primitive.NULL : from.fields().get(index).type(), field.type());
+            UnaryOperator<Object> convert =
+                    of(index < 0 ? Primitive.NULL : from.fields().get(index).type(), field.type());
             if (convert == null) {
                 return null;
             }

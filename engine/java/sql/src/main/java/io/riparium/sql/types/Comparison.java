@@ -13,8 +13,8 @@ public final class Comparison {
     private Comparison() {}
 
     /**
-     * Returns the order of values that are not null, or null for ARRAY, MAP and STRUCT. The order of a numeric type also
-     * accepts narrower numbers. NaN is the greatest DOUBLE, and bytes are unsigned.
+     * Returns the order of values that are not null, or null for ARRAY, MAP and STRUCT. The order of a
+     * numeric type also accepts narrower numbers. NaN is the greatest DOUBLE, and bytes are unsigned.
      */
     public static Comparator<Object> order(SqlType type) {
         if (type instanceof Decimal) {
@@ -26,9 +26,11 @@ public final class Comparison {
 
         return switch (primitive) {
             case BOOLEAN -> (a, b) -> ((Boolean) a).compareTo((Boolean) b);
-            case INTEGER, BIGINT -> (a, b) -> Long.compare(((Number) a).longValue(), ((Number) b).longValue());
+            case INTEGER, BIGINT ->
+                (a, b) -> Long.compare(((Number) a).longValue(), ((Number) b).longValue());
             // Adding zero turns -0.0 into 0.0.
-            case DOUBLE -> (a, b) -> Double.compare(((Number) a).doubleValue() + 0.0, ((Number) b).doubleValue() + 0.0);
+            case DOUBLE ->
+                (a, b) -> Double.compare(((Number) a).doubleValue() + 0.0, ((Number) b).doubleValue() + 0.0);
             case STRING -> (a, b) -> ((String) a).compareTo((String) b);
             case BYTES -> (a, b) -> compareBytes((ByteBuffer) a, (ByteBuffer) b);
             case DATE -> (a, b) -> ((LocalDate) a).compareTo((LocalDate) b);

@@ -32,10 +32,14 @@ public final class Decimals {
         if (number instanceof BigDecimal decimal) {
             return decimal;
         }
-        return number instanceof Double real ? BigDecimal.valueOf(real) : BigDecimal.valueOf(((Number) number).longValue());
+        return number instanceof Double real ? BigDecimal.valueOf(real)
+                : BigDecimal.valueOf(((Number) number).longValue());
     }
 
-    /** Rounds to the type's scale, halves away from zero. Throws ArithmeticException if there are too many whole digits. */
+    /**
+     * Rounds to the type's scale, halves away from zero. Throws ArithmeticException if there are too many
+     * whole digits.
+     */
     public static BigDecimal fit(BigDecimal value, Decimal type) {
         // The magnitude is checked first, because rescaling 1E999999999 or 1E-999999999 takes minutes.
         long magnitude = (long) value.precision() - value.scale();

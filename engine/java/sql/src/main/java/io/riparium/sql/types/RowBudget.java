@@ -9,9 +9,9 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * Bounds the time and the memory that one row costs. There is one for each thread, and it counts only inside row().
- * It counts bytes instead of time, so that a row has the same result when it is processed again.
- * The methods throw LimitExceededException.
+ * Bounds the time and the memory that one row costs. There is one for each thread, and it counts only inside
+ * row(). It counts bytes instead of time, so that a row has the same result when it is processed again. The
+ * methods throw LimitExceededException.
  */
 public final class RowBudget {
     private static final long MAX_WORK = 1_000_000_000;
@@ -52,7 +52,10 @@ public final class RowBudget {
         }
     }
 
-    /** Computes one column. It counts at its serialized size, because a few references to one value can be gigabytes. */
+    /**
+     * Computes one column. It counts at its serialized size, because a few references to one value can be
+     * gigabytes.
+     */
     public Object column(SqlType type, Supplier<Object> body) {
         return row(() -> {
             Object value = temporarily(body);
@@ -60,14 +63,18 @@ public final class RowBudget {
             charge(size);
 
             if (rowSize + size > MAX_ROW_SIZE) {
-                throw new LimitExceededException("The row would be larger than " + (MAX_ROW_SIZE >> 20) + " MiB.");
+                throw new LimitExceededException(
+                        "The row would be larger than " + (MAX_ROW_SIZE >> 20) + " MiB.");
             }
             rowSize += size;
             return value;
         });
     }
 
-    /** Computes the rows of a table function under one limit on work. Stops and returns false if they exceed it. */
+    /**
+     * Computes the rows of a table function under one limit on work. Stops and returns false if they exceed
+     * it.
+     */
     public boolean fitsTogether(int rows, IntConsumer computeRow) {
         sharesWork = true;
         work = 0;
@@ -112,7 +119,8 @@ public final class RowBudget {
     public void charge(long amount) {
         work += amount;
         if (depth > 0 && isOutOfWork()) {
-            throw new LimitExceededException("The query does too much work for one record. Use smaller values.");
+            throw new LimitExceededException(
+                    "The query does too much work for one record. Use smaller values.");
         }
     }
 
@@ -120,7 +128,8 @@ public final class RowBudget {
     public void chargeCall(long amount) {
         lambdaWork += amount;
         if (lambdaDepth > 0 && lambdaWork > MAX_LAMBDA_WORK) {
-            throw new LimitExceededException("The lambdas do too much work for one row. Use smaller collections.");
+            throw new LimitExceededException(
+                    "The lambdas do too much work for one row. Use smaller collections.");
         }
         charge(amount);
     }
@@ -148,18 +157,23 @@ public final class RowBudget {
     public void allocate(Object value, long size) {
         memory += value instanceof Collection || value instanceof Map ? HEAP_FACTOR * size : size;
         if (depth > 0 && memory > MAX_MEMORY) {
-            throw new LimitExceededException("The expression needs more than " + (MAX_MEMORY >> 20) + " MiB of memory.");
+            throw new LimitExceededException(
+                    "The expression needs more than " + (MAX_MEMORY >> 20) + " MiB of memory.");
         }
         charge(size);
     }
 
     /** Counts a converted value, whose parts are counted separately, and returns it. */
     Object allocateShallow(Object value) {
-        allocate(value, value instanceof Collection || value instanceof Map ? VALUE_OVERHEAD * length(value) : sizeOf(value));
+        allocate(value, value instanceof Collection || value instanceof Map ? VALUE_OVERHEAD * length(value)
+                : sizeOf(value));
         return value;
     }
 
-    /** Estimates the serialized size without field names. A character counts as one byte. It stops above any limit. */
+    /**
+     * Estimates the serialized size without field names. A character counts as one byte. It stops above any
+     * limit.
+     */
     public static long sizeOf(Object value) {
         return sizeOf(null, value, MAX_LAMBDA_WORK);
     }
@@ -169,7 +183,8 @@ public final class RowBudget {
         long size = VALUE_OVERHEAD;
         if (value instanceof Map<?, ?> map) {
             size += sizeOf(null, map.keySet(), limit);
-            return size + sizeOf(type instanceof SqlType.MapOf of ? new SqlType.ArrayOf(of.value()) : null, map.values(),
+            return size + sizeOf(type instanceof SqlType.MapOf of ? new SqlType.ArrayOf(of.value()) : null,
+                    map.values(),
                     limit - size);
         }
         if (!(value instanceof Collection<?> elements)) {

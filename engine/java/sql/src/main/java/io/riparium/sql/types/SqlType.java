@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
  * toString() gives the type as it is written in SQL.
  */
 public sealed interface SqlType {
-    /** The values are Boolean, Integer, Long, Double, String, ByteBuffer, LocalDate, LocalTime and Instant. */
+    /**
+     * The values are Boolean, Integer, Long, Double, String, ByteBuffer, LocalDate, LocalTime and Instant.
+     */
     enum Primitive implements SqlType {
         BOOLEAN, INTEGER, BIGINT, DOUBLE, STRING, BYTES, DATE, TIME, TIMESTAMP,
         /** The type of the literal NULL. No column has it. */

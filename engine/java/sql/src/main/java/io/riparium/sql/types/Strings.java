@@ -44,7 +44,8 @@ public final class Strings {
             text.append("Struct{");
             for (int i = 0; i < values.size(); i++) {
                 Column field = struct.fields().get(i);
-                append(text.append(i == 0 ? "" : ",").append(field.name()).append('='), field.type(), values.get(i));
+                append(text.append(i == 0 ? "" : ",").append(field.name()).append('='), field.type(),
+                        values.get(i));
             }
             text.append('}');
         } else if (type instanceof MapOf map && value instanceof Map<?, ?> entries) {
@@ -77,7 +78,8 @@ public final class Strings {
 
     private static void checkLength(int length) {
         if (length > MAX_LENGTH) {
-            throw new IllegalArgumentException("The string would be longer than " + MAX_LENGTH + " characters.");
+            throw new IllegalArgumentException(
+                    "The string would be longer than " + MAX_LENGTH + " characters.");
         }
     }
 }

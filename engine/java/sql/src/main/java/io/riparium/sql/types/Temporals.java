@@ -33,14 +33,18 @@ public final class Temporals {
 
     private Temporals() {}
 
-    /** Reads 2026-05-04T12:30:01.123+02:00. Trailing parts are optional, the default zone is UTC, and T may be a space. */
+    /**
+     * Reads 2026-05-04T12:30:01.123+02:00. Trailing parts are optional, the default zone is UTC, and T may be
+     * a space.
+     */
     public static Instant parseTimestamp(String text) {
         return Instant.from(INPUT.parse(text.replace(' ', 'T'))).truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** Reads 2026-05-04. The month and the day are optional. */
     public static LocalDate parseDate(String text) {
-        return text.length() < "2026-05-04".length() ? LocalDate.from(INPUT.parse(text)) : checkRange(LocalDate.parse(text));
+        return text.length() < "2026-05-04".length() ? LocalDate.from(INPUT.parse(text))
+                : checkRange(LocalDate.parse(text));
     }
 
     /** Formats store a DATE as 32 bits of days. Throws DateTimeException for one that needs more. */

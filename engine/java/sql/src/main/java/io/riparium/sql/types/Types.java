@@ -35,7 +35,10 @@ public final class Types {
         return to.equals(common(from, to));
     }
 
-    /** Returns the narrowest type that both widen to, or null. Numbers widen in the order INTEGER, BIGINT, DECIMAL, DOUBLE. */
+    /**
+     * Returns the narrowest type that both widen to, or null. Numbers widen in the order INTEGER, BIGINT,
+     * DECIMAL, DOUBLE.
+     */
     public static SqlType common(SqlType a, SqlType b) {
         if (a.equals(b) || b == Primitive.NULL || (a == Primitive.TIMESTAMP && b == Primitive.DATE)) {
             return a;
@@ -66,7 +69,10 @@ public final class Types {
         return struct.fields().stream().map(Column::name).toList();
     }
 
-    /** Whether the type exceeds MAX_DEPTH or MAX_PARTS. Types can share members, so short text can describe a huge one. */
+    /**
+     * Whether the type exceeds MAX_DEPTH or MAX_PARTS. Types can share members, so short text can describe a
+     * huge one.
+     */
     public static boolean isTooLarge(SqlType type) {
         return partsLeft(type, MAX_DEPTH, MAX_PARTS) < 0;
     }
@@ -89,7 +95,8 @@ public final class Types {
         if (type instanceof MapOf map) {
             return List.of(map.key(), map.value());
         }
-        return type instanceof Struct struct ? struct.fields().stream().map(Column::type).toList() : List.of();
+        return type instanceof Struct struct ? struct.fields().stream().map(Column::type).toList()
+                : List.of();
     }
 
     /** Matches fields by name. The result has the fields of both, in the order in which they first appear. */
@@ -106,7 +113,8 @@ public final class Types {
         if (fields.size() > MAX_MERGED_FIELDS && !fieldNames(a).equals(fieldNames(b))) {
             return null;
         }
-        return new Struct(fields.entrySet().stream().map(field -> new Column(field.getKey(), field.getValue())).toList());
+        return new Struct(fields.entrySet().stream()
+                .map(field -> new Column(field.getKey(), field.getValue())).toList());
     }
 
     private static int numericRank(SqlType type) {

@@ -13,8 +13,9 @@ import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * Adds {@link ClusterIdCheck} to the Kafka clients in this JVM. Like {@link PlaintextChannelBuilder}, it replaces the class in
- * kafka-clients 4.3. It has only the methods that clients call. Check it when upgrading Kafka.
+ * Adds {@link ClusterIdCheck} to the Kafka clients in this JVM. Like {@link PlaintextChannelBuilder}, it
+ * replaces the class in kafka-clients 4.3. It has only the methods that clients call. Check it when upgrading
+ * Kafka.
  */
 public final class ChannelBuilders {
     private ChannelBuilders() {}
@@ -28,7 +29,8 @@ public final class ChannelBuilders {
             case PLAINTEXT -> new PlaintextChannelBuilder(listener);
             case SSL -> new SslChannelBuilder(ConnectionMode.CLIENT, listener, false);
             case SASL_PLAINTEXT, SASL_SSL -> new SaslChannelBuilder(ConnectionMode.CLIENT,
-                    Map.of(mechanism, JaasContext.loadClientContext(settings)), protocol, listener, false, mechanism,
+                    Map.of(mechanism, JaasContext.loadClientContext(settings)), protocol, listener, false,
+                    mechanism,
                     null, null, null, time, log, null);
         };
         builder.configure(settings);
@@ -36,7 +38,8 @@ public final class ChannelBuilders {
     }
 
     /** Only brokers configure another builder. */
-    public static KafkaPrincipalBuilder createPrincipalBuilder(Map<String, ?> settings, KerberosShortNamer namer,
+    public static KafkaPrincipalBuilder createPrincipalBuilder(Map<String, ?> settings,
+            KerberosShortNamer namer,
             SslPrincipalMapper mapper) {
         return new DefaultKafkaPrincipalBuilder(namer, mapper);
     }

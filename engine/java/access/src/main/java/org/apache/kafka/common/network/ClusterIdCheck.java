@@ -20,9 +20,10 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
 
 /**
- * Asks for the cluster ID as the last step of a connection's authentication, so the client sends nothing before it matches
- * (decision 0145). Another ID, or none, throws AuthenticationException, which clients pass to their callers. It runs on the
- * client's network thread and never blocks; socket.connection.setup.timeout.ms applies.
+ * Asks for the cluster ID as the last step of a connection's authentication, so the client sends nothing
+ * before it matches (decision 0145). Another ID, or none, throws AuthenticationException, which clients pass
+ * to their callers. It runs on the client's network thread and never blocks;
+ * socket.connection.setup.timeout.ms applies.
  */
 final class ClusterIdCheck implements Authenticator {
     /** The environment variable with the ID of the cluster that this process serves. */
@@ -52,11 +53,13 @@ final class ClusterIdCheck implements Authenticator {
     }
 
     /** Leaves out a client that names none of the local cluster's servers, such as MirrorMaker's. */
-    static ChannelBuilder addTo(ChannelBuilder builder, Map<String, ?> settings, Map<String, String> environment) {
+    static ChannelBuilder addTo(ChannelBuilder builder, Map<String, ?> settings,
+            Map<String, String> environment) {
         String expectedId = environment.getOrDefault(ID_VARIABLE, "");
         String localServers = environment.get(ServerCheck.CLUSTER_VARIABLE);
-        boolean namesAnotherCluster = localServers != null && settings.get("bootstrap.servers") instanceof List<?> servers
-                && Collections.disjoint(servers, List.of(localServers.split(",")));
+        boolean namesAnotherCluster =
+                localServers != null && settings.get("bootstrap.servers") instanceof List<?> servers
+                        && Collections.disjoint(servers, List.of(localServers.split(",")));
         if (expectedId.isEmpty() || namesAnotherCluster) return builder;
 
         return new CheckedBuilder(builder, expectedId, Objects.toString(settings.get("client.id"), ""));
@@ -140,7 +143,8 @@ final class ClusterIdCheck implements Authenticator {
         return field;
     }
 
-    private record CheckedBuilder(ChannelBuilder builder, String expectedId, String clientId) implements ChannelBuilder {
+    private record CheckedBuilder(ChannelBuilder builder, String expectedId,
+            String clientId) implements ChannelBuilder {
         @Override
         public void configure(Map<String, ?> settings) {
             builder.configure(settings);

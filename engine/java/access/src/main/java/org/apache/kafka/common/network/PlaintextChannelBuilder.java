@@ -11,8 +11,9 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
 
 /**
- * Makes every Kafka client in this JVM authenticate the cluster's plaintext listeners (decision 0111). Kafka has no hook for
- * that, so this class replaces the one in kafka-clients 4.3, which is later on the class path. Check it when upgrading Kafka.
+ * Makes every Kafka client in this JVM authenticate the cluster's plaintext listeners (decision 0111). Kafka
+ * has no hook for that, so this class replaces the one in kafka-clients 4.3, which is later on the class
+ * path. Check it when upgrading Kafka.
  */
 public class PlaintextChannelBuilder implements ChannelBuilder {
     /** Only brokers pass a listener name. */

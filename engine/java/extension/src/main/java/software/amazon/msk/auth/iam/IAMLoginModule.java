@@ -7,12 +7,15 @@ import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.LoginException;
 import javax.security.auth.spi.LoginModule;
 
-/** A bridge to the class of this name in {@link IamLibrary}, which registers the SASL mechanism AWS_MSK_IAM. */
+/**
+ * A bridge to the class of this name in {@link IamLibrary}, which registers the SASL mechanism AWS_MSK_IAM.
+ */
 public final class IAMLoginModule implements LoginModule {
     private final LoginModule module = IamLibrary.newInstance(getClass(), LoginModule.class);
 
     @Override
-    public void initialize(Subject subject, CallbackHandler handler, Map<String, ?> sharedState, Map<String, ?> options) {
+    public void initialize(Subject subject, CallbackHandler handler, Map<String, ?> sharedState,
+            Map<String, ?> options) {
         module.initialize(subject, handler, sharedState, options);
     }
 

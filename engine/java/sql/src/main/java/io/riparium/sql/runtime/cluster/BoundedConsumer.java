@@ -10,18 +10,21 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Bounds the decompressed bytes that one poll returns. Kafka bounds only their number and their compressed size, so one fetch
- * of large rows that compress well would fill the heap.
+ * Bounds the decompressed bytes that one poll returns. Kafka bounds only their number and their compressed
+ * size, so one fetch of large rows that compress well would fill the heap.
  *
- * <p>If a deserializer throws after the first record, poll() returns the earlier records, and the next poll starts with the
- * one that failed. See Kafka's CompletedFetch and FetchCollector.
+ * <p>If a deserializer throws after the first record, poll() returns the earlier records, and the next poll
+ * starts with the one that failed. See Kafka's CompletedFetch and FetchCollector.
  */
 public class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     private static final long MAX_POLL_BYTES = 8 << 20;
 
     static final class CountingDeserializer extends ByteArrayDeserializer {
         private long bytes;
-        /** A record's key and value arrive with the same object. The first record must not fail between the two. */
+        /**
+         * A record's key and value arrive with the same object. The first record must not fail between the
+         * two.
+         */
         private Headers current;
 
         @Override
@@ -31,7 +34,8 @@ public class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
                     throw new SerializationException("This poll has returned enough.");
                 }
                 current = headers;
-                headers.forEach(header -> bytes += header.key().length() + (header.value() == null ? 0 : header.value().length));
+                headers.forEach(header -> bytes +=
+                        header.key().length() + (header.value() == null ? 0 : header.value().length));
             }
 
             bytes += data == null ? 0 : data.length;
@@ -48,7 +52,8 @@ public class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     private BoundedConsumer(Map<String, Object> config, CountingDeserializer counter) {
         super(config, counter, counter);
         this.counter = counter;
-        new HeaderOnlyRecords(headers -> counter.deserialize("", new RecordHeaders(headers), (byte[]) null)).install(this);
+        new HeaderOnlyRecords(headers -> counter.deserialize("", new RecordHeaders(headers), (byte[]) null))
+                .install(this);
     }
 
     @Override

@@ -17,8 +17,8 @@ import java.time.Duration;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Calls the REST API of Kafka Connect on this machine. Any thread that may block. Failures throw ServerException.
- * Source: https://kafka.apache.org/documentation/#connect_rest.
+ * Calls the REST API of Kafka Connect on this machine. Any thread that may block. Failures throw
+ * ServerException. Source: https://kafka.apache.org/documentation/#connect_rest.
  */
 public record ConnectClient(String url) {
     private static final int CONNECT_TIMEOUT_MS = 2000;
@@ -36,13 +36,15 @@ public record ConnectClient(String url) {
 
         /** Connect has the same status for a taken name as for a rebalance. */
         public boolean alreadyExists() {
-            return status == HttpURLConnection.HTTP_CONFLICT && body.path("message").asText().contains("already exists");
+            return status == HttpURLConnection.HTTP_CONFLICT
+                    && body.path("message").asText().contains("already exists");
         }
 
         /** Returns the body, or throws Connect's error. */
         public JsonNode require() {
             if (status / 100 != 2) {
-                throw ServerException.badStatement("Kafka Connect: " + body.path("message").asText("HTTP " + status));
+                throw ServerException
+                        .badStatement("Kafka Connect: " + body.path("message").asText("HTTP " + status));
             }
             return body;
         }
@@ -55,24 +57,28 @@ public record ConnectClient(String url) {
     /** The body may be null. A request is repeated only if Connect has refused it during a rebalance. */
     public Response call(String method, String path, JsonNode body) {
         if (url.isEmpty()) {
-            throw ServerException.badStatement("This SQL server has no Kafka Connect cluster (" + ServerConfig.CONNECT_URL
-                    + "). Use 'ripariumctl connector' or the Connectors page.");
+            throw ServerException
+                    .badStatement("This SQL server has no Kafka Connect cluster (" + ServerConfig.CONNECT_URL
+                            + "). Use 'ripariumctl connector' or the Connectors page.");
         }
 
         try {
             for (int attempt = 1;; attempt++) {
                 Response response = send(method, URI.create(url).resolve(path), body);
 
-                if (response.status() != HttpURLConnection.HTTP_CONFLICT || response.alreadyExists() || attempt == MAX_ATTEMPTS) {
+                if (response.status() != HttpURLConnection.HTTP_CONFLICT || response.alreadyExists()
+                        || attempt == MAX_ATTEMPTS) {
                     return response;
                 }
                 Threads.sleep(RETRY_DELAY);
             }
         } catch (IOException e) {
             throw ServerException.badStatement(method.equals("GET")
-                    ? "Kafka Connect is off, or no worker responds. See 'ripariumctl status', or turn it on with "
+                    ? "Kafka Connect is off, or no worker responds. See 'ripariumctl status', or turn "
+                            + "it on with "
                             + "'ripariumctl connect enable' or on the Connectors page."
-                    : "Kafka Connect did not respond, so the statement may have been applied. Check with SHOW CONNECTORS.");
+                    : "Kafka Connect did not respond, so the statement may have been applied. Check with "
+                            + "SHOW CONNECTORS.");
         }
     }
 
@@ -90,18 +96,21 @@ public record ConnectClient(String url) {
             if (content != null) {
                 connection.setRequestProperty("Content-Type", "application/json");
                 connection.setDoOutput(true);
-                connection.setFixedLengthStreamingMode(content.length); // Otherwise Java sends it again on a new connection.
+                // Otherwise Java sends it again on a new connection.
+                connection.setFixedLengthStreamingMode(content.length);
             }
 
             connection.connect();
-            ServerCheck.requireOwn(new InetSocketAddress(InetAddress.getByName(uri.getHost()), uri.getPort()));
+            ServerCheck
+                    .requireOwn(new InetSocketAddress(InetAddress.getByName(uri.getHost()), uri.getPort()));
             if (content != null) {
                 connection.getOutputStream().write(content);
             }
 
             int status = connection.getResponseCode();
             InputStream response = status < 400 ? connection.getInputStream() : connection.getErrorStream();
-            return new Response(status, Json.parse(response == null ? new byte[0] : response.readNBytes(MAX_RESPONSE_BYTES)));
+            return new Response(status,
+                    Json.parse(response == null ? new byte[0] : response.readNBytes(MAX_RESPONSE_BYTES)));
         } finally {
             connection.disconnect();
         }

@@ -40,7 +40,8 @@ public final class ConsumerGroups {
     public Map<TopicPartition, OffsetAndMetadata> committed(String group, boolean stable) {
         ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions().requireStable(stable);
         Map<TopicPartition, OffsetAndMetadata> offsets =
-                new HashMap<>(Threads.await(admin.listConsumerGroupOffsets(group, options).partitionsToOffsetAndMetadata()));
+                new HashMap<>(Threads.await(
+                        admin.listConsumerGroupOffsets(group, options).partitionsToOffsetAndMetadata()));
         offsets.values().removeIf(Objects::isNull);
         return offsets;
     }
@@ -62,8 +63,9 @@ public final class ConsumerGroups {
         try {
             Threads.await(admin.alterConsumerGroupOffsets(group, offsets).all());
         } catch (UnknownMemberIdException e) {
-            throw ServerException.unavailable("A source topic was deleted and created again. The query reads it from its "
-                    + "beginning as soon as all servers have left its consumer group.");
+            throw ServerException
+                    .unavailable("A source topic was deleted and created again. The query reads it from its "
+                            + "beginning as soon as all servers have left its consumer group.");
         }
     }
 

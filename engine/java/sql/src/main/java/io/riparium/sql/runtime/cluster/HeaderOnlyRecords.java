@@ -16,10 +16,12 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.CloseableIterator;
 
 /**
- * Reports the records that have neither a key nor a value, for which KafkaConsumer calls no deserializer. No API exposes them
- * during a poll, so this wraps the batches of each CompletedFetch: check this class when upgrading Kafka.
+ * Reports the records that have neither a key nor a value, for which KafkaConsumer calls no deserializer. No
+ * API exposes them during a poll, so this wraps the batches of each CompletedFetch: check this class when
+ * upgrading Kafka.
  *
- * @param callback runs on the polling thread just before a deserializer would, and may throw SerializationException too
+ * @param callback runs on the polling thread just before a deserializer would, and may throw
+ * SerializationException too
  */
 record HeaderOnlyRecords(Consumer<Header[]> callback) {
     /** Call this before the first poll. */
@@ -31,7 +33,8 @@ record HeaderOnlyRecords(Consumer<Header[]> callback) {
 
                 // The fetch of a paused partition passes through this queue repeatedly.
                 if (fetch != null && !Proxy.isProxyClass(read(fetch, "batches").getClass())) {
-                    write(fetch, "batches", intercept(Iterator.class, read(fetch, "batches"), "next", batch -> wrapBatch(batch)));
+                    write(fetch, "batches", intercept(Iterator.class, read(fetch, "batches"), "next",
+                            batch -> wrapBatch(batch)));
                 }
                 return fetch;
             }
@@ -40,7 +43,8 @@ record HeaderOnlyRecords(Consumer<Header[]> callback) {
 
     private Object wrapBatch(Object batch) {
         return intercept(RecordBatch.class, batch, "streamingIterator",
-                records -> intercept(CloseableIterator.class, records, "next", record -> wrapRecord((Record) record)));
+                records -> intercept(CloseableIterator.class, records, "next",
+                        record -> wrapRecord((Record) record)));
     }
 
     private Object wrapRecord(Record record) {
@@ -53,19 +57,21 @@ record HeaderOnlyRecords(Consumer<Header[]> callback) {
 
     /** Returns a proxy of {@code target} that passes the results of one method through {@code filter}. */
     private static Object intercept(Class<?> type, Object target, String name, UnaryOperator<Object> filter) {
-        return Proxy.newProxyInstance(Record.class.getClassLoader(), new Class<?>[]{type}, (proxy, method, arguments) -> {
-            try {
-                Object result = method.invoke(target, arguments);
-                return method.getName().equals(name) ? filter.apply(result) : result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        });
+        return Proxy.newProxyInstance(Record.class.getClassLoader(), new Class<?>[]{type},
+                (proxy, method, arguments) -> {
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        return method.getName().equals(name) ? filter.apply(result) : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
     }
 
     private static Object fetchBuffer(KafkaConsumer<?, ?> consumer) {
         Object delegate = read(consumer, "delegate");
-        return read(delegate instanceof ClassicKafkaConsumer ? read(delegate, "fetcher") : delegate, "fetchBuffer");
+        return read(delegate instanceof ClassicKafkaConsumer ? read(delegate, "fetcher") : delegate,
+                "fetchBuffer");
     }
 
     static Object read(Object owner, String name) {
@@ -85,7 +91,9 @@ record HeaderOnlyRecords(Consumer<Header[]> callback) {
     }
 
     private static Field field(Class<?> type, String name) {
-        if (type == null) throw new IllegalStateException("Unsupported version of Kafka's consumer: it has no field " + name);
+        if (type == null)
+            throw new IllegalStateException(
+                    "Unsupported version of Kafka's consumer: it has no field " + name);
         try {
             Field field = type.getDeclaredField(name);
             field.setAccessible(true);

@@ -48,7 +48,9 @@ public final class KafkaCluster {
 
     /** Asks a broker, and so also shows that the cluster is reachable. */
     public String id(Duration timeout) {
-        return Threads.await(admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) timeout.toMillis())).clusterId());
+        return Threads
+                .await(admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) timeout.toMillis()))
+                        .clusterId());
     }
 
     /** The replication factor of the command topic, changelogs and repartition topics. */
@@ -69,8 +71,9 @@ public final class KafkaCluster {
     }
 
     /**
-     * Replaces the producer if the topic was created again or has grown, because it caches the partitions for minutes. Throws
-     * ServerException for a deleted topic, which the producer would create again with the broker's defaults.
+     * Replaces the producer if the topic was created again or has grown, because it caches the partitions for
+     * minutes. Throws ServerException for a deleted topic, which the producer would create again with the
+     * broker's defaults.
      */
     public void prepareToWrite(String topic) {
         Utils.closeQuietly(takeProducerIfStale(topic, topics().identity(topic)), "producer");
@@ -90,13 +93,17 @@ public final class KafkaCluster {
         }
     }
 
-    /** Also replaces the producer. With auto.create.topics.enable, its next metadata request would create the topic again. */
+    /**
+     * Also replaces the producer. With auto.create.topics.enable, its next metadata request would create the
+     * topic again.
+     */
     public void deleteTopic(String name) {
         Utils.closeQuietly(takeProducer(), "producer");
         topics().delete(List.of(name));
     }
 
-    private synchronized KafkaProducer<byte[], byte[]> takeProducerIfStale(String topic, Topics.Identity identity) {
+    private synchronized KafkaProducer<byte[], byte[]> takeProducerIfStale(String topic,
+            Topics.Identity identity) {
         Topics.Identity previous = written.put(topic, identity);
         return previous == null || previous.equals(identity) ? null : takeProducer();
     }

@@ -14,7 +14,8 @@ public record LiveFacts(Topics topics, SerdeFactory serdes) implements ClusterFa
     @Override
     public Topic topic(String name) {
         return topics.find(name)
-                .map(topic -> new Topic(name, topic.partitions().size(), topic.partitions().get(0).replicas().size(),
+                .map(topic -> new Topic(name, topic.partitions().size(),
+                        topic.partitions().get(0).replicas().size(),
                         retentionMs(name)))
                 .orElse(null);
     }

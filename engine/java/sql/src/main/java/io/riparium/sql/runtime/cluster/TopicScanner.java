@@ -13,7 +13,9 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads a topic without a consumer group, for PRINT, pull queries on streams and inference. One thread only. */
+/**
+ * Reads a topic without a consumer group, for PRINT, pull queries on streams and inference. One thread only.
+ */
 public final class TopicScanner implements AutoCloseable {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
@@ -23,7 +25,8 @@ public final class TopicScanner implements AutoCloseable {
     private final TopicIdTracker topicIds;
 
     /** Starts at the beginning of the topic. */
-    public TopicScanner(KafkaCluster cluster, String topic, String clientName, Map<String, String> properties) {
+    public TopicScanner(KafkaCluster cluster, String topic, String clientName,
+            Map<String, String> properties) {
         this(cluster, cluster.topics().partitions(topic), clientName, properties);
     }
 
@@ -37,7 +40,8 @@ public final class TopicScanner implements AutoCloseable {
 
     /** Moves to this many offsets before the end of each partition. */
     public void seekBeforeEnd(long count) {
-        consumer.endOffsets(partitions).forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - count)));
+        consumer.endOffsets(partitions)
+                .forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - count)));
     }
 
     /** Partitions that are added meanwhile are read from their beginning. */
@@ -47,7 +51,8 @@ public final class TopicScanner implements AutoCloseable {
             poll().forEach(callback);
             List<PartitionInfo> known = consumer.partitionsFor(topic);
             if (known.size() > consumer.assignment().size()) {
-                consumer.assign(known.stream().map(info -> new TopicPartition(topic, info.partition())).toList());
+                consumer.assign(
+                        known.stream().map(info -> new TopicPartition(topic, info.partition())).toList());
             }
         }
     }
@@ -58,20 +63,23 @@ public final class TopicScanner implements AutoCloseable {
         long progressNanos = System.nanoTime();
 
         while (!done.getAsBoolean()) {
-            consumer.pause(partitions.stream().filter(partition -> consumer.position(partition) >= ends.get(partition)).toList());
+            consumer.pause(partitions.stream()
+                    .filter(partition -> consumer.position(partition) >= ends.get(partition)).toList());
             if (consumer.paused().size() == partitions.size()) {
                 return;
             }
 
             for (ConsumerRecord<byte[], byte[]> record : poll()) {
-                if (!done.getAsBoolean() && record.offset() < ends.get(new TopicPartition(record.topic(), record.partition()))) {
+                if (!done.getAsBoolean() && record.offset() < ends
+                        .get(new TopicPartition(record.topic(), record.partition()))) {
                     callback.accept(record);
                 }
                 progressNanos = System.nanoTime();
             }
 
             if (System.nanoTime() - progressNanos > STALL_TIMEOUT.toNanos()) {
-                throw ServerException.unavailable("Reading the topic timed out. Check that all of its partitions have a leader.");
+                throw ServerException.unavailable(
+                        "Reading the topic timed out. Check that all of its partitions have a leader.");
             }
         }
     }

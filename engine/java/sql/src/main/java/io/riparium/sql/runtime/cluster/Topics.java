@@ -39,12 +39,17 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 /** Describes, creates and deletes topics. */
 public final class Topics {
     private static final int MAX_DEFAULT_REPLICAS = 3;
-    /** Brokers learn of a new topic shortly after the controller, so a topic counts as missing only after retries. */
+    /**
+     * Brokers learn of a new topic shortly after the controller, so a topic counts as missing only after
+     * retries.
+     */
     private static final int LOOKUP_ATTEMPTS = 3;
     private static final int PROPAGATION_ATTEMPTS = 200;
     private static final Duration RETRY_DELAY = Duration.ofMillis(30);
 
-    /** What positions and cached partition counts depend on. A topic that is created again gets another ID. */
+    /**
+     * What positions and cached partition counts depend on. A topic that is created again gets another ID.
+     */
     public record Identity(Uuid id, int partitions) {}
 
     private final Admin admin;
@@ -54,7 +59,8 @@ public final class Topics {
     }
 
     public Set<String> names() {
-        return new TreeSet<>(Threads.await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
+        return new TreeSet<>(
+                Threads.await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
     }
 
     /** Leaves out the topics that do not exist. */
@@ -84,8 +90,9 @@ public final class Topics {
     /** Throws ServerException if the consumer's position belongs to a topic that was deleted. */
     public static void requireNotRecreated(TopicIdTracker topicIds) {
         for (String name : topicIds.takeRecreated()) {
-            throw ServerException.badStatement("The topic '" + name + "' was deleted and created again. A persistent query "
-                    + "restarts and reads it from its beginning. Run any other query again.");
+            throw ServerException.badStatement(
+                    "The topic '" + name + "' was deleted and created again. A persistent query "
+                            + "restarts and reads it from its beginning. Run any other query again.");
         }
     }
 
@@ -101,19 +108,22 @@ public final class Topics {
     /** Returns the settings that have a value, or none if the topic does not exist. */
     public Map<String, String> config(String name) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
-        return retry(PROPAGATION_ATTEMPTS, () -> admin.describeConfigs(List.of(resource)).values().get(resource))
+        return retry(PROPAGATION_ATTEMPTS,
+                () -> admin.describeConfigs(List.of(resource)).values().get(resource))
                 .stream().flatMap(config -> config.entries().stream()).filter(entry -> entry.value() != null)
                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
 
     public Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        positions(partitions, spec).forEach((partition, position) -> offsets.put(partition, position.offset()));
+        positions(partitions, spec)
+                .forEach((partition, position) -> offsets.put(partition, position.offset()));
         return offsets;
     }
 
     /** Like offsets(), with the leader epochs by which a consumer detects a later truncation (KIP-320). */
-    public Map<TopicPartition, OffsetAndMetadata> positions(Collection<TopicPartition> partitions, OffsetSpec spec) {
+    public Map<TopicPartition, OffsetAndMetadata> positions(Collection<TopicPartition> partitions,
+            OffsetSpec spec) {
         Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         partitions.forEach(partition -> request.put(partition, spec));
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
@@ -124,11 +134,14 @@ public final class Topics {
         return offsets;
     }
 
-    /** Counts stopped brokers too (KIP-1073), so that an outage does not leave a topic with too few replicas. */
+    /**
+     * Counts stopped brokers too (KIP-1073), so that an outage does not leave a topic with too few replicas.
+     */
     public int defaultReplicas() {
         Collection<Node> brokers;
         try {
-            brokers = Threads.await(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true)).nodes());
+            brokers = Threads.await(
+                    admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true)).nodes());
         } catch (UnsupportedVersionException e) {
             brokers = Threads.await(admin.describeCluster().nodes());
         }
@@ -136,15 +149,18 @@ public final class Topics {
     }
 
     /**
-     * Returns the configuration for topics that queries write. Kafka 4 refuses timestamps over an hour ahead (KIP-1030), so
-     * one such row would stop a query. Older clusters and MSK Serverless do not take the key, so a dry run tests it.
+     * Returns the configuration for topics that queries write. Kafka 4 refuses timestamps over an hour ahead
+     * (KIP-1030), so one such row would stop a query. Older clusters and MSK Serverless do not take the key,
+     * so a dry run tests it.
      */
     public Map<String, String> outputConfig(String unusedName) {
-        Map<String, String> config = Map.of(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, String.valueOf(Long.MAX_VALUE));
+        Map<String, String> config =
+                Map.of(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, String.valueOf(Long.MAX_VALUE));
         NewTopic topic = new NewTopic(unusedName, 1, (short) defaultReplicas()).configs(config);
 
         try {
-            Threads.await(admin.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true)).all());
+            Threads.await(
+                    admin.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true)).all());
             return config;
         } catch (RetriableException e) {
             throw e;
@@ -175,7 +191,8 @@ public final class Topics {
     }
 
     private static ServerException missing(String name) {
-        return ServerException.badStatement("The topic '" + name + "' does not exist. Create it, or see SHOW TOPICS.");
+        return ServerException
+                .badStatement("The topic '" + name + "' does not exist. Create it, or see SHOW TOPICS.");
     }
 
     private static <T> Optional<T> retry(int attempts, Supplier<Future<T>> request) {

@@ -13,9 +13,11 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A record of the command topic. It has all that a server needs to plan the statement without asking the cluster.
+ * A record of the command topic. It has all that a server needs to plan the statement without asking the
+ * cluster.
  *
- * @param validatedAt the offset up to which its writer had read the topic, which is also the number of a new query
+ * @param validatedAt the offset up to which its writer had read the topic, which is also the number of a new
+ * query
  * @param facts what the planner learned about topics and schemas
  * @param startOffsets where a new query begins to read, with the leader epochs (KIP-320)
  */
@@ -27,7 +29,8 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         if (!json.has(VERSION)) {
             return CommandLog.Owner.KSQLDB;
         }
-        return json.get(VERSION).asInt() < Planner.VERSION ? CommandLog.Owner.EARLIER_BUILD : CommandLog.Owner.RIPARIUM;
+        return json.get(VERSION).asInt() < Planner.VERSION ? CommandLog.Owner.EARLIER_BUILD
+                : CommandLog.Owner.RIPARIUM;
     }
 
     /** Throws ServerException if the JSON is not a command. */
@@ -37,19 +40,22 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         }
 
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        json.path("startOffsets").forEachEntry((topic, partitions) -> partitions.forEachEntry((partition, offset) -> {
-            JsonNode stored = json.path("startEpochs").path(topic).path(partition);
-            Optional<Integer> epoch = stored.isInt() ? Optional.of(stored.asInt()) : Optional.empty();
-            offsets.put(new TopicPartition(topic, Integer.parseInt(partition)),
-                    new OffsetAndMetadata(offset.asLong(), epoch, ""));
-        }));
+        json.path("startOffsets")
+                .forEachEntry((topic, partitions) -> partitions.forEachEntry((partition, offset) -> {
+                    JsonNode stored = json.path("startEpochs").path(topic).path(partition);
+                    Optional<Integer> epoch = stored.isInt() ? Optional.of(stored.asInt()) : Optional.empty();
+                    offsets.put(new TopicPartition(topic, Integer.parseInt(partition)),
+                            new OffsetAndMetadata(offset.asLong(), epoch, ""));
+                }));
 
-        return new Command(json.get(VERSION).asInt(), json.get("validatedAt").asLong(), Json.text(json, "statement"),
+        return new Command(json.get(VERSION).asInt(), json.get("validatedAt").asLong(),
+                Json.text(json, "statement"),
                 Json.textMap(json, "properties"), Json.textMap(json, "facts"), offsets);
     }
 
     public byte[] encode() {
-        ObjectNode json = Json.object().put(VERSION, planVersion).put("validatedAt", validatedAt).put("statement", statement);
+        ObjectNode json = Json.object().put(VERSION, planVersion).put("validatedAt", validatedAt)
+                .put("statement", statement);
         json.set("properties", Json.tree(properties));
         json.set("facts", Json.tree(facts));
 
@@ -58,7 +64,8 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         startOffsets.forEach((partition, start) -> {
             String index = String.valueOf(partition.partition());
             offsets.withObjectProperty(partition.topic()).put(index, start.offset());
-            start.leaderEpoch().ifPresent(epoch -> epochs.withObjectProperty(partition.topic()).put(index, epoch));
+            start.leaderEpoch()
+                    .ifPresent(epoch -> epochs.withObjectProperty(partition.topic()).put(index, epoch));
         });
 
         return json.toString().getBytes(StandardCharsets.UTF_8);

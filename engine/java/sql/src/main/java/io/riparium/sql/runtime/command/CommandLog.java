@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the records of the command topic, without I/O. A command takes effect only if its writer had seen all earlier
- * commands that took effect. Of two concurrent commands, all servers therefore apply the first. Thread-safe.
+ * Applies the records of the command topic, without I/O. A command takes effect only if its writer had seen
+ * all earlier commands that took effect. Of two concurrent commands, all servers therefore apply the first.
+ * Thread-safe.
  */
 public final class CommandLog {
     private static final Logger LOG = LoggerFactory.getLogger(CommandLog.class);
@@ -27,10 +28,14 @@ public final class CommandLog {
     private static final int MAX_TEXT_LENGTH = 500;
 
     /** After a CONFLICT, the writer validates its statement again. */
-    public enum Status { SUCCESS, ERROR, CONFLICT }
+    public enum Status {
+        SUCCESS, ERROR, CONFLICT
+    }
 
     /** Which product wrote the first command. */
-    public enum Owner { UNKNOWN, RIPARIUM, EARLIER_BUILD, KSQLDB }
+    public enum Owner {
+        UNKNOWN, RIPARIUM, EARLIER_BUILD, KSQLDB
+    }
 
     /** What became of a record. The query ID is null unless it started a query. */
     public record Outcome(long offset, String commandId, Status status, String message, String queryId) {}
@@ -72,10 +77,14 @@ public final class CommandLog {
     /** Returns the last outcome for each recent command ID. */
     public synchronized Map<String, Outcome> outcomesById() {
         return outcomes.values().stream().filter(outcome -> outcome.status() != Status.CONFLICT)
-                .collect(Collectors.toMap(Outcome::commandId, outcome -> outcome, (older, newer) -> newer, TreeMap::new));
+                .collect(Collectors.toMap(Outcome::commandId, outcome -> outcome, (older, newer) -> newer,
+                        TreeMap::new));
     }
 
-    /** The queries that a command has ended. IDs are never reused, so their resources can be deleted at any time. */
+    /**
+     * The queries that a command has ended. IDs are never reused, so their resources can be deleted at any
+     * time.
+     */
     public synchronized Set<String> terminatedQueries() {
         return Set.copyOf(terminated);
     }
@@ -100,13 +109,16 @@ public final class CommandLog {
         lastAcceptedOffset = offset;
         if (command.planVersion() != Planner.VERSION) {
             throw ServerException.badRequest("The command has plan version " + command.planVersion()
-                    + ", but this server reads only version " + Planner.VERSION + ". Run the same Riparium on all servers.");
+                    + ", but this server reads only version " + Planner.VERSION
+                    + ". Run the same Riparium on all servers.");
         }
 
-        ServiceState.Transition transition = state.apply(Parser.parse(command.statement(), state.catalog().types()),
+        ServiceState.Transition transition = state.apply(
+                Parser.parse(command.statement(), state.catalog().types()),
                 PropertyPolicy.validate(command.properties()), RecordedFacts.replaying(command.facts()),
                 command.validatedAt(), plan -> command.startOffsets());
-        state.queries().keySet().stream().filter(id -> !transition.state().queries().containsKey(id)).forEach(terminated::add);
+        state.queries().keySet().stream().filter(id -> !transition.state().queries().containsKey(id))
+                .forEach(terminated::add);
         state = transition.state();
 
         String queryId = transition.started() == null ? null : transition.started().id();

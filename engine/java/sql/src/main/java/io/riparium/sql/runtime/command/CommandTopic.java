@@ -23,12 +23,18 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the command topic on its own thread, and appends to it. Thread-safe; the methods that ask Kafka block. */
+/**
+ * Follows the command topic on its own thread, and appends to it. Thread-safe; the methods that ask Kafka
+ * block.
+ */
 public final class CommandTopic {
     private static final Logger LOG = LoggerFactory.getLogger(CommandTopic.class);
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
-    /** This unusual max.message.bytes tells an empty topic of Riparium from one that a ksqlDB server has created. */
+    /**
+     * This unusual max.message.bytes tells an empty topic of Riparium from one that a ksqlDB server has
+     * created.
+     */
     private static final String SIZE_MARK = "2097169";
 
     /** The state after all records before the position. */
@@ -49,13 +55,18 @@ public final class CommandTopic {
 
     public void createIfMissing(int replicas) {
         NewTopic topic = new NewTopic(partition.topic(), 1, (short) replicas).configs(Map.of(
-                TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE, TopicConfig.RETENTION_MS_CONFIG, "-1",
+                TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
+                TopicConfig.RETENTION_MS_CONFIG, "-1",
                 TopicConfig.RETENTION_BYTES_CONFIG, "-1", TopicConfig.MAX_MESSAGE_BYTES_CONFIG, SIZE_MARK));
         marked = cluster.topics().createIfMissing(topic)
-                || cluster.topics().config(topic.name(), TopicConfig.MAX_MESSAGE_BYTES_CONFIG).orElse("").equals(SIZE_MARK);
+                || cluster.topics().config(topic.name(), TopicConfig.MAX_MESSAGE_BYTES_CONFIG).orElse("")
+                        .equals(SIZE_MARK);
     }
 
-    /** Before the first command, a query's group is somebody else's, and its offsets would make a new query skip records. */
+    /**
+     * Before the first command, a query's group is somebody else's, and its offsets would make a new query
+     * skip records.
+     */
     public void deleteEarlierGroups(String prefix) {
         if (!marked || endOffset() > 0) {
             return;
@@ -63,7 +74,8 @@ public final class CommandTopic {
 
         for (String group : cluster.groups().list().keySet()) {
             try {
-                if (group.startsWith(prefix) && endOffset() == 0) { // Another server may have started a query meanwhile.
+                // Another server may have started a query meanwhile.
+                if (group.startsWith(prefix) && endOffset() == 0) {
                     cluster.groups().delete(group);
                 }
             } catch (GroupNotEmptyException e) {
@@ -75,7 +87,8 @@ public final class CommandTopic {
     /** Starts the thread, and returns when it has read up to this offset. */
     public synchronized void replay(long endOffset) {
         Threads.named("sql-commands").newThread(this::follow).start();
-        while (!Threads.await(this, () -> snapshot.position() >= endOffset || readError != null, CATCH_UP_TIMEOUT)) {
+        while (!Threads.await(this, () -> snapshot.position() >= endOffset || readError != null,
+                CATCH_UP_TIMEOUT)) {
             LOG.warn("Still reading the command topic, at offset {} of {}", snapshot.position(), endOffset);
         }
         if (readError != null) {
@@ -83,7 +96,10 @@ public final class CommandTopic {
         }
     }
 
-    /** The callback gets the present state and each later one, before any waiting request does. It must not block. */
+    /**
+     * The callback gets the present state and each later one, before any waiting request does. It must not
+     * block.
+     */
     public synchronized void subscribe(Consumer<ServiceState> callback) {
         listener = callback;
         callback.accept(state());
@@ -106,28 +122,34 @@ public final class CommandTopic {
         long position = snapshot.position();
         long end = endOffset();
         if (end < position) {
-            throw ServerException.unavailable("The topic " + partition.topic() + " has lost records. Restart the SQL servers.");
+            throw ServerException.unavailable(
+                    "The topic " + partition.topic() + " has lost records. Restart the SQL servers.");
         }
         return awaitOffset(end - 1);
     }
 
     public synchronized Snapshot awaitOffset(long offset) {
         if (!Threads.await(this, () -> snapshot.position() > offset, CATCH_UP_TIMEOUT)) {
-            throw ServerException.unavailable("The server has not read command " + offset + " yet. Check the brokers.");
+            throw ServerException
+                    .unavailable("The server has not read command " + offset + " yet. Check the brokers.");
         }
         return snapshot;
     }
 
-    /** Why no command may be appended. A ksqlDB server cannot read these commands, so its topic is left alone. */
+    /**
+     * Why no command may be appended. A ksqlDB server cannot read these commands, so its topic is left alone.
+     */
     public Optional<String> problem() {
         CommandLog.Owner owner = log.owner();
         if (owner == CommandLog.Owner.KSQLDB || owner == CommandLog.Owner.UNKNOWN && !marked) {
-            return Optional.of("Riparium did not create the topic " + partition.topic() + ", so a ksqlDB server may be using it. "
+            return Optional.of("Riparium did not create the topic " + partition.topic()
+                    + ", so a ksqlDB server may be using it. "
                     + "Choose another ksql.service.id, or connect to that server.");
         }
 
         if (owner == CommandLog.Owner.EARLIER_BUILD) {
-            return Optional.of("The topic " + partition.topic() + " was written by an earlier build of Riparium, so its "
+            return Optional.of("The topic " + partition.topic()
+                    + " was written by an earlier build of Riparium, so its "
                     + "statements do not run. The topic was not changed. Choose another ksql.service.id.");
         }
 
@@ -138,18 +160,22 @@ public final class CommandTopic {
     public CommandLog.Outcome append(String commandId, Command command) {
         byte[] key = commandId.getBytes(StandardCharsets.UTF_8);
         try {
-            long offset = Threads.await(cluster.send(new ProducerRecord<>(partition.topic(), 0, key, command.encode()))).offset();
+            long offset = Threads
+                    .await(cluster.send(new ProducerRecord<>(partition.topic(), 0, key, command.encode())))
+                    .offset();
             awaitOffset(offset);
             return log.outcome(offset).orElseThrow();
         } catch (RetriableException | ServerException e) {
-            throw ServerException.unavailable("The statement was not confirmed, but it may still take effect. Check that "
-                    + "before you repeat it. " + ServerException.describe(e));
+            throw ServerException
+                    .unavailable("The statement was not confirmed, but it may still take effect. Check that "
+                            + "before you repeat it. " + ServerException.describe(e));
         }
     }
 
     private void follow() {
         Map<String, String> properties = Map.of(
-                ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted", ConsumerConfig.FETCH_MIN_BYTES_CONFIG, "1",
+                ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted",
+                ConsumerConfig.FETCH_MIN_BYTES_CONFIG, "1",
                 ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "2000", ConsumerConfig.CLIENT_RACK_CONFIG, "");
 
         while (true) {
@@ -160,7 +186,8 @@ public final class CommandTopic {
                     poll(consumer);
                 }
             } catch (RuntimeException e) {
-                String message = "Cannot read the topic " + partition.topic() + ". " + ServerException.describe(e);
+                String message =
+                        "Cannot read the topic " + partition.topic() + ". " + ServerException.describe(e);
                 LOG.warn(message);
                 publish(snapshot.position(), e instanceof RetriableException ? null : message);
                 Threads.sleep(POLL_TIMEOUT);

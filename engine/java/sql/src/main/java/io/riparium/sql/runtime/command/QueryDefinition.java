@@ -6,7 +6,10 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** All that is needed to run a query. A partition without a start offset is read from its beginning. Immutable. */
+/**
+ * All that is needed to run a query. A partition without a start offset is read from its beginning.
+ * Immutable.
+ */
 public record QueryDefinition(String id, String statement, QueryPlan plan, Map<String, String> properties,
         Map<TopicPartition, OffsetAndMetadata> startOffsets) {
     public List<String> sourceTopics() {

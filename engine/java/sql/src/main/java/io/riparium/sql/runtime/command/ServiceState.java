@@ -22,17 +22,26 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** What the commands so far have defined. Immutable and pure, so validation and replay give the same result. */
+/**
+ * What the commands so far have defined. Immutable and pure, so validation and replay give the same result.
+ */
 public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries, Set<String> paused) {
     public static final ServiceState EMPTY = new ServiceState(Catalog.EMPTY, Map.of(), Set.of());
     /** The ID becomes a part of folder and topic names. */
     private static final Pattern QUERY_ID = Pattern.compile("[\\w.-]+");
 
-    /** The result of a statement. The change is null for TERMINATE, PAUSE and RESUME, and the query if none starts. */
-    public record Transition(ServiceState state, String message, CatalogChange change, QueryDefinition started) {}
+    /**
+     * The result of a statement. The change is null for TERMINATE, PAUSE and RESUME, and the query if none
+     * starts.
+     */
+    public record Transition(ServiceState state, String message, CatalogChange change,
+            QueryDefinition started) {}
 
-    /** Throws SqlException if the statement is rejected. A statement without an effect keeps this instance. */
-    public Transition apply(ParsedStatement parsed, Map<String, String> properties, ClusterFacts facts, long queryNumber,
+    /**
+     * Throws SqlException if the statement is rejected. A statement without an effect keeps this instance.
+     */
+    public Transition apply(ParsedStatement parsed, Map<String, String> properties, ClusterFacts facts,
+            long queryNumber,
             Function<QueryPlan, Map<TopicPartition, OffsetAndMetadata>> startOffsets) {
         if (parsed.statement() instanceof Statement.ControlQuery control) {
             return control(control);
@@ -47,12 +56,14 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
         QueryDefinition started = null;
         if (id != null) {
             if (!QUERY_ID.matcher(id).matches()) {
-                throw new SqlException(parsed.position(), "Use only letters, digits, '.', '_' and '-' in the name.");
+                throw new SqlException(parsed.position(),
+                        "Use only letters, digits, '.', '_' and '-' in the name.");
             }
 
             // A replaced query continues where it was.
             started = new QueryDefinition(id, parsed.text(), change.query(), properties,
-                    queries.containsKey(id) ? queries.get(id).startOffsets() : startOffsets.apply(change.query()));
+                    queries.containsKey(id) ? queries.get(id).startOffsets()
+                            : startOffsets.apply(change.query()));
             next.put(id, started);
         }
 
@@ -77,7 +88,8 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
                     if (queries.get(id).plan().sink() != null) {
                         nextCatalog = nextCatalog.withoutQuery(id);
                     } else if (control.queryId() != null) {
-                        throw new SqlException(control.queryId().position(), "This query serves a SOURCE table. Drop the table.");
+                        throw new SqlException(control.queryId().position(),
+                                "This query serves a SOURCE table. Drop the table.");
                     }
                 }
             }
@@ -88,7 +100,8 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
         return new Transition(retaining(nextCatalog, queries, nextPaused), message, null, null);
     }
 
-    private static ServiceState retaining(Catalog catalog, Map<String, QueryDefinition> queries, Set<String> paused) {
+    private static ServiceState retaining(Catalog catalog, Map<String, QueryDefinition> queries,
+            Set<String> paused) {
         Map<String, QueryDefinition> surviving = new TreeMap<>(queries);
         surviving.keySet().retainAll(catalog.queries().keySet());
         return new ServiceState(catalog, Collections.unmodifiableMap(surviving),

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 /** JSON trees for requests, responses and commands. Any thread. */
 public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS,
+                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private Json() {}
 
@@ -43,7 +44,8 @@ public final class Json {
             }
             throw ServerException.badRequest("Expected a JSON object.");
         } catch (IOException e) {
-            String cause = e instanceof JsonProcessingException syntax ? syntax.getOriginalMessage() : e.getMessage();
+            String cause = e instanceof JsonProcessingException syntax ? syntax.getOriginalMessage()
+                    : e.getMessage();
             throw ServerException.badRequest("Invalid JSON: " + cause);
         }
     }
@@ -59,8 +61,10 @@ public final class Json {
     /** Returns an optional member that is an object of scalars, without its nulls. */
     public static Map<String, String> textMap(JsonNode object, String member) {
         JsonNode map = object.path(member);
-        if (object.hasNonNull(member) && (!map.isObject() || map.valueStream().anyMatch(JsonNode::isContainerNode))) {
-            throw ServerException.badRequest("\"" + member + "\" must be an object of strings, numbers or booleans.");
+        if (object.hasNonNull(member)
+                && (!map.isObject() || map.valueStream().anyMatch(JsonNode::isContainerNode))) {
+            throw ServerException
+                    .badRequest("\"" + member + "\" must be an object of strings, numbers or booleans.");
         }
 
         Map<String, String> texts = new TreeMap<>();

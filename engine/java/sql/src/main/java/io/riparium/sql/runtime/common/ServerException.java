@@ -43,7 +43,8 @@ public final class ServerException extends RuntimeException {
         for (int depth = 0; depth < MAX_CAUSES && cause.getCause() != null && !isOurs(cause); depth++) {
             cause = cause.getCause();
         }
-        return isOurs(cause) ? cause.getMessage() : cause.getClass().getSimpleName() + ": " + cause.getMessage();
+        return isOurs(cause) ? cause.getMessage()
+                : cause.getClass().getSimpleName() + ": " + cause.getMessage();
     }
 
     public int code() {

@@ -13,7 +13,9 @@ import org.apache.kafka.common.errors.InterruptException;
 
 /** Threads, and waiting without checked exceptions. An interrupt becomes Kafka's InterruptException. */
 public final class Threads {
-    /** All threads that plan have the same stack, so that a statement that was accepted can also be replayed. */
+    /**
+     * All threads that plan have the same stack, so that a statement that was accepted can also be replayed.
+     */
     private static final long STACK_BYTES = 4 << 20;
 
     private Threads() {}
@@ -39,7 +41,8 @@ public final class Threads {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new CompletionException(e.getCause());
+            throw e.getCause() instanceof RuntimeException cause ? cause
+                    : new CompletionException(e.getCause());
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }

@@ -16,7 +16,10 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.streams.StreamsConfig;
 
-/** The server's properties file, with defaults and canonical names. Immutable. Invalid values throw ConfigException. */
+/**
+ * The server's properties file, with defaults and canonical names. Immutable. Invalid values throw
+ * ConfigException.
+ */
 public final class ServerConfig {
     public static final String MAX_PUSH_QUERIES = "ksql.max.concurrent.push.queries";
     public static final String MAX_PERSISTENT_QUERIES = "ksql.query.persistent.active.limit";
@@ -37,27 +40,35 @@ public final class ServerConfig {
     private static final String LISTENERS = "listeners";
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             entry(SERVICE_ID, "default_"), entry(LISTENERS, "http://127.0.0.1:8088"), entry(CONNECT_URL, ""),
-            entry(MAX_PUSH_QUERIES, "20"), entry(MAX_PERSISTENT_QUERIES, "100"), entry(INTERNAL_REPLICAS, "-1"),
+            entry(MAX_PUSH_QUERIES, "20"), entry(MAX_PERSISTENT_QUERIES, "100"),
+            entry(INTERNAL_REPLICAS, "-1"),
             entry(TABLE_SCANS, "true"), entry(ROCKSDB_BYTES, String.valueOf(32 << 20)),
-            entry(LOG_CREATES_TOPIC, "false"), entry(LOG_TOPIC, ""), entry(LOG_PARTITIONS, "1"), entry(LOG_REPLICAS, "-1"),
-            entry(LOG_CREATES_STREAM, "false"), entry(LOG_STREAM, "KSQL_PROCESSING_LOG"), entry(LOG_INCLUDES_ROWS, "false"),
-            entry(PropertyPolicy.OFFSET_RESET, "latest"), entry(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed"),
+            entry(LOG_CREATES_TOPIC, "false"), entry(LOG_TOPIC, ""), entry(LOG_PARTITIONS, "1"),
+            entry(LOG_REPLICAS, "-1"),
+            entry(LOG_CREATES_STREAM, "false"), entry(LOG_STREAM, "KSQL_PROCESSING_LOG"),
+            entry(LOG_INCLUDES_ROWS, "false"),
+            entry(PropertyPolicy.OFFSET_RESET, "latest"),
+            entry(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed"),
             entry(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.AT_LEAST_ONCE));
 
     private final Map<String, String> values = new TreeMap<>(DEFAULTS);
 
     public ServerConfig(Map<?, ?> properties) {
-        properties.forEach((name, value) -> values.put(PropertyPolicy.canonicalName(name.toString()), value.toString()));
+        properties.forEach(
+                (name, value) -> values.put(PropertyPolicy.canonicalName(name.toString()), value.toString()));
         values.forEach(PropertyPolicy::requireSupported);
 
-        if (!values.containsKey(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG) || !values.containsKey(StreamsConfig.STATE_DIR_CONFIG)) {
+        if (!values.containsKey(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG)
+                || !values.containsKey(StreamsConfig.STATE_DIR_CONFIG)) {
             throw new ConfigException("Set bootstrap.servers and ksql.streams.state.dir.");
         }
         if (!serviceId().matches("[\\w.-]{1,100}")) {
-            throw new ConfigException(SERVICE_ID, serviceId(), "Use at most 100 letters, digits, '.', '_' and '-'.");
+            throw new ConfigException(SERVICE_ID, serviceId(),
+                    "Use at most 100 letters, digits, '.', '_' and '-'.");
         }
         if (!values.get(LISTENERS).matches("http://[^,/ ]+:\\d+/?")) {
-            throw new ConfigException(LISTENERS, values.get(LISTENERS), "Use one URL of the form http://HOST:PORT.");
+            throw new ConfigException(LISTENERS, values.get(LISTENERS),
+                    "Use one URL of the form http://HOST:PORT.");
         }
 
         List.of(LOG_CREATES_TOPIC, LOG_CREATES_STREAM, LOG_INCLUDES_ROWS).forEach(this::flag);
@@ -71,18 +82,24 @@ public final class ServerConfig {
         return DEFAULTS.containsKey(name) || name.equals(DENYLIST);
     }
 
-    /** Throws ServerException unless a request may give this value to the property with this canonical name. */
+    /**
+     * Throws ServerException unless a request may give this value to the property with this canonical name.
+     */
     public void requireOverridable(String name, String value) {
         String bare = PropertyPolicy.withoutClientPrefix(name);
-        boolean denied = Stream.of(values.getOrDefault(DENYLIST, "").split(",")).filter(entry -> !entry.isBlank())
+        boolean denied = Stream.of(values.getOrDefault(DENYLIST, "").split(","))
+                .filter(entry -> !entry.isBlank())
                 .map(entry -> PropertyPolicy.withoutClientPrefix(PropertyPolicy.canonicalName(entry.strip())))
                 .anyMatch(bare::equals);
         if (denied) {
-            throw ServerException.badRequest("Cannot set the property '" + name + "', which is in " + DENYLIST + ". Remove it.");
+            throw ServerException.badRequest(
+                    "Cannot set the property '" + name + "', which is in " + DENYLIST + ". Remove it.");
         }
 
-        if (name.equals(TABLE_SCANS) && Boolean.parseBoolean(value) && !Boolean.parseBoolean(values.get(TABLE_SCANS))) {
-            throw ServerException.badRequest("A request cannot turn on " + TABLE_SCANS + ". Set it for the server.");
+        if (name.equals(TABLE_SCANS) && Boolean.parseBoolean(value)
+                && !Boolean.parseBoolean(values.get(TABLE_SCANS))) {
+            throw ServerException
+                    .badRequest("A request cannot turn on " + TABLE_SCANS + ". Set it for the server.");
         }
 
         try {
@@ -92,10 +109,14 @@ public final class ServerConfig {
         }
     }
 
-    /** Returns a warning for each property of ksqlDB that the server does not read. Other names may belong to plug-ins. */
+    /**
+     * Returns a warning for each property of ksqlDB that the server does not read. Other names may belong to
+     * plug-ins.
+     */
     public List<String> noEffectWarnings() {
         return PropertyPolicy.noEffectWarnings(values.keySet().stream()
-                .filter(name -> name.startsWith("ksql.") && !isServerProperty(name) && !name.startsWith("ksql.schema.registry."))
+                .filter(name -> name.startsWith("ksql.") && !isServerProperty(name)
+                        && !name.startsWith("ksql.schema.registry."))
                 .toList());
     }
 
@@ -139,12 +160,17 @@ public final class ServerConfig {
         return merged;
     }
 
-    /** Adds the server's properties that change the meaning of a statement, since other servers may have other ones. */
+    /**
+     * Adds the server's properties that change the meaning of a statement, since other servers may have other
+     * ones.
+     */
     public Map<String, String> statementProperties(Map<String, String> overrides) {
         Map<String, String> merged = with(overrides);
-        merged.keySet().removeIf(name -> !overrides.containsKey(name) && !name.equals(PropertyPolicy.OFFSET_RESET)
-                && !name.startsWith("ksql.persistence.") && !name.startsWith("ksql.output.")
-                && !name.equals(FunctionConfig.COLLECT_LIST_LIMIT) && !name.equals(FunctionConfig.COLLECT_SET_LIMIT));
+        merged.keySet()
+                .removeIf(name -> !overrides.containsKey(name) && !name.equals(PropertyPolicy.OFFSET_RESET)
+                        && !name.startsWith("ksql.persistence.") && !name.startsWith("ksql.output.")
+                        && !name.equals(FunctionConfig.COLLECT_LIST_LIMIT)
+                        && !name.equals(FunctionConfig.COLLECT_SET_LIMIT));
         return merged;
     }
 

@@ -8,9 +8,13 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.WriteBufferManager;
 
-/** Charges the blocks, indexes and memtables of all state stores to one cache. Kafka Streams instantiates it. */
+/**
+ * Charges the blocks, indexes and memtables of all state stores to one cache. Kafka Streams instantiates it.
+ */
 public final class SharedRocksDbMemory implements RocksDBConfigSetter {
-    /** A memtable grows in steps of this size. With the default of 1 MiB, idle stores would fill the cache. */
+    /**
+     * A memtable grows in steps of this size. With the default of 1 MiB, idle stores would fill the cache.
+     */
     private static final long ARENA_BLOCK_BYTES = 64 << 10;
     private static final long MEMTABLE_BYTES = 8 << 20;
     private static final long MANIFEST_PREALLOCATION_BYTES = 64 << 10;

@@ -22,14 +22,17 @@ public final class StateDirectory implements AutoCloseable {
     public StateDirectory(Path path) throws IOException {
         this.path = path;
         Files.createDirectories(path);
-        lock = FileChannel.open(path.resolve("server.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lock = FileChannel.open(path.resolve("server.lock"), StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
         if (lock.tryLock() == null) {
             lock.close();
-            throw new IOException("Another server uses " + path + ". Give each server its own ksql.streams.state.dir.");
+            throw new IOException(
+                    "Another server uses " + path + ". Give each server its own ksql.streams.state.dir.");
         }
 
         Path file = path.resolve("server.id");
-        if (!Files.exists(file) || !Files.readString(file, StandardCharsets.ISO_8859_1).matches("[0-9A-F]{8}")) {
+        if (!Files.exists(file)
+                || !Files.readString(file, StandardCharsets.ISO_8859_1).matches("[0-9A-F]{8}")) {
             Files.writeString(file, UUID.randomUUID().toString().substring(0, 8).toUpperCase(Locale.ROOT));
         }
         serverId = Files.readString(file);
@@ -43,7 +46,8 @@ public final class StateDirectory implements AutoCloseable {
     /** Deletes the state of the applications whose IDs match. */
     public void delete(Predicate<String> applicationId) {
         try (Stream<Path> folders = Files.list(path)) {
-            for (Path folder : folders.filter(entry -> applicationId.test(entry.getFileName().toString())).toList()) {
+            for (Path folder : folders.filter(entry -> applicationId.test(entry.getFileName().toString()))
+                    .toList()) {
                 Utils.delete(folder.toFile());
             }
         } catch (IOException e) {

@@ -16,19 +16,23 @@ import org.apache.kafka.streams.state.HostInfo;
  */
 public record StreamsProperties(ServerConfig config, String serverId, HostInfo address, int replicas,
         Map<String, String> topicConfig) {
-    /** The smallest value that brokers accept by default. The tasks of a killed server move after this time. */
+    /**
+     * The smallest value that brokers accept by default. The tasks of a killed server move after this time.
+     */
     private static final int SESSION_TIMEOUT_MS = 6000;
 
     public Map<String, Object> persistent(String applicationId, Map<String, String> overrides) {
         Map<String, Object> properties = common(applicationId, overrides);
-        properties.put(StreamsConfig.APPLICATION_SERVER_CONFIG, Utils.formatAddress(address.host(), address.port()));
+        properties.put(StreamsConfig.APPLICATION_SERVER_CONFIG,
+                Utils.formatAddress(address.host(), address.port()));
 
         // A static member (KIP-345) that restarts does not wait for its old session to expire.
         properties.put(StreamsConfig.mainConsumerPrefix(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG), serverId);
         properties.putIfAbsent(StreamsConfig.PROBING_REBALANCE_INTERVAL_MS_CONFIG, 60_000);
         properties.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 4 << 20);
 
-        if (!StreamsConfig.EXACTLY_ONCE_V2.equals(properties.get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG))) {
+        if (!StreamsConfig.EXACTLY_ONCE_V2
+                .equals(properties.get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG))) {
             properties.putIfAbsent(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 2000);
         }
         return properties;
@@ -37,7 +41,8 @@ public record StreamsProperties(ServerConfig config, String serverId, HostInfo a
     public Map<String, Object> push(String applicationId, Map<String, String> overrides) {
         Map<String, Object> properties = common(applicationId, overrides);
 
-        // A slow client blocks the stream thread, which must neither time out a transaction nor leave the group.
+        // A slow client blocks the stream thread, which must neither time out a transaction nor leave the
+        // group.
         properties.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.AT_LEAST_ONCE);
         properties.put(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, Integer.MAX_VALUE);
         properties.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 1);
@@ -63,7 +68,8 @@ public record StreamsProperties(ServerConfig config, String serverId, HostInfo a
         topicConfig.forEach((name, value) -> properties.putIfAbsent(StreamsConfig.topicPrefix(name), value));
 
         Object cacheBytes = properties.remove("cache.max.bytes.buffering");
-        properties.putIfAbsent(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, cacheBytes == null ? "0" : cacheBytes);
+        properties.putIfAbsent(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,
+                cacheBytes == null ? "0" : cacheBytes);
         return properties;
     }
 }

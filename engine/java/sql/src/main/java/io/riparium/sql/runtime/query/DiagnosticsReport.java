@@ -21,7 +21,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.state.HostInfo;
 
-/** Explains what a query has read and dropped, in the JSON of GET /riparium/queries/ID. Any thread that may block. */
+/**
+ * Explains what a query has read and dropped, in the JSON of GET /riparium/queries/ID. Any thread that may
+ * block.
+ */
 public final class DiagnosticsReport {
     private DiagnosticsReport() {}
 
@@ -45,7 +48,8 @@ public final class DiagnosticsReport {
         }
 
         boolean onlyTables = definition.plan().sources().stream().allMatch(Source::table);
-        report.put("offsetReset", onlyTables ? "earliest" : definition.properties().get(PropertyPolicy.OFFSET_RESET));
+        report.put("offsetReset",
+                onlyTables ? "earliest" : definition.properties().get(PropertyPolicy.OFFSET_RESET));
         return report.put("emitFinal", definition.plan().emitFinal()).set("inputs", inputs(query, cluster));
     }
 
@@ -56,7 +60,8 @@ public final class DiagnosticsReport {
             total.put("state", part.path("state").asText()).put("error", part.path("error").asText());
         }
 
-        mergeList(total, part, "drops", "reason", (first, second) -> add((ObjectNode) first, second, "count"));
+        mergeList(total, part, "drops", "reason",
+                (first, second) -> add((ObjectNode) first, second, "count"));
         // A task that has moved is known to two servers, and its present owner has the later time.
         mergeList(total, part, "tasks", "partition",
                 BinaryOperator.maxBy(Comparator.comparingLong(task -> task.path("streamTimeMs").asLong())));
@@ -66,7 +71,8 @@ public final class DiagnosticsReport {
         return total.put(member, total.path(member).asLong() + part.path(member).asLong());
     }
 
-    private static void mergeList(ObjectNode total, JsonNode part, String list, String key, BinaryOperator<JsonNode> combine) {
+    private static void mergeList(ObjectNode total, JsonNode part, String list, String key,
+            BinaryOperator<JsonNode> combine) {
         Map<JsonNode, JsonNode> entries = new TreeMap<>(Comparator.<JsonNode>comparingInt(JsonNode::intValue)
                 .thenComparing(node -> node.asText()));
         Stream.concat(total.path(list).valueStream(), part.path(list).valueStream())
@@ -79,13 +85,15 @@ public final class DiagnosticsReport {
         List<TopicPartition> partitions = topics.describe(query.definition().sourceTopics()).keySet().stream()
                 .flatMap(topic -> topics.partitions(topic).stream()).toList();
 
-        Map<TopicPartition, OffsetAndMetadata> committed = cluster.groups().committed(query.application().id(), false);
+        Map<TopicPartition, OffsetAndMetadata> committed =
+                cluster.groups().committed(query.application().id(), false);
         Map<TopicPartition, Long> logStarts = topics.offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = topics.offsets(partitions, OffsetSpec.latest());
 
         ArrayNode inputs = Json.array();
         for (TopicPartition partition : partitions) {
-            long start = query.definition().startOffsets().getOrDefault(partition, new OffsetAndMetadata(0)).offset();
+            long start = query.definition().startOffsets().getOrDefault(partition, new OffsetAndMetadata(0))
+                    .offset();
             long position = committed.containsKey(partition) ? committed.get(partition).offset() : start;
             inputs.addObject().put("topic", partition.topic()).put("partition", partition.partition())
                     .put("startOffset", start).put("position", position)

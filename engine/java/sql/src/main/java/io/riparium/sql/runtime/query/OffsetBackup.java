@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies a query's committed offsets to a compacted topic. Kafka deletes the offsets of an idle group (KIP-211), but not the
- * query's state or output, so the query would process its input twice.
- * The backup also has the IDs of the source topics, which committed offsets lack. One thread at a time; the methods block.
+ * Copies a query's committed offsets to a compacted topic. Kafka deletes the offsets of an idle group
+ * (KIP-211), but not the query's state or output, so the query would process its input twice. The backup also
+ * has the IDs of the source topics, which committed offsets lack. One thread at a time; the methods block.
  */
 final class OffsetBackup {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetBackup.class);
@@ -47,8 +47,9 @@ final class OffsetBackup {
     }
 
     /**
-     * Gives a group without offsets those of the backup, or the start offsets if the query has never run. Then it rewinds the
-     * re-created topics, since the query may have committed an offset of the old topic to the new one.
+     * Gives a group without offsets those of the backup, or the start offsets if the query has never run.
+     * Then it rewinds the re-created topics, since the query may have committed an offset of the old topic to
+     * the new one.
      */
     void restore(Map<TopicPartition, OffsetAndMetadata> startOffsets, Map<String, Uuid> presentIds) {
         Optional<JsonNode> backup = readLast();
@@ -60,11 +61,14 @@ final class OffsetBackup {
 
         Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
         presentIds.forEach((name, id) -> {
-            Uuid previous = backup.map(json -> json.path(name).path("id").textValue()).map(Uuid::fromString).orElse(id);
+            Uuid previous = backup.map(json -> json.path(name).path("id").textValue()).map(Uuid::fromString)
+                    .orElse(id);
             if (!previous.equals(id) && !previous.equals(Uuid.ZERO_UUID)) {
-                LOG.warn("The topic {} was deleted and created again. {} reads it from its beginning.", name, group);
+                LOG.warn("The topic {} was deleted and created again. {} reads it from its beginning.", name,
+                        group);
                 offsets.keySet().removeIf(partition -> partition.topic().equals(name));
-                cluster.topics().partitions(name).forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
+                cluster.topics().partitions(name)
+                        .forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
 
                 // The query keeps its windows, so it must keep their stream time.
                 for (JsonNode entry : backup.get().path(name).path("offsets")) {
@@ -78,7 +82,8 @@ final class OffsetBackup {
             cluster.groups().reset(group, beginnings);
         }
 
-        // The IDs are durable before the query reads, and only after the rewind. So it is neither lost nor repeated.
+        // The IDs are durable before the query reads, and only after the rewind. So it is neither lost nor
+        // repeated.
         sourceIds = presentIds;
         if (backup.isEmpty() || !beginnings.isEmpty()) {
             write(offsets);
@@ -101,14 +106,19 @@ final class OffsetBackup {
         }
     }
 
-    /** Checks again after a write, which may have replaced the newer backup of a server that is stopping too. */
+    /**
+     * Checks again after a write, which may have replaced the newer backup of a server that is stopping too.
+     */
     void saveFinal() {
         if (save()) {
             save();
         }
     }
 
-    /** False before restore(), and after a source was created again, whose new ID another server may have saved. */
+    /**
+     * False before restore(), and after a source was created again, whose new ID another server may have
+     * saved.
+     */
     private boolean hasCurrentIds() {
         return !sourceIds.isEmpty() && cluster.topics().describe(sourceIds.keySet()).values().stream()
                 .allMatch(source -> source.topicId().equals(sourceIds.get(source.name())));
@@ -116,7 +126,8 @@ final class OffsetBackup {
 
     private void write(Map<TopicPartition, OffsetAndMetadata> offsets) {
         cluster.topics().createIfMissing(topic);
-        Threads.await(cluster.send(new ProducerRecord<>(topic.name(), 0, Utils.utf8(group), encode(offsets))));
+        Threads.await(
+                cluster.send(new ProducerRecord<>(topic.name(), 0, Utils.utf8(group), encode(offsets))));
         saved = offsets;
     }
 
@@ -134,23 +145,30 @@ final class OffsetBackup {
     /** Kafka Streams keeps the stream time in an offset's metadata. */
     private byte[] encode(Map<TopicPartition, OffsetAndMetadata> offsets) {
         ObjectNode backup = Json.object();
-        offsets.forEach((partition, offset) -> backup.withObjectProperty(partition.topic()).withArrayProperty("offsets")
+        offsets.forEach((partition, offset) -> backup.withObjectProperty(partition.topic())
+                .withArrayProperty("offsets")
                 .addObject().put("partition", partition.partition()).put("offset", offset.offset())
                 .put("leaderEpoch", offset.leaderEpoch().orElse(-1)).put("metadata", offset.metadata()));
-        describeTopics(backup).forEach((name, input) -> backup.withObjectProperty(name).put("id", input.topicId().toString()));
+        describeTopics(backup).forEach(
+                (name, input) -> backup.withObjectProperty(name).put("id", input.topicId().toString()));
         sourceIds.forEach((name, id) -> backup.withObjectProperty(name).put("id", id.toString()));
         return Utils.utf8(backup.toString());
     }
 
-    /** Leaves out the topics that were deleted and created again, so that the query reads them from the beginning. */
+    /**
+     * Leaves out the topics that were deleted and created again, so that the query reads them from the
+     * beginning.
+     */
     private Map<TopicPartition, OffsetAndMetadata> decode(JsonNode backup) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         describeTopics(backup).forEach((name, input) -> {
             if (input.topicId().toString().equals(backup.get(name).path("id").asText())) {
                 for (JsonNode entry : backup.get(name).path("offsets")) {
-                    Optional<Integer> epoch = Optional.of(entry.path("leaderEpoch").asInt(-1)).filter(value -> value >= 0);
+                    Optional<Integer> epoch =
+                            Optional.of(entry.path("leaderEpoch").asInt(-1)).filter(value -> value >= 0);
                     offsets.put(new TopicPartition(name, entry.path("partition").asInt()),
-                            new OffsetAndMetadata(entry.path("offset").asLong(), epoch, entry.path("metadata").asText()));
+                            new OffsetAndMetadata(entry.path("offset").asLong(), epoch,
+                                    entry.path("metadata").asText()));
                 }
             }
         });

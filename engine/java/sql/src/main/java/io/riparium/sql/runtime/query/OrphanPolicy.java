@@ -12,11 +12,14 @@ import java.util.regex.Pattern;
  * @param terminated the application IDs of terminated persistent queries
  */
 record OrphanPolicy(String prefix, String serverId, Set<String> terminated, long nowMs) {
-    /** A push query of another server may have no group members because it is still starting or reconnecting. */
+    /**
+     * A push query of another server may have no group members because it is still starting or reconnecting.
+     */
     static final long GRACE_MS = Duration.ofMinutes(10).toMillis();
     private static final Pattern PUSH_QUERY_ID = Pattern.compile("transient_([0-9A-F]{8})_(\\d{1,18})");
     /** A query ID ends with its number, and Kafka Streams appends a name and one of these suffixes. */
-    private static final Pattern INTERNAL_TOPIC = Pattern.compile("(.+_\\d+)-.+-(changelog|repartition|topic)");
+    private static final Pattern INTERNAL_TOPIC =
+            Pattern.compile("(.+_\\d+)-.+-(changelog|repartition|topic)");
 
     static String pushQueryId(String serverId, long startMs) {
         return "transient_" + serverId + "_" + startMs;
@@ -37,6 +40,7 @@ record OrphanPolicy(String prefix, String serverId, Set<String> terminated, long
         if (!push.matches()) {
             return terminated.contains(applicationId);
         }
-        return push.group(1).equals(serverId) || !hasMembers && nowMs - Long.parseLong(push.group(2)) > GRACE_MS;
+        return push.group(1).equals(serverId)
+                || !hasMembers && nowMs - Long.parseLong(push.group(2)) > GRACE_MS;
     }
 }

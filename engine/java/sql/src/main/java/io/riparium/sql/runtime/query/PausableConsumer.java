@@ -17,16 +17,19 @@ import org.apache.kafka.streams.KafkaClientSupplier;
 import org.apache.kafka.streams.processor.internals.DefaultKafkaClientSupplier;
 
 /**
- * Implements PAUSE by withholding a query's input. KafkaStreams.pause() would also keep its stores from being restored.
- * It fails the query before that gets a record of a re-created topic.
+ * Implements PAUSE by withholding a query's input. KafkaStreams.pause() would also keep its stores from being
+ * restored. It fails the query before that gets a record of a re-created topic.
  */
 final class PausableConsumer extends BoundedConsumer {
     private final BooleanSupplier queryPaused;
     private final TopicIdTracker topicIds;
-    /** The partitions to resume after the present poll. Kafka Streams has its own reasons to pause the others. */
+    /**
+     * The partitions to resume after the present poll. Kafka Streams has its own reasons to pause the others.
+     */
     private final Set<TopicPartition> withheld = new HashSet<>();
 
-    private PausableConsumer(Map<String, Object> config, BooleanSupplier queryPaused, Map<String, Uuid> sourceIds) {
+    private PausableConsumer(Map<String, Object> config, BooleanSupplier queryPaused,
+            Map<String, Uuid> sourceIds) {
         super(config);
         this.queryPaused = queryPaused;
         topicIds = new TopicIdTracker(this, sourceIds);
@@ -43,14 +46,16 @@ final class PausableConsumer extends BoundedConsumer {
 
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
-        ConsumerRecords<byte[], byte[]> records = queryPaused.getAsBoolean() ? pollPaused(timeout) : super.poll(timeout);
+        ConsumerRecords<byte[], byte[]> records =
+                queryPaused.getAsBoolean() ? pollPaused(timeout) : super.poll(timeout);
         Topics.requireNotRecreated(topicIds);
         if (!queryPaused.getAsBoolean()) {
             return records;
         }
 
         // PAUSE may have arrived during the poll.
-        records.partitions().forEach(partition -> seek(partition, records.records(partition).get(0).offset()));
+        records.partitions()
+                .forEach(partition -> seek(partition, records.records(partition).get(0).offset()));
         return ConsumerRecords.empty();
     }
 

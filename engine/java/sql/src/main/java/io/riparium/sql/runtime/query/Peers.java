@@ -34,7 +34,9 @@ public final class Peers {
 
     private Peers() {}
 
-    /** Sends a POST, or a GET if the body is null. Returns nothing if the server does not respond properly. */
+    /**
+     * Sends a POST, or a GET if the body is null. Returns nothing if the server does not respond properly.
+     */
     public static Optional<ObjectNode> call(HostInfo peer, String path, JsonNode body) {
         try (InputStream response = open(peer, path, body, CALL_TIMEOUT_MS)) {
             return Optional.of(Json.parseObject(response.readNBytes(MAX_RESPONSE_BYTES)));
@@ -43,15 +45,20 @@ public final class Peers {
         }
     }
 
-    /** Passes the rows of a forwarded pull query to the callback, until that returns false. Throws UncheckedIOException. */
+    /**
+     * Passes the rows of a forwarded pull query to the callback, until that returns false. Throws
+     * UncheckedIOException.
+     */
     static void pull(HostInfo peer, JsonNode request, Predicate<String> callback) {
         try (BufferedReader lines = new BufferedReader(
-                new InputStreamReader(open(peer, PULL_PATH, request, SCAN_TIMEOUT_MS), StandardCharsets.UTF_8))) {
+                new InputStreamReader(open(peer, PULL_PATH, request, SCAN_TIMEOUT_MS),
+                        StandardCharsets.UTF_8))) {
             lines.readLine(); // The header.
 
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.startsWith("[")) {
-                    throw new IOException(Json.parseObject(line.getBytes(StandardCharsets.UTF_8)).path("message").asText());
+                    throw new IOException(
+                            Json.parseObject(line.getBytes(StandardCharsets.UTF_8)).path("message").asText());
                 }
                 if (!callback.test(line)) {
                     return;
@@ -62,11 +69,14 @@ public final class Peers {
         }
     }
 
-    private static InputStream open(HostInfo peer, String path, JsonNode body, int timeoutMs) throws IOException {
-        // Any member of a consumer group can advertise an address, and servers accept only local clients anyway.
+    private static InputStream open(HostInfo peer, String path, JsonNode body, int timeoutMs)
+            throws IOException {
+        // Any member of a consumer group can advertise an address, and servers accept only local clients
+        // anyway.
         InetAddress address = InetAddress.getByName(peer.host());
         if (!address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) == null) {
-            throw ServerException.unavailable("The rows are on the host " + peer.host() + ". Run the query there.");
+            throw ServerException
+                    .unavailable("The rows are on the host " + peer.host() + ". Run the query there.");
         }
 
         URI uri = URI.create("http://" + Utils.formatAddress(address.getHostAddress(), peer.port()) + path);

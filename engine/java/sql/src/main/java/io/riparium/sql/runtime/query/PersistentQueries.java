@@ -27,10 +27,12 @@ public final class PersistentQueries {
             return;
         }
 
-        supervisors.keySet().stream().filter(id -> !state.queries().containsKey(id)).toList().forEach(this::terminate);
+        supervisors.keySet().stream().filter(id -> !state.queries().containsKey(id)).toList()
+                .forEach(this::terminate);
         state.queries().forEach((id, query) -> {
             context.cleaner().retain(context.config().applicationId(id));
-            QuerySupervisor supervisor = supervisors.computeIfAbsent(id, key -> new QuerySupervisor(context, query));
+            QuerySupervisor supervisor =
+                    supervisors.computeIfAbsent(id, key -> new QuerySupervisor(context, query));
             if (supervisor.definition() != query) {
                 stopping.put(id, supervisor.stop());
             }
@@ -57,7 +59,8 @@ public final class PersistentQueries {
     public synchronized CompletableFuture<Void> close() {
         closed = true;
         return CompletableFuture.allOf(
-                supervisors.values().stream().map(QuerySupervisor::suspend).toArray(CompletableFuture[]::new));
+                supervisors.values().stream().map(QuerySupervisor::suspend)
+                        .toArray(CompletableFuture[]::new));
     }
 
     private void terminate(String id) {

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the errors of queries to a topic, in the background. A query never waits for it: entries beyond one batch are left
- * out and counted. Thread-safe. Source: decision 0128.
+ * Writes the errors of queries to a topic, in the background. A query never waits for it: entries beyond one
+ * batch are left out and counted. Thread-safe. Source: decision 0128.
  */
 public final class ProcessingLog {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessingLog.class);
@@ -60,7 +60,8 @@ public final class ProcessingLog {
 
     /** A query that reads the log does not write to it, because each of its errors could cause the next. */
     QueryDiagnostics diagnostics(String queryId, Collection<String> sourceTopics) {
-        boolean enabled = config.flag(ServerConfig.LOG_CREATES_TOPIC) || !config.text(ServerConfig.LOG_TOPIC).isEmpty();
+        boolean enabled =
+                config.flag(ServerConfig.LOG_CREATES_TOPIC) || !config.text(ServerConfig.LOG_TOPIC).isEmpty();
         return enabled && !sourceTopics.contains(topic)
                 ? new QueryDiagnostics(queryId, error -> add(queryId, error))
                 : new QueryDiagnostics(queryId);
@@ -73,7 +74,9 @@ public final class ProcessingLog {
         }
 
         byte[] entry = Utils.utf8(ProcessingLogFormat
-                .entry(queryId, error.get(), config.flag(ServerConfig.LOG_INCLUDES_ROWS), System.currentTimeMillis()).toString());
+                .entry(queryId, error.get(), config.flag(ServerConfig.LOG_INCLUDES_ROWS),
+                        System.currentTimeMillis())
+                .toString());
         if (batch.isEmpty()) {
             executor.schedule(this::flush, BATCH_DELAY_MS, TimeUnit.MILLISECONDS);
         }
@@ -83,7 +86,10 @@ public final class ProcessingLog {
 
     private synchronized List<byte[]> takeBatch() {
         if (omitted > 0) {
-            LOG.warn("The processing log left out {} errors, because they came too fast. Diagnostics count them all.", omitted);
+            LOG.warn(
+                    "The processing log left out {} errors, because they came too fast. Diagnostics "
+                            + "count them all.",
+                    omitted);
         }
         List<byte[]> taken = batch;
         batch = new ArrayList<>();
@@ -97,9 +103,11 @@ public final class ProcessingLog {
         try {
             createTopic();
             cluster.prepareToWrite(topic);
-            entries.stream().map(entry -> cluster.send(new ProducerRecord<>(topic, entry))).toList().forEach(Threads::await);
+            entries.stream().map(entry -> cluster.send(new ProducerRecord<>(topic, entry))).toList()
+                    .forEach(Threads::await);
         } catch (RuntimeException e) {
-            LOG.warn("Cannot write {} entries of the processing log. {}", entries.size(), ServerException.describe(e));
+            LOG.warn("Cannot write {} entries of the processing log. {}", entries.size(),
+                    ServerException.describe(e));
         }
     }
 

@@ -13,7 +13,10 @@ import java.util.Collection;
 import java.util.Map;
 import org.apache.kafka.common.utils.Utils;
 
-/** The records of the processing log. Pure. Source: https://docs.confluent.io/platform/current/ksqldb/reference/processing-log.html. */
+/**
+ * The records of the processing log. Pure. Source:
+ * https://docs.confluent.io/platform/current/ksqldb/reference/processing-log.html.
+ */
 final class ProcessingLogFormat {
     private static final int MAX_TEXT_LENGTH = 1000;
     private static final int MAX_DATA_LENGTH = 32 << 10;
@@ -32,13 +35,15 @@ final class ProcessingLogFormat {
     private ProcessingLogFormat() {}
 
     static String createStream(String name, String topic) {
-        return "CREATE STREAM IF NOT EXISTS " + SqlFormatter.name(name) + " (" + COLUMNS + ")\nWITH (KAFKA_TOPIC = "
+        return "CREATE STREAM IF NOT EXISTS " + SqlFormatter.name(name) + " (" + COLUMNS
+                + ")\nWITH (KAFKA_TOPIC = "
                 + SqlFormatter.string(topic) + ", KEY_FORMAT = 'KAFKA', VALUE_FORMAT = 'JSON');";
     }
 
     /** Call it on the thread that had the error. */
     static ObjectNode entry(String queryId, ProcessingError error, boolean includesRows, long timeMs) {
-        ObjectNode entry = Json.object().put("logger", "processing." + queryId).put("level", "ERROR").put("time", timeMs);
+        ObjectNode entry = Json.object().put("logger", "processing." + queryId).put("level", "ERROR")
+                .put("time", timeMs);
         ObjectNode message = entry.putObject("message").put("type", error.type().ordinal());
 
         ObjectNode details = Json.object().put("errorMessage", shorten(error.message(), MAX_TEXT_LENGTH));
@@ -72,9 +77,11 @@ final class ProcessingLogFormat {
     /** Bytes become base64, and a row becomes a JSON array. */
     private static String text(Object data) {
         if (data instanceof byte[] bytes) {
-            return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_DATA_LENGTH)));
+            return Base64.getEncoder()
+                    .encodeToString(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_DATA_LENGTH)));
         }
-        return data instanceof Row row ? shorten(Json.tree(plain(Arrays.asList(row.values()))).toString(), MAX_DATA_LENGTH)
+        return data instanceof Row row
+                ? shorten(Json.tree(plain(Arrays.asList(row.values()))).toString(), MAX_DATA_LENGTH)
                 : null;
     }
 
@@ -88,7 +95,8 @@ final class ProcessingLogFormat {
         } else if (value instanceof ByteBuffer bytes) {
             return text(Utils.toArray(bytes));
         }
-        return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
+        return value == null || value instanceof Number || value instanceof Boolean ? value
+                : value.toString();
     }
 
     private static String shorten(String text, int maxLength) {

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A topology that lives as long as its client reads. A failure ends it, because a restart would repeat rows. */
+/**
+ * A topology that lives as long as its client reads. A failure ends it, because a restart would repeat rows.
+ */
 record PushQuery(QueryDefinition definition, StreamsApplication application) implements RunningQuery {
     /** Blocks until the query has ended and stopped. */
     void run(QueryContext context, QueryOutput output) {
@@ -18,10 +20,13 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
             output.open();
             if (!output.isDone()) {
                 context.cluster().groups().initialize(application.id(), definition.startOffsets());
-                application.create(context.streams().push(application.id(), definition.properties()), Map.of(),
-                        config -> QueryTopology.push(definition.plan(), context.serdes(), application.diagnostics(), config,
-                                callback),
-                        output::fail).start();
+                application
+                        .create(context.streams().push(application.id(), definition.properties()), Map.of(),
+                                config -> QueryTopology.push(definition.plan(), context.serdes(),
+                                        application.diagnostics(), config,
+                                        callback),
+                                output::fail)
+                        .start();
             }
 
             output.awaitEnd();

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the internal topics, groups and local state of queries that have ended. It finds them by listing what exists,
- * so it also cleans up after a crash. Thread-safe.
+ * Deletes the internal topics, groups and local state of queries that have ended. It finds them by listing
+ * what exists, so it also cleans up after a crash. Thread-safe.
  */
 public final class QueryCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(QueryCleaner.class);
@@ -35,7 +35,8 @@ public final class QueryCleaner {
     private final ScheduledExecutorService executor = Threads.serialExecutor("sql-cleaner");
     private Future<?> nextSweep = CompletableFuture.completedFuture(null);
 
-    public QueryCleaner(ServerConfig config, KafkaCluster cluster, StateDirectory directory, CommandLog commands) {
+    public QueryCleaner(ServerConfig config, KafkaCluster cluster, StateDirectory directory,
+            CommandLog commands) {
         this.config = config;
         this.cluster = cluster;
         this.directory = directory;
@@ -78,13 +79,16 @@ public final class QueryCleaner {
 
     /** Returns false if an orphan's group still has members, which could create its topics again. */
     private boolean deleteOrphans() {
-        Map<String, List<String>> topics = cluster.topics().names().stream().filter(name -> name.startsWith(config.prefix()))
-                .collect(Collectors.groupingBy(OrphanPolicy::applicationOf));
+        Map<String, List<String>> topics =
+                cluster.topics().names().stream().filter(name -> name.startsWith(config.prefix()))
+                        .collect(Collectors.groupingBy(OrphanPolicy::applicationOf));
         Map<String, Boolean> hasMembers = cluster.groups().list();
         topics.keySet().forEach(application -> hasMembers.putIfAbsent(application, false));
 
-        Set<String> terminated = commands.terminatedQueries().stream().map(config::applicationId).collect(Collectors.toSet());
-        OrphanPolicy policy = new OrphanPolicy(config.prefix(), directory.serverId(), terminated, System.currentTimeMillis());
+        Set<String> terminated =
+                commands.terminatedQueries().stream().map(config::applicationId).collect(Collectors.toSet());
+        OrphanPolicy policy = new OrphanPolicy(config.prefix(), directory.serverId(), terminated,
+                System.currentTimeMillis());
         List<String> orphans = hasMembers.keySet().stream()
                 .filter(id -> !running.contains(id) && policy.isOrphan(id, hasMembers.get(id))).toList();
 

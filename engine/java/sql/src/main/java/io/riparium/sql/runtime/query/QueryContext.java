@@ -22,7 +22,8 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 
 /** What all queries of a server share. Thread-safe. */
-public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsProperties streams, QueryCleaner cleaner,
+public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsProperties streams,
+        QueryCleaner cleaner,
         ProcessingLog log) {
     public ServerConfig config() {
         return streams.config();
@@ -37,13 +38,18 @@ public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsPro
         String id = "explain";
         QueryDiagnostics diagnostics = new QueryDiagnostics(id);
         Topology topology = push
-                ? QueryTopology.push(plan, serdes, diagnostics, new StreamsConfig(streams.push(id, properties)), row -> {})
-                : QueryTopology.persistent(plan, serdes, diagnostics, new StreamsConfig(streams.persistent(id, properties)),
+                ? QueryTopology.push(plan, serdes, diagnostics,
+                        new StreamsConfig(streams.push(id, properties)), row -> {})
+                : QueryTopology.persistent(plan, serdes, diagnostics,
+                        new StreamsConfig(streams.persistent(id, properties)),
                         Map.of());
         return topology.describe().toString();
     }
 
-    /** Returns the present configuration of the topic that a query writes, if there is one and the server may read it. */
+    /**
+     * Returns the present configuration of the topic that a query writes, if there is one and the server may
+     * read it.
+     */
     Map<String, String> sinkConfig(QueryPlan plan) {
         try {
             return plan.sink() == null ? Map.of() : cluster.topics().config(plan.sink().topic().name());
@@ -52,8 +58,12 @@ public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsPro
         }
     }
 
-    /** Fixes the meaning of "latest" now, since a consumer would miss the rows that arrive while it joins its group. */
-    public Map<TopicPartition, OffsetAndMetadata> startOffsets(QueryPlan plan, Map<String, String> properties) {
+    /**
+     * Fixes the meaning of "latest" now, since a consumer would miss the rows that arrive while it joins its
+     * group.
+     */
+    public Map<TopicPartition, OffsetAndMetadata> startOffsets(QueryPlan plan,
+            Map<String, String> properties) {
         boolean earliest = "earliest".equalsIgnoreCase(properties.get(PropertyPolicy.OFFSET_RESET));
         Topics topics = cluster.topics();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();

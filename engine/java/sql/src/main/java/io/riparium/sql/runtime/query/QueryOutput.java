@@ -6,7 +6,10 @@ import io.riparium.sql.types.Row;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Applies LIMIT and back-pressure to a result, and records why it ended. One thread emits; any thread may end it. */
+/**
+ * Applies LIMIT and back-pressure to a result, and records why it ended. One thread emits; any thread may end
+ * it.
+ */
 final class QueryOutput {
     static final String COMPLETED = "Query Completed";
     static final String LIMIT_REACHED = "Limit Reached";

@@ -53,8 +53,10 @@ final class QuerySupervisor implements RunningQuery {
         if (definition != next) {
             definition = next;
             if (inCrashLoop) {
-                failure = new Failure(System.currentTimeMillis(), "The server has crashed repeatedly, so its queries start after "
-                        + CRASH_LOOP_DELAY_SECONDS + " s. If one of them exhausts the memory, PAUSE or TERMINATE it now.");
+                failure = new Failure(System.currentTimeMillis(),
+                        "The server has crashed repeatedly, so its queries start after "
+                                + CRASH_LOOP_DELAY_SECONDS
+                                + " s. If one of them exhausts the memory, PAUSE or TERMINATE it now.");
             }
 
             long run = generation.incrementAndGet();
@@ -110,10 +112,13 @@ final class QuerySupervisor implements RunningQuery {
             sources.forEach((name, source) -> ids.put(name, source.id()));
             offsets.restore(query.startOffsets(), ids);
 
-            WindowChangelogs changelogs = new WindowChangelogs(context.cluster(), application.id(), query.plan());
+            WindowChangelogs changelogs =
+                    new WindowChangelogs(context.cluster(), application.id(), query.plan());
 
-            KafkaStreams streams = application.create(context.streams().persistent(application.id(), query.properties()), ids,
-                    config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config,
+            KafkaStreams streams = application.create(
+                    context.streams().persistent(application.id(), query.properties()), ids,
+                    config -> QueryTopology.persistent(query.plan(), context.serdes(),
+                            application.diagnostics(), config,
                             context.sinkConfig(query.plan())),
                     error -> restart(run, ServerException.describe(error)));
             streams.setStateListener((state, previous) -> onStateChange(run, state));
@@ -126,7 +131,8 @@ final class QuerySupervisor implements RunningQuery {
                     start(run + 1);
                 }
             });
-            repeat(run, FIRST_TRIM_SECONDS, TRIM_PERIOD_SECONDS, () -> changelogs.trim(() -> generation.get() != run));
+            repeat(run, FIRST_TRIM_SECONDS, TRIM_PERIOD_SECONDS,
+                    () -> changelogs.trim(() -> generation.get() != run));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             restart(run, ServerException.describe(e));
         }
@@ -134,7 +140,8 @@ final class QuerySupervisor implements RunningQuery {
 
     /** Throws a clear error for a deleted topic. */
     private Map<String, Topics.Identity> describeSources(QueryDefinition query) {
-        return query.sourceTopics().stream().collect(Collectors.toMap(name -> name, context.cluster().topics()::identity));
+        return query.sourceTopics().stream()
+                .collect(Collectors.toMap(name -> name, context.cluster().topics()::identity));
     }
 
     private void repeat(long run, long delaySeconds, long periodSeconds, Runnable task) {
@@ -142,7 +149,8 @@ final class QuerySupervisor implements RunningQuery {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.warn("Cannot maintain the topics of the query {}. {}", definition.id(), ServerException.describe(e));
+                LOG.warn("Cannot maintain the topics of the query {}. {}", definition.id(),
+                        ServerException.describe(e));
             }
             repeat(run, periodSeconds, periodSeconds, task);
         });
@@ -164,7 +172,8 @@ final class QuerySupervisor implements RunningQuery {
         if (generation.compareAndSet(run, next)) {
             failure = new Failure(System.currentTimeMillis(), message);
             backoffSeconds = Math.min(MAX_BACKOFF_SECONDS, Math.max(1, 2 * backoffSeconds));
-            LOG.warn("The query {} failed, and restarts in {} s. {}", definition.id(), backoffSeconds, message);
+            LOG.warn("The query {} failed, and restarts in {} s. {}", definition.id(), backoffSeconds,
+                    message);
             schedule(next, backoffSeconds, () -> start(next));
         }
     }

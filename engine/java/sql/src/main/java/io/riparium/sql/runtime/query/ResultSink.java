@@ -14,7 +14,10 @@ public interface ResultSink {
     /** Takes the values as a JSON array. */
     void row(String values, boolean tombstone);
 
-    /** Whether the format can mark a row as a tombstone. If not, tombstones are neither sent nor counted for LIMIT. */
+    /**
+     * Whether the format can mark a row as a tombstone. If not, tombstones are neither sent nor counted for
+     * LIMIT.
+     */
     default boolean acceptsTombstones() {
         return true;
     }

@@ -24,7 +24,10 @@ import org.apache.kafka.streams.state.HostInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Kafka Streams instance of one query. One thread at a time starts and stops it; any thread may inspect it. */
+/**
+ * The Kafka Streams instance of one query. One thread at a time starts and stops it; any thread may inspect
+ * it.
+ */
 public final class StreamsApplication {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsApplication.class);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
@@ -74,14 +77,17 @@ public final class StreamsApplication {
     }
 
     /** Creates an instance, which the caller starts. After a failure the caller must call stop(). */
-    KafkaStreams create(Map<String, Object> properties, Map<String, Uuid> sourceIds, Function<StreamsConfig, Topology> builder,
+    KafkaStreams create(Map<String, Object> properties, Map<String, Uuid> sourceIds,
+            Function<StreamsConfig, Topology> builder,
             Consumer<Throwable> onFailure) {
         properties.putAll(diagnostics.streamsConfig());
         StreamsConfig config = new StreamsConfig(properties);
-        streams = new KafkaStreams(builder.apply(config), config, PausableConsumer.supplier(this::isPaused, sourceIds));
+        streams = new KafkaStreams(builder.apply(config), config,
+                PausableConsumer.supplier(this::isPaused, sourceIds));
 
         streams.setUncaughtExceptionHandler(error -> {
-            diagnostics.log(() -> ProcessingError.of(Type.STREAMS_THREAD, ServerException.describe(error), error, null));
+            diagnostics.log(() -> ProcessingError.of(Type.STREAMS_THREAD, ServerException.describe(error),
+                    error, null));
             onFailure.accept(error);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         });
@@ -92,7 +98,8 @@ public final class StreamsApplication {
     void stop() {
         KafkaStreams instance = streams;
         streams = null;
-        CloseOptions options = CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
+        CloseOptions options =
+                CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
         if (instance != null && !instance.close(options.withTimeout(CLOSE_TIMEOUT))) {
             LOG.warn("{} has not stopped in time, and continues to stop in the background", id);
         }

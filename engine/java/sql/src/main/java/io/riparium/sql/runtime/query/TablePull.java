@@ -25,7 +25,10 @@ import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.state.HostInfo;
 
-/** One pull query on a table. It reads each partition on the server that owns it, and waits through rebalances. */
+/**
+ * One pull query on a table. It reads each partition on the server that owns it, and waits through
+ * rebalances.
+ */
 final class TablePull {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
@@ -76,7 +79,10 @@ final class TablePull {
         }
     }
 
-    /** A null key stands for a scan. A key whose partition was chosen by a producer is looked up in all partitions. */
+    /**
+     * A null key stands for a scan. A key whose partition was chosen by a producer is looked up in all
+     * partitions.
+     */
     private Map<Integer, List<Row>> keysByPartition() {
         int lastPartition = locate(count -> count - 1).partition();
 
@@ -84,8 +90,10 @@ final class TablePull {
         for (Row key : plan.keys() == null ? Collections.<Row>singletonList(null) : plan.keys()) {
             KeyQueryMetadata location = key == null ? null : reader.locate(streams(), key);
             IntStream partitions =
-                    location == null ? IntStream.rangeClosed(0, lastPartition) : IntStream.of(available(location).partition());
-            partitions.forEach(partition -> keys.computeIfAbsent(partition, unused -> new ArrayList<>()).add(key));
+                    location == null ? IntStream.rangeClosed(0, lastPartition)
+                            : IntStream.of(available(location).partition());
+            partitions.forEach(
+                    partition -> keys.computeIfAbsent(partition, unused -> new ArrayList<>()).add(key));
         }
         return keys;
     }
@@ -105,7 +113,8 @@ final class TablePull {
     }
 
     private KafkaStreams streams() {
-        return query.application().streams().orElseThrow(() -> new InvalidStateStoreException("The query is not running."));
+        return query.application().streams()
+                .orElseThrow(() -> new InvalidStateStoreException("The query is not running."));
     }
 
     /** Repeats a step, unless it has already sent rows. */
@@ -121,7 +130,8 @@ final class TablePull {
                 // A failing query is unlikely to restore its state soon.
                 Duration timeout = query.state() == RunningQuery.State.ERROR ? TIMEOUT.dividedBy(6) : TIMEOUT;
                 if (output.rows() != rows || System.nanoTime() - start > timeout.toNanos()) {
-                    throw unavailable(query.failure().map(RunningQuery.Failure::message).orElse(ServerException.describe(e)));
+                    throw unavailable(query.failure().map(RunningQuery.Failure::message)
+                            .orElse(ServerException.describe(e)));
                 }
                 Threads.sleep(RETRY_DELAY);
             }
@@ -129,6 +139,7 @@ final class TablePull {
     }
 
     private ServerException unavailable(String cause) {
-        return ServerException.unavailable("The table " + plan.source().name() + " is unavailable. Try again. " + cause);
+        return ServerException
+                .unavailable("The table " + plan.source().name() + " is unavailable. Try again. " + cause);
     }
 }

@@ -14,7 +14,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** Turns the records of a topic into the rows of PRINT. One thread only. */
 final class TopicPrinter {
     static final List<Column> COLUMNS = List.of(
-            new Column("ROWTIME", SqlType.Primitive.TIMESTAMP), new Column("PARTITION", SqlType.Primitive.INTEGER),
+            new Column("ROWTIME", SqlType.Primitive.TIMESTAMP),
+            new Column("PARTITION", SqlType.Primitive.INTEGER),
             new Column("OFFSET", SqlType.Primitive.BIGINT), new Column("KEY", SqlType.Primitive.STRING),
             new Column("VALUE", SqlType.Primitive.STRING), new Column("KEY_FORMAT", SqlType.Primitive.STRING),
             new Column("VALUE_FORMAT", SqlType.Primitive.STRING));
@@ -37,7 +38,8 @@ final class TopicPrinter {
         }
         RecordPrinter.Text key = keys.print(record.key());
         RecordPrinter.Text value = values.print(record.value());
-        return Optional.of(new Row(record.timestamp() < 0 ? null : Instant.ofEpochMilli(record.timestamp()), record.partition(),
+        return Optional.of(new Row(record.timestamp() < 0 ? null : Instant.ofEpochMilli(record.timestamp()),
+                record.partition(),
                 record.offset(), key.text(), value.text(), key.format(), value.format()));
     }
 }

@@ -37,7 +37,8 @@ public final class TransientQueries {
     private final ConcurrencyLimit consumers;
     private final ConcurrencyLimit tablePulls = new ConcurrencyLimit(MAX_TABLE_PULLS, "pull queries");
     /** A separate limit, so that two busy servers do not wait for each other. */
-    private final ConcurrencyLimit forwardedPulls = new ConcurrencyLimit(MAX_TABLE_PULLS, "forwarded pull queries");
+    private final ConcurrencyLimit forwardedPulls =
+            new ConcurrencyLimit(MAX_TABLE_PULLS, "forwarded pull queries");
     private final Map<String, QueryOutput> outputs = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<QueryOutput, RunningQuery> pushQueries = new ConcurrentHashMap<>();
     private final AtomicLong lastPushMs = new AtomicLong();
@@ -56,17 +57,20 @@ public final class TransientQueries {
         QueryOutput output = output(request, id, plan.columns(), plan.limit());
 
         run(consumers, output, () -> {
-            QueryDefinition definition = new QueryDefinition(id, request.parsed().text(), plan, request.properties(),
-                    context.startOffsets(plan, request.properties()));
+            QueryDefinition definition =
+                    new QueryDefinition(id, request.parsed().text(), plan, request.properties(),
+                            context.startOffsets(plan, request.properties()));
             PushQuery query =
-                    new PushQuery(definition, new StreamsApplication(context, context.config().prefix() + id, definition));
+                    new PushQuery(definition,
+                            new StreamsApplication(context, context.config().prefix() + id, definition));
             pushQueries.put(output, query);
             query.run(context, output);
         });
     }
 
     public void pull(QueryRequest request, PullPlan plan) {
-        QueryOutput output = output(request, "pull_" + lastNumber.incrementAndGet(), plan.columns(), plan.limit());
+        QueryOutput output =
+                output(request, "pull_" + lastNumber.incrementAndGet(), plan.columns(), plan.limit());
         if (plan.queryId() == null) {
             run(consumers, output, () -> readStream(request, plan, output));
             return;
@@ -75,7 +79,8 @@ public final class TransientQueries {
         String scans = context.config().with(request.properties()).get(ServerConfig.TABLE_SCANS);
         if (plan.keys() == null && !Boolean.parseBoolean(scans)) {
             throw new SqlException(request.parsed().position(),
-                    "Table scans are off. Compare the key in WHERE, or turn on " + ServerConfig.TABLE_SCANS + " for the server.");
+                    "Table scans are off. Compare the key in WHERE, or turn on " + ServerConfig.TABLE_SCANS
+                            + " for the server.");
         }
 
         run(tablePulls, output, () -> {
@@ -86,7 +91,8 @@ public final class TransientQueries {
 
     /** Reads one partition of a table for another server. */
     public void pullPartition(QueryRequest request, PullPlan plan, int partition) {
-        QueryOutput output = output(request, "pull_" + lastNumber.incrementAndGet(), plan.columns(), plan.limit());
+        QueryOutput output =
+                output(request, "pull_" + lastNumber.incrementAndGet(), plan.columns(), plan.limit());
         run(forwardedPulls, output, () -> {
             tablePull(plan, output).readLocal(partition);
             finish(output);
@@ -96,27 +102,33 @@ public final class TransientQueries {
     public void print(QueryRequest request, Statement.Print print) {
         String topic = print.topic().value();
         if (context.cluster().topics().find(topic).isEmpty()) {
-            throw Spelling.unknown("topic", print.topic(), context.cluster().topics().names(), "See SHOW TOPICS.");
+            throw Spelling.unknown("topic", print.topic(), context.cluster().topics().names(),
+                    "See SHOW TOPICS.");
         }
 
-        QueryOutput output = output(request, "print_" + lastNumber.incrementAndGet(), TopicPrinter.COLUMNS, print.limit());
+        QueryOutput output =
+                output(request, "print_" + lastNumber.incrementAndGet(), TopicPrinter.COLUMNS, print.limit());
         TopicPrinter printer = new TopicPrinter(context.serdes(), print);
 
         run(consumers, output, () -> {
-            try (TopicScanner scanner = new TopicScanner(context.cluster(), topic, output.queryId(), request.properties())) {
-                if (!print.fromBeginning() && !"earliest".equals(request.properties().get(PropertyPolicy.OFFSET_RESET))) {
+            try (TopicScanner scanner =
+                    new TopicScanner(context.cluster(), topic, output.queryId(), request.properties())) {
+                if (!print.fromBeginning()
+                        && !"earliest".equals(request.properties().get(PropertyPolicy.OFFSET_RESET))) {
                     scanner.seekBeforeEnd(0);
                 }
 
                 output.open();
-                scanner.follow(output::isDone, record -> printer.print(record).ifPresent(row -> output.emit(row, false)));
+                scanner.follow(output::isDone,
+                        record -> printer.print(record).ifPresent(row -> output.emit(row, false)));
                 output.awaitEnd();
             }
         });
     }
 
     public List<RunningQuery> pushQueries() {
-        return pushQueries.entrySet().stream().filter(entry -> !entry.getKey().isDone()).map(Map.Entry::getValue)
+        return pushQueries.entrySet().stream().filter(entry -> !entry.getKey().isDone())
+                .map(Map.Entry::getValue)
                 .sorted(Comparator.comparing(query -> query.definition().id())).toList();
     }
 
@@ -133,12 +145,14 @@ public final class TransientQueries {
     public void reconcile(ServiceState state) {
         pushQueries.forEach((output, query) -> query.definition().plan().sources().stream().map(Source::name)
                 .filter(name -> !state.catalog().sources().containsKey(name))
-                .forEach(name -> output.fail(ServerException.badStatement("The query ended because " + name + " was dropped."))));
+                .forEach(name -> output.fail(
+                        ServerException.badStatement("The query ended because " + name + " was dropped."))));
     }
 
     /** Fails all queries, and waits for them to stop. */
     public synchronized void close(Duration timeout) {
-        outputs.values().forEach(output -> output.fail(ServerException.unavailable("The server is stopping. Try again.")));
+        outputs.values().forEach(
+                output -> output.fail(ServerException.unavailable("The server is stopping. Try again.")));
         Threads.await(this, outputs::isEmpty, timeout);
     }
 
@@ -147,7 +161,8 @@ public final class TransientQueries {
         QueryDiagnostics diagnostics = context.log().diagnostics(output.queryId(), List.of(topic));
         StreamReader reader = new StreamReader(plan, context.serdes(), diagnostics);
 
-        try (TopicScanner scanner = new TopicScanner(context.cluster(), topic, output.queryId(), request.properties())) {
+        try (TopicScanner scanner =
+                new TopicScanner(context.cluster(), topic, output.queryId(), request.properties())) {
             output.open();
             scanner.readToEnd(output::isDone, record -> reader.read(record, row -> output.emit(row, false)));
             output.complete(skippedRecords(diagnostics));
@@ -158,19 +173,23 @@ public final class TransientQueries {
     /** A pull query cannot be diagnosed after its end, so its last message reports what it could not read. */
     private static String skippedRecords(QueryDiagnostics diagnostics) {
         return diagnostics.drops().stream()
-                .filter(drop -> drop.reason() == DropReason.UNREADABLE_RECORD || drop.reason() == DropReason.INVALID_TIMESTAMP)
-                .map(drop -> "Records skipped as " + drop.reason() + ": " + drop.count() + ". Example: " + drop.example())
+                .filter(drop -> drop.reason() == DropReason.UNREADABLE_RECORD
+                        || drop.reason() == DropReason.INVALID_TIMESTAMP)
+                .map(drop -> "Records skipped as " + drop.reason() + ": " + drop.count() + ". Example: "
+                        + drop.example())
                 .collect(Collectors.joining("\n"));
     }
 
     private TablePull tablePull(PullPlan plan, QueryOutput output) {
         RunningQuery query = Optional.ofNullable(plan.queryId()).flatMap(persistent::find)
-                .orElseThrow(() -> ServerException.badStatement("No query maintains " + plan.source().name() + "."));
+                .orElseThrow(() -> ServerException
+                        .badStatement("No query maintains " + plan.source().name() + "."));
         return new TablePull(context, query, plan, output);
     }
 
     private static QueryOutput output(QueryRequest request, String id, List<Column> columns, Long limit) {
-        return new QueryOutput(request.sink(), new ResultSink.Header(id, columns, request.parsed().warnings()), limit);
+        return new QueryOutput(request.sink(),
+                new ResultSink.Header(id, columns, request.parsed().warnings()), limit);
     }
 
     private static void finish(QueryOutput output) {

@@ -8,8 +8,8 @@ import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /**
- * Authenticates the worker to which a request is forwarded, because the request can contain a connector's passwords.
- * The class is in Kafka's package to override a package-private method.
+ * Authenticates the worker to which a request is forwarded, because the request can contain a connector's
+ * passwords. The class is in Kafka's package to override a package-private method.
  */
 public final class CheckedRestClient extends RestClient {
     public CheckedRestClient(AbstractConfig config) {
