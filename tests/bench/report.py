@@ -118,16 +118,23 @@ def machine():
     )
 
 
+def handwritten_section():
+    """Returns the end of the checked-in page, which has the results of the other benchmarks."""
+    page = pathlib.Path(__file__).with_name('RESULTS.md').read_text()
+    return page[page.index('## Other benchmarks') :]
+
+
 def main():
     output, megabytes = pathlib.Path(sys.argv[1]), int(sys.argv[2])
     output.mkdir(parents=True, exist_ok=True)
+    kept = handwritten_section()
     began, host = time.monotonic(), machine()
     cluster = measure_cluster(sys.argv[3:])
     tls = measure_tls(megabytes)
     (output / 'results.svg').write_text(chart(cluster | tls))
     (output / 'RESULTS.md').write_text(f"""# Benchmark results, {datetime.date.today()}
 
-`tests/bench/run` wrote this page in {time.monotonic() - began:.0f} seconds. [Earlier results](EARLIER.md) cover latency, failover and other features.
+`tests/bench/run` wrote this page in {time.monotonic() - began:.0f} seconds.
 
 ![Start time, memory and CPU of Riparium and Apache Kafka](results.svg)
 
@@ -148,7 +155,8 @@ The preset `ha` alternates with three combined Kafka nodes. Each figure is the m
 One broker serves kcat, with records of 1 KB. Kafka then runs on the same data and certificates. Each figure is the median of {security.TURNS} rounds.
 
 {table(tls)}
-""")
+
+{kept}""")
     print(f'Wrote {output / "RESULTS.md"}')
 
 
