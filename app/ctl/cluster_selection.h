@@ -1,5 +1,5 @@
 #pragma once
-// Selects the cluster for a call. The first of these that applies decides (decision 0068):
+// Selects the cluster for a call. The first of these that applies decides (decision 0067):
 //
 // 1. An option: --data-dir, --context, or --bootstrap-server with --command-config.
 // 2. The environment: RIPARIUM_CONTEXT, or the two variables that `run` sets. Having both kinds is an error.

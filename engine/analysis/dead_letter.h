@@ -1,7 +1,7 @@
 #pragma once
 // Reads the headers with which a library explains a dead letter. The headers are
 // untrusted. Pure; any thread. Sources: Spring Kafka's KafkaHeaders, RetryTopicHeaders and
-// DeadLetterPublishingRecoverer, KIP-298 for Kafka Connect, KIP-1034 for Kafka Streams, and decision 0171.
+// DeadLetterPublishingRecoverer, KIP-298 for Kafka Connect, and KIP-1034 for Kafka Streams.
 
 #include "api/commands/record_commands.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 // The rules for changing the AZs and brokers of an existing local cluster. A `problem` is an error message,
-// or empty if the change is allowed. Pure functions; any thread. Source: decision 0160.
+// or empty if the change is allowed. Pure functions; any thread. Source: decision 0026.
 
 #include "api/commands/layout_commands.h"
 #include "api/rows/rows.h"

@@ -1,5 +1,5 @@
 // What the log directories of a broker tell: its volumes, and the replicas that the metadata omits. Pure; any
-// thread. Source: decision 0187.
+// thread. Source: decision 0157.
 #pragma once
 
 #include "api/rows/rows.h"

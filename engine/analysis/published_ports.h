@@ -1,5 +1,5 @@
 #pragma once
-// Detects from its rows that a cluster runs in a container. Pure; any thread. Source: decision 0134.
+// Detects from its rows that a cluster runs in a container. Pure; any thread. Source: decision 0179.
 
 #include "api/rows/security.h"
 

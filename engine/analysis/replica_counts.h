@@ -1,5 +1,5 @@
 #pragma once
-// The one rule for counting partitions, replicas and leaders (decision 0161): those of the user's topics come
+// The one rule for counting partitions, replicas and leaders: those of the user's topics come
 // first, and those of internal topics are named beside them, as in "5 + 16 internal". Pure; any thread.
 
 #include "api/rows/row_store.h"

@@ -1,7 +1,6 @@
 #pragma once
 // Decides where dead letters are sent back to, and keeps track of those that have been sent. Whoever can
 // write to a dead-letter topic chooses the destinations, so show them before sending. A value; any thread.
-// Source: decision 0171.
 
 #include "api/commands/record_commands.h"
 

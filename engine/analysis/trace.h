@@ -1,6 +1,5 @@
 #pragma once
 // What a Tracer has found, and the timeline that follows from it. Values and pure functions; any thread.
-// Source: decision 0171.
 
 #include "analysis/record_diff.h"
 #include "api/commands/group_commands.h"

@@ -1,7 +1,6 @@
 #pragma once
 // Writes the filter (serde/filter.h) that finds a record again in other topics. A subject is what is
-// followed: "key", "key.path", "$.path" or "headers.NAME". Pure; any thread. Sources: W3C Trace Context, and
-// decision 0171.
+// followed: "key", "key.path", "$.path" or "headers.NAME". Pure; any thread. Source: W3C Trace Context.
 
 #include "analysis/record_diff.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // Searches topics for the appearances of a value, a few topics at a time, and then reads the consumer groups.
 // It works in rounds, each of which reads a bounded amount. It does no I/O: its owner passes the commands to
-// a session. Use it from one thread. Source: decision 0171.
+// a session. Use it from one thread.
 
 #include "analysis/trace.h"
 

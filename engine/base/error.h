@@ -1,6 +1,6 @@
 #pragma once
 // An error is either one of Kafka's, or a failure of the control plane with a category. Plain values; any
-// thread. Source: decision 0123.
+// thread.
 
 #include "base/error_code.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 // A value that holds one of many struct types, like std::variant, without listing them in its own type.
-// A std::variant of 70 alternatives adds ten seconds to every source that moves it (decision 0058).
+// A std::variant of 70 alternatives adds ten seconds to every source that moves it (decision 0059).
 // Any thread; the value has one owner and lives on the heap.
 
 #include <cstddef>

@@ -1,7 +1,7 @@
 #pragma once
 // Crash reporting. An uncaught exception or a fatal signal prints its cause on standard error and writes a
 // report. The process then terminates in the default way. The report has only the build, the signal and the
-// stack: no memory, arguments or messages, which could hold records or secrets. Source: decision 0185.
+// stack: no memory, arguments or messages, which could hold records or secrets.
 
 #include <filesystem>
 #include <string>

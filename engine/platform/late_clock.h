@@ -1,7 +1,7 @@
 #pragma once
 // Lets other programs see a wall clock that is behind, until it is corrected. It has no effect on a program
 // that does not read the time through the shared C library, such as one in Go. One thread at a time.
-// Source: decision 0175.
+// Source: decision 0174.
 
 #include "platform/descriptor.h"
 

@@ -1,5 +1,5 @@
 #pragma once
-// C libraries that are loaded when their feature is first used (decision 0139). Any thread.
+// C libraries that are loaded when their feature is first used (decision 0001). Any thread.
 
 #include "base/assert.h"
 #include "base/result.h"

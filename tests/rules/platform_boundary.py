@@ -1,4 +1,4 @@
-"""Only the .cpp files of engine/platform use the operating system (decision 0153). Tests are exempt.
+"""Only the .cpp files of engine/platform use the operating system (decision 0121). Tests are exempt.
 
 Asio, Qt and the standard library include system headers themselves, so the names in the code are checked too.
 """

@@ -187,7 +187,7 @@ def check_columns(path, code):
         for match in NUMBERED_COLUMN.finditer(code):
             yield (
                 source.line_of(code, match.start()),
-                f'{match.group(0)}: name the column with an enum (decision 0155)',
+                f'{match.group(0)}: name the column with an enum',
             )
 
 

@@ -77,7 +77,7 @@ riparium_cluster_test(ui/accessibility_long "$<TARGET_FILE:ui_tests>" accessibil
 get_test_property(ui/accessibility ENVIRONMENT environment)
 set_tests_properties(ui/accessibility_long PROPERTIES LABELS slow TIMEOUT 1200 ENVIRONMENT "${environment};LONG_RUN=1")
 
-# Each of these takes minutes (decision 0057).
+# Each of these takes minutes (decision 0151).
 set_tests_properties(ui/readable ui/monkey PROPERTIES LABELS slow)
 
 # The same comparison as ui/numbers, on the reference cluster with Connect, SQL and Firehose.

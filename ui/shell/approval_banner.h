@@ -1,5 +1,5 @@
 // A banner above the pages that reports the blocked actions in the current cluster's files, and opens the
-// dialog that approves them. UI thread. Source: engine/decisions/0053.
+// dialog that approves them. UI thread. Source: decision 0053.
 #pragma once
 
 #include "ui/core/bridge/approval_port.h"

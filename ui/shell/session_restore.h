@@ -1,7 +1,7 @@
 #pragma once
 // Stores the open clusters, which of them are running and each window's page in QSettings "session", and
 // restores them at the next launch. Changes are written within a second, so they also survive a crash.
-// See engine/docs/decisions/0064-window-shell.md. UI thread.
+// UI thread. Source: decision 0189.
 
 #include "ui/core/panes/navigator.h"
 

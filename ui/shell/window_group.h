@@ -2,7 +2,7 @@
 // The main windows of one process, and what they have in common: the tray icon and the stored session. The
 // first window owns the group, and the group owns the other windows. A window that is closed while another
 // stays open is only hidden, so it keeps its unsaved input until "New window" shows it again.
-// See engine/docs/decisions/0165-several-windows.md. UI thread.
+// UI thread. Source: decision 0165.
 
 #include "ui/core/panes/pane_registry.h"
 

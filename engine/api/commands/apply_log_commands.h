@@ -1,7 +1,7 @@
 #pragma once
 // The apply log: a topic that records which INSERT statements of cluster documents have run, because they are
 // not idempotent. Only a session's services send these commands, so they are not part of AllCommands. Values
-// only; any thread. Source: decision 0117.
+// only; any thread. Source: decision 0071.
 
 #include "api/commands/command.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // Command and Response: what a Session accepts and returns. Each family of commands has its own header in
 // this folder, which lists its types, so a source depends only on the families that it uses.
-// Values only; any thread. Source: decision 0058.
+// Values only; any thread. Source: decision 0059.
 
 #include "api/commands/declarations.h"
 #include "api/commands/impact.h"

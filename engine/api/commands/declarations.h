@@ -1,6 +1,6 @@
 #pragma once
 // What a command that reaches the brokers declares beside its impact. AdminService accepts no command
-// without them. Values only; any thread. Source: decision 0186.
+// without them. Values only; any thread.
 
 #include "base/error.h"
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 // Commands that change the AZs and brokers of a stopped local cluster. Both fail while it runs, also in
 // another process, and need the master key if it is encrypted. Values only; any thread. Source: decision
-// 0160.
+// 0026.
 
 #include "api/commands/command.h"
 #include "api/rows/layout.h"

@@ -17,7 +17,7 @@ struct CopyOptions {
     std::optional<std::int64_t> newest_records; ///< Copies only this many records of each topic.
     bool verify = true;   ///< Ends by reading both clusters again to compare counts and checksums.
     bool schemas = false; ///< First copies all subjects of the schema registry, with their IDs and versions.
-    std::vector<std::string> masks{}; ///< The fields to replace with pseudonyms (decision 0130).
+    std::vector<std::string> masks{}; ///< The fields to replace with pseudonyms (decision 0144).
     /// If there are any, all other fields, keys and headers are replaced too (decision 0144).
     std::vector<std::string> kept_fields{};
 

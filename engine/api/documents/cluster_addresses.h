@@ -1,6 +1,6 @@
 #pragma once
 // Placeholders such as ${cluster:bootstrap.servers}, with which a document names the addresses of whichever
-// cluster it is applied to. A placeholder is a whole value. Pure; any thread. Source: decision 0117.
+// cluster it is applied to. A placeholder is a whole value. Pure; any thread. Source: decision 0071.
 
 #include "api/session.h"
 #include "base/result.h"

@@ -1,6 +1,6 @@
 #pragma once
 // The one list of Kafka configs that a local cluster accepts, as Kafka does, but does not act on. Whatever
-// sets one reports it from here. Pure; any thread. Source: decision 0119.
+// sets one reports it from here. Pure; any thread.
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 // The sections of a cluster document that belong to the cluster's AWS account. Pure; any thread. Source:
-// decision 0117.
+// decision 0071.
 
 #include "api/commands/resource_commands.h"
 #include "base/json/members.h"

@@ -1,6 +1,6 @@
 #pragma once
 // The settings that features add to a local cluster. A feature declares each as a constant beside its row,
-// and lists it in features::Feature. Values only; any thread. Source: decision 0154.
+// and lists it in features::Feature. Values only; any thread. Source: decision 0121.
 
 #include <cstdint>
 #include <map>

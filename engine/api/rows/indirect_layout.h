@@ -1,6 +1,6 @@
 #pragma once
 // Holds a ClusterLayout by value without its definition, like C++26's std::indirect. Only code that reads the
-// layout includes layout.h. Values only; any thread. Source: decision 0154.
+// layout includes layout.h. Values only; any thread. Source: decision 0121.
 
 #include <memory>
 

@@ -239,7 +239,7 @@ struct PartitionKey {
 };
 
 /// The replication progress of one replica. Until it fetches from the current leader, this is what earlier
-/// leaders last saw (decision 0189).
+/// leaders last saw.
 struct ReplicaProgress {
     std::int32_t broker = -1;
     std::int64_t log_end_offset = -1; ///< Includes a tail that will be truncated; -1 if unknown.

@@ -1,5 +1,5 @@
 // The role sessions of connectors and local functions. Their processes cannot renew credentials, so these
-// sessions are long, and end with their owner instead. Thread: gateway. Source: decision 0092.
+// sessions are long, and end with their owner instead. Thread: gateway. Source: decision 0090.
 #pragma once
 
 #include "aws/gateway/store/account_store.h"

@@ -1,6 +1,6 @@
 #pragma once
 // The gateway reaches the brokers as the owner, so it must keep its own callers from the service topics.
-// Thread: gateway. Source: decision 0114.
+// Thread: gateway. Source: decision 0182.
 
 #include "aws/gateway/call.h"
 #include "base/topics/service_topics.h"

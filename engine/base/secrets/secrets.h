@@ -1,6 +1,6 @@
 #pragma once
 // The one list of what is secret: by name, by form, and by value. A reference to a config provider, such as
-// ${env:DB_PASSWORD} (KIP-297), is not a secret. Any thread. Source: decision 0119.
+// ${env:DB_PASSWORD} (KIP-297), is not a secret. Any thread.
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 #pragma once
 // The registry of the topics in which Riparium's services keep their state. Only the service and the owner
 // may change them, and they are never copied, replicated, cloned or dumped. Pure; any thread.
-// Source: decision 0114.
+// Source: decision 0182.
 
 #include <array>
 #include <string_view>

@@ -1,6 +1,6 @@
 #pragma once
 // Reads the configuration of a container that was written for an image of Kafka. Pure; any thread.
-// Sources: Apache Kafka's docker/examples/README.md, and decisions 0134 and 0179.
+// Sources: Apache Kafka's docker/examples/README.md, and decision 0179.
 
 #include "api/rows/layout.h"
 #include "base/uuid.h"

@@ -1,7 +1,7 @@
 #pragma once
 // PipelineResourceService extends DumpResources, PlanResources and ApplyResources with the Lambda mappings
 // and Firehose streams that read the cluster. Its AWS account does the work. Thread: control. Source:
-// decision 0117.
+// decision 0071.
 
 #include "session/local/services/account_service.h"
 #include "session/router/job_queue.h"

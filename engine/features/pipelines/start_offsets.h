@@ -1,5 +1,5 @@
 // Where a pipeline starts in partitions that have no committed offset. Plain values; any thread. Source:
-// decision 0106.
+// decision 0148.
 #pragma once
 
 #include "base/json/fields.h"

@@ -1,6 +1,6 @@
 // Looks up topic IDs, leader epochs and starting offsets with our own Kafka client, because librdkafka 2.0
 // has neither IDs nor epochs. One thread, which may block. Errors are those of client::ClusterClient. Source:
-// decisions 0106 and 0148.
+// decision 0148.
 #pragma once
 
 #include "features/pipelines/kafka_source.h"

@@ -24,7 +24,7 @@ std::vector<base::Byte> digest_with(const EVP_MD* algorithm, base::Bytes message
 }
 
 /// Every cluster hashes paths at its start. EVP_Digest() would initialize OpenSSL's providers for that, which
-/// costs 2 MB (decision 0139).
+/// costs 2 MB.
 std::vector<base::Byte> sha256_without_provider(base::Bytes message) {
     std::vector<base::Byte> out(SHA256_DIGEST_LENGTH);
     SHA256_CTX context;

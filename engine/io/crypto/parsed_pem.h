@@ -1,6 +1,6 @@
 #pragma once
 // Parses PEM text into OpenSSL objects for a TLS context. Each thread caches the results, so they are shared
-// and must not be modified. Any thread. Source: decision 0049.
+// and must not be modified. Any thread. Source: decision 0034.
 
 #include <memory>
 #include <string_view>

@@ -1,6 +1,6 @@
 // One memory budget for the buffers of all HTTP servers of the process. Nothing ever waits for it, because a
 // client that stopped reading would then stall the others. A handler that collects a streamed body must count
-// it too. Source: decision 0119.
+// it too. Source: decision 0062.
 #pragma once
 
 #include "io/net/loop.h"

@@ -1,6 +1,6 @@
 #pragma once
 // Applies the inbound rules of a cluster's EC2 security groups to its clients. Any thread.
-// Sources: the Amazon VPC User Guide, "Security group rules", and decision 0132.
+// Sources: the Amazon VPC User Guide, "Security group rules", and decision 0149.
 
 #include "io/net/address.h"
 

@@ -1,4 +1,4 @@
-// Reaches private brokers through the user's OpenSSH. Any thread. Source: ssh(1), option -D; decision 0188.
+// Reaches private brokers through the user's OpenSSH. Any thread. Source: ssh(1), option -D; decision 0067.
 //
 // ssh listens on a Unix socket in a private folder. A loopback port relays to it, but only for this user, so
 // that others cannot enter the private network. ssh starts whenever a connection needs it, and ends when

@@ -281,7 +281,7 @@ void Broker::for_each_log(const std::function<void(Partition&)>& visit) {
 
 /// Kafka handles one request of a connection at a time, so each sees the effects of the earlier ones. Produce
 /// requests may overlap each other, because ProduceHandler appends them in order. Nodes share one
-/// connection between independent operations (decision 0120).
+/// connection between independent operations (decision 0051).
 bool Broker::is_concurrent(const net::Connection& connection, base::Bytes frame) const {
     const bool is_produce = frame.size() >= sizeof(std::int16_t) &&
                             base::load_be<std::int16_t>(frame.data()) == wire::ProduceRequest::api.key;

@@ -57,7 +57,7 @@ public:
     Client* client_for(net::Connection& connection, const wire::RequestHeader& header);
     /// Returns null for another cluster node, or if the connection has sent no request yet.
     static Client* find_client(const net::Connection& connection);
-    /// Whether the cluster's own session sent the request, to browse records (decision 0161).
+    /// Whether the cluster's own session sent the request, to browse records.
     static bool is_browsing(const net::Connection& connection, const wire::RequestHeader& header);
     /// REQUIRES: called for each connection that was passed to this class, before it is destroyed.
     static void record_close(net::Connection& connection);

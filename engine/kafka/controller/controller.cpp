@@ -185,7 +185,7 @@ void Controller::on_committed(Offset high_watermark) {
     if (!active_ && applied_offset_ < high_watermark)
         if (const auto applied = apply_upto(high_watermark); !applied) return fail(applied.error());
 
-    // Whoever gets a response must find its records below the reported high watermark (decision 0142).
+    // Whoever gets a response must find its records below the reported high watermark.
     if (!pending_commits_.empty()) report();
     while (!pending_commits_.empty() && pending_commits_.front().needed <= high_watermark_) {
         const OnCommitted done = std::move(pending_commits_.front().done);

@@ -1,4 +1,4 @@
-// Stands for a resource of which only the start of the ARN is known. Any thread. Source: decision 0108.
+// Stands for a resource of which only the start of the ARN is known. Any thread. Source: decision 0076.
 #pragma once
 
 #include <string_view>

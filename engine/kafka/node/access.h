@@ -1,7 +1,7 @@
 #pragma once
 // Authorization on one node: its copy of the ACLs from the metadata log, and the checks that handlers make.
 // With no ACLs and allow.everyone.if.no.acl.found, a check costs one comparison. IAM principals are
-// authorized by IAM policies instead. Neither opens a service topic (decision 0114). Thread: the node's loop.
+// authorized by IAM policies instead. Neither opens a service topic (decision 0182). Thread: the node's loop.
 // Source: Apache Kafka's AuthHelper.
 
 #include "kafka/metadata/image.h"

@@ -1,7 +1,7 @@
 #pragma once
 // How long a follower's fetch waits at the leader. Every broker polls every other broker, so the cost of an
 // idle cluster grows with the square of its size. Large clusters therefore poll less often while idle. New
-// records still end the wait at once. Pure; any thread. Source: decision 0050.
+// records still end the wait at once. Pure; any thread. Source: decision 0023.
 
 #include <algorithm>
 #include <bit>

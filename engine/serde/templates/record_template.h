@@ -1,6 +1,6 @@
 #pragma once
 // A named record whose texts may contain variables such as {{uuid}}. template_renderer.h turns it into
-// records. Values only; any thread. Source: decision 0170.
+// records. Values only; any thread.
 
 #include "base/partitioner.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 // TemplateRenderer fills in a template's variables and encodes its parts. Everything that sends a template
-// uses it. Immutable; any thread. Source: decision 0170.
+// uses it. Immutable; any thread.
 
 #include "serde/record_draft.h"
 #include "serde/schema/encoder.h"

@@ -2,7 +2,7 @@
 // Moves records from the source to the target while no leader changes. Each batch is fetched, converted,
 // announced in a checkpoint and then produced. A partition has one batch in flight, and no batch is sent
 // twice: after any error, a new pipeline starts from the end of the target's logs. Private to
-// engine/services/replication. One thread. Source: decisions 0072 and 0116.
+// engine/services/replication. One thread. Source: decision 0072.
 //
 // Two runs read different records if the source deletes some in between. If their batches have the same
 // sequence numbers, the target stores one and acknowledges both. Where that is possible, a batch counts as

@@ -2,7 +2,7 @@
 // Decides what the target gets of the source's records: it applies the masks, and leaves out the records that
 // cannot be masked or that a compacted topic rejects. Every read of the source passes through it, so the
 // verification and the translation of group offsets see the same records as the pipeline. Private to
-// engine/services/replication. One thread. Source: decision 0130.
+// engine/services/replication. One thread. Source: decision 0144.
 
 #include "services/replication/copy_state.h"
 #include "services/replication/masking/masks.h"

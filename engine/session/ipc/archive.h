@@ -1,5 +1,5 @@
 #pragma once
-// Encodes structs member by member with Boost.PFR. One thread at a time. Source: decision 0042.
+// Encodes structs member by member with Boost.PFR. One thread at a time. Source: decision 0063.
 
 #include "api/rows/faults.h"
 #include "api/rows/indirect_layout.h"

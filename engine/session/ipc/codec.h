@@ -1,5 +1,5 @@
 // Serialises commands and batches between two processes on one machine. Structs are encoded member by member
-// with Boost.PFR, so a new row or command needs no code here. Pure. Source: decision 0042.
+// with Boost.PFR, so a new row or command needs no code here. Pure. Source: decision 0063.
 #pragma once
 
 #include "api/session.h"

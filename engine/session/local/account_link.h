@@ -1,6 +1,6 @@
 #pragma once
 // Lets a cluster reach its AWS account, if that runs in the same process. The account need not have an open
-// port. Any thread. Source: decision 0117.
+// port. Any thread. Source: decision 0071.
 
 #include "api/commands/command.h"
 

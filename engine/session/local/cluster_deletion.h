@@ -1,5 +1,5 @@
 #pragma once
-// Deletes the files of a stopped cluster. Any thread; it blocks on the file system. Source: decision 0065.
+// Deletes the files of a stopped cluster. Any thread; it blocks on the file system.
 
 #include "base/result.h"
 #include "session/local/security/approval_store.h"

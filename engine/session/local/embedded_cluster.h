@@ -59,7 +59,7 @@ struct EmbeddedOptions {
     /// `override_layout`, it yields to settings that were made at run time. Called on any thread.
     std::function<void(api::ClusterLayout&)> adapt_defaults{};
     /// A client ID whose connections and denials are not reported, or empty. It grants no access. A lab gives
-    /// it to the probes that check its tasks, some of which must fail (decision 0178).
+    /// it to the probes that check its tasks, some of which must fail (decision 0172).
     std::string unreported_client{};
     /// The ways into the cluster that the caller opens. They are only reported.
     std::vector<api::EntryPoint> entry_points{};

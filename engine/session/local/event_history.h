@@ -1,7 +1,7 @@
 #pragma once
 // EventHistory holds the most recent events of a cluster, in the format in which they are stored. Denied
 // requests, consumer group events and all other events each have their own limit, so that a flood of one kind
-// does not evict the others. It does no I/O. One thread at a time. Source: decision 0065.
+// does not evict the others. It does no I/O. One thread at a time.
 
 #include "api/events/events.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 // EventHistoryFile stores an EventHistory in a cluster's data folder, with mode 0600. Writes are queued by
-// one thread and carried out by flush() on any other. Source: decision 0065.
+// one thread and carried out by flush() on any other.
 
 #include "session/local/event_history.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // TemplateService handles the template commands, and the section `templates` of plans, applies and dumps. It
 // also writes the seeds that need a schema, because the admin service runs before schemas are registered.
-// Thread: the session's control thread. Source: decision 0170.
+// Thread: the session's control thread.
 
 #include "session/router/resource_extension.h"
 #include "session/router/schema_fetcher.h"

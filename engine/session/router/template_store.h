@@ -1,7 +1,7 @@
 #pragma once
 // The file that holds a cluster's record templates. Every call reads it again, so an edit by hand takes
 // effect at once. A change is atomic and durable, and keeps the rest of the file. Any thread that may read
-// files. Source: decision 0170.
+// files.
 
 #include "api/commands/template_commands.h"
 #include "base/result.h"

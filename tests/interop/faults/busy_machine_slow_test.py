@@ -1,6 +1,4 @@
-"""Real CPU load, a long suspension and a large cluster. The printed figures are those of decisions 0049 and
-0050.
-"""
+"""Real CPU load, a long suspension and a large cluster (decision 0049)."""
 
 import contextlib
 import json
@@ -43,7 +41,7 @@ def seconds_to_start(*arguments):
 
 class BusyMachine(unittest.TestCase):
     def test_plaintext_and_tls_clusters_start_beside_busy_loops(self):
-        """Fails if a cluster does not become ready. The ratio is only printed: decision 0049 has its goal."""
+        """Fails if a cluster does not become ready. The ratio is only printed."""
         with busy_loops():
             runs = [(seconds_to_start(), seconds_to_start(*TLS)) for _ in range(5)]
         plaintext, tls = map(statistics.median, zip(*runs))

@@ -1,4 +1,4 @@
-"""A pipelined request sees the effects of the earlier requests on its connection (decision 0120)."""
+"""A pipelined request sees the effects of the earlier requests on its connection (decision 0051)."""
 
 import unittest
 

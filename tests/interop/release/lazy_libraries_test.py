@@ -1,5 +1,5 @@
 """Large libraries are loaded only when their feature is used, and a missing one fails only that feature
-(decision 0139).
+(decision 0001).
 """
 
 import os

@@ -1,7 +1,7 @@
 #pragma once
 // Identifies a row of a table: by a name, by a number, or by a struct if the identity has several parts. All
-// rows of a table use the same type. The type is erased, so that models and views need not be templates
-// (decision 0155). UI thread.
+// rows of a table use the same type. The type is erased, so that models and views need not be templates. UI
+// thread.
 
 #include <QString>
 #include <compare>

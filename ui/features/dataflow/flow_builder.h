@@ -1,5 +1,5 @@
 #pragma once
-// Builds the data flow graph from what is known about a cluster. Pure; any thread. Rationale: decision 0093.
+// Builds the data flow graph from what is known about a cluster. Pure; any thread.
 
 #include "analysis/partition_state.h"
 #include "analysis/stalled_groups.h"

@@ -1,6 +1,6 @@
 #pragma once
 // Places the nodes and routes the edges of a data flow graph, from left to right, with Graphviz's `dot`
-// program. Coordinates are pixels at 100 %. Rationale: decision 0093.
+// program. Coordinates are pixels at 100 %. Rationale: decision 0001.
 
 #include "ui/features/dataflow/flow_graph.h"
 

@@ -1,5 +1,4 @@
 // Remembers which dead letters this user has sent back from the window, also after a restart. UI thread.
-// Rationale: decision 0171.
 #pragma once
 
 #include "api/commands/record_commands.h"

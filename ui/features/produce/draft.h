@@ -1,6 +1,6 @@
 #pragma once
 // What the user is about to produce, as it was typed, even if it is not valid. Values only; any thread.
-// Rationale: decision 0166.
+// Rationale: decision 0167.
 
 #include "api/commands/record_commands.h"
 #include "serde/editing/editable_payload.h"

@@ -1,6 +1,6 @@
 #pragma once
 // Edits and sends the draft of one tab. It shares nothing with other panels but the history. UI thread.
-// Rationale: decision 0166.
+// Rationale: decision 0167.
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/style/theme.h"

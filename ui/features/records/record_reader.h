@@ -1,5 +1,5 @@
 #pragma once
-// Fills a RecordsModel with one page of a scan, or with a live tail. UI thread. Rationale: decision 0169.
+// Fills a RecordsModel with one page of a scan, or with a live tail. UI thread.
 //
 // The request, the page and the tail state say what the user wants, and outlast any one scan. reconcile()
 // starts a scan whenever one is due and possible, so a restored tab, a restarted cluster and a re-created

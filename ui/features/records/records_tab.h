@@ -1,8 +1,7 @@
 #pragma once
 // The records of a topic: a scan bar, a table, and the record detail or the Produce panel beside it, or below
 // it in a narrow tab. It connects these parts to a RecordReader. A notice appears whenever the table does not
-// match the scan bar. A hidden tab updates no widget, and reads only for a live tail. UI thread. Rationale:
-// decision 0169.
+// match the scan bar. A hidden tab updates no widget, and reads only for a live tail. UI thread.
 
 #include "ui/features/records/record_reader.h"
 #include "ui/features/records/records_model.h"

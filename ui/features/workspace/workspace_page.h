@@ -1,6 +1,6 @@
 #pragma once
 // The Topics page: the list of all topics, and the open topics in tabs, in one group or in two side by side
-// (decision 0164). UI thread.
+// (decision 0165). UI thread.
 //
 // The location "topics" is the list, which takes the whole page. It is also shown while no tab is open.
 // The paths of "topic" are {}, {topic}, a topic followed by a path of TopicPane, and {topic, request}. The

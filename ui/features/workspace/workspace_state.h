@@ -1,5 +1,5 @@
 #pragma once
-// What a window remembers about one cluster's workspace, and its file format (decision 0164). Pure; any
+// What a window remembers about one cluster's workspace, and its file format (decision 0165). Pure; any
 // thread.
 
 #include "base/uuid.h"

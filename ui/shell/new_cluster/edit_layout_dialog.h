@@ -1,6 +1,6 @@
 #pragma once
 // The Edit layout dialog, which changes the AZs and brokers of a stopped local cluster. UI thread.
-// Source: decision 0160.
+// Source: decision 0026.
 
 namespace ui {
 

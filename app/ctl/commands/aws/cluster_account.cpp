@@ -140,7 +140,7 @@ base::Result<> ClusterAccount::update_store() {
     }
     for (const std::string& arn : outdated) store->erase_cluster(arn);
 
-    if (*store == before) return {}; // A write ends the approval of MSK Connect's plugins (decision 0115).
+    if (*store == before) return {}; // A write ends the approval of MSK Connect's plugins (decision 0053).
     return platform::write_private_file(file, base::json_text(gateway::store_document(*store)));
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 // What `serve --container` adds: the environment's configuration, published listeners and remote access.
-// Thread: main; apply() also runs on `control`. Source: decision 0134.
+// Thread: main; apply() also runs on `control`. Source: decision 0179.
 
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/command.h"

@@ -1,4 +1,4 @@
-// ripariumctl lab list, run and verify. The window shows a lab by running `lab run -o json` (decision 0178).
+// ripariumctl lab list, run and verify. The window shows a lab by running `lab run -o json` (decision 0172).
 
 #include "app/ctl/commands/run.h"
 #include "app/ctl/features/scenarios/interrupts.h"

@@ -1,6 +1,6 @@
 #pragma once
 // `scenario run --jobs`. Each job is a child process with its own cluster and application, and takes the next
-// scenario whenever it is free. It cleans up and ends if this process dies. Source: decision 0175.
+// scenario whenever it is free. It cleans up and ends if this process dies. Source: decision 0174.
 
 #include "app/ctl/features/scenarios/cluster_job.h"
 

@@ -1,5 +1,5 @@
 // The actions of CloudWatch alarms: messages to the emulator's SNS topics. Thread: gateway. Private to
-// engine/aws/gateway. Source: the CloudWatch User Guide, "Notifying users on alarm changes"; decision 0131.
+// engine/aws/gateway. Source: the CloudWatch User Guide, "Notifying users on alarm changes"; decision 0078.
 #pragma once
 
 #include "aws/gateway/store/service_stores.h"

@@ -1,6 +1,6 @@
 // Runs the stored connectors of MSK Connect on their clusters. It polls each cluster once for all its
 // connectors, and sends the commands that their Lifecycle returns. Thread: gateway. Private to
-// engine/aws/gateway. Source: decision 0092.
+// engine/aws/gateway. Source: decision 0090.
 #pragma once
 
 #include "aws/gateway/msk_connect/lifecycle.h"

@@ -1,6 +1,6 @@
 // The state machine of one connector. It compares the stored connector with what its cluster reports, and
 // returns the next command. Every command can be repeated, so a new object resumes any operation after a
-// crash. Pure; one thread. Private to engine/aws/gateway. Source: decision 0092.
+// crash. Pure; one thread. Private to engine/aws/gateway. Source: decision 0090.
 #pragma once
 
 #include "aws/gateway/msk_connect/autoscaler.h"

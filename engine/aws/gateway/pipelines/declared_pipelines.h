@@ -1,5 +1,5 @@
 // Dumps, plans and applies the sections functions, mappings and firehose of a cluster document. Thread:
-// gateway. Private to engine/aws/gateway. Source: decision 0117.
+// gateway. Private to engine/aws/gateway. Source: decision 0071.
 #pragma once
 
 #include "session/local/account_link.h"

@@ -1,5 +1,5 @@
 // Connects an event source mapping to its schema registry: the account's Glue, or a Confluent-compatible one.
-// Thread: gateway. Private to engine/aws/gateway. Source: decision 0086.
+// Thread: gateway. Private to engine/aws/gateway. Source: decision 0079.
 #pragma once
 
 #include "aws/gateway/store/lambda_store.h"

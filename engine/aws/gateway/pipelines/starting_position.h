@@ -1,6 +1,6 @@
 // Turns the starting position of a mapping or a Firehose stream into offsets, which are then stored with it.
 // Thread: gateway; the brokers are asked in the background. Private to engine/aws/gateway. Source: decision
-// 0106.
+// 0148.
 #pragma once
 
 #include "base/json/fields.h"

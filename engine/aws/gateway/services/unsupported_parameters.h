@@ -1,5 +1,5 @@
 // Reports or refuses the parameters that the gateway does not implement. Thread: gateway. Private to
-// engine/aws/gateway. Source: decision 0109.
+// engine/aws/gateway. Source: decision 0061.
 #pragma once
 
 #include "aws/gateway/service.h"

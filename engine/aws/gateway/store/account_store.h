@@ -1,5 +1,5 @@
 // The desired state of an account: one store per service, saved together as account.json. A plain value that
-// is copied for rollback; any thread. Private to engine/aws/gateway. Source: decision 0060.
+// is copied for rollback; any thread. Private to engine/aws/gateway. Source: decision 0043.
 #pragma once
 
 #include "aws/gateway/store/connect_store.h"

@@ -1,5 +1,5 @@
 // The stored state of AWS Glue Schema Registry. Plain values; any thread. Private to engine/aws/gateway.
-// Source: decision 0086.
+// Source: decision 0083.
 #pragma once
 
 #include "base/clock.h"

@@ -4,7 +4,7 @@
 //   streams.json   the streams by name
 //   NUMBER.log     a segment with one JSON event per line; a line that kill -9 or a full disk tore is skipped
 //
-// Errors are those of platform::Disk, and name the path. Source: decision 0077.
+// Errors are those of platform::Disk, and name the path. Source: decision 0078.
 #pragma once
 
 #include "base/json/fields.h"

@@ -1,5 +1,5 @@
 // The services and operations that are forwarded to the component `aws-emulator`. It accepts many more, but
-// only stores their resources. Any thread. Private to engine/aws/gateway. Source: decision 0108.
+// only stores their resources. Any thread. Private to engine/aws/gateway. Source: decision 0076.
 #pragma once
 
 #include "io/http/message.h"

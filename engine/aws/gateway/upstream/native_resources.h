@@ -1,5 +1,5 @@
 // Keeps the resources that the gateway implements out of the user's own emulator, where they would be created
-// but never run. Private to engine/aws/gateway. Source: decision 0108.
+// but never run. Private to engine/aws/gateway. Source: decision 0076.
 #pragma once
 
 #include "base/json/members.h"

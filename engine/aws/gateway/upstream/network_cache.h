@@ -1,6 +1,6 @@
 // Keeps a copy of the upstream's subnets and security groups in the account store, so that clusters apply the
 // inbound rules even while the upstream is not running. Thread: gateway. Private to engine/aws/gateway.
-// Source: decision 0132.
+// Source: decision 0149.
 #pragma once
 
 #include "aws/gateway/store/service_stores.h"

@@ -1,6 +1,6 @@
 #pragma once
 // A lab as its file describes it. resources/guide/labs.md explains the keys. Values; any thread.
-// Source: decision 0178.
+// Source: decision 0172.
 
 #include "features/scenarios/api/steps.h"
 

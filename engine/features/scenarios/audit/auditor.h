@@ -1,7 +1,7 @@
 #pragma once
 // Reads an application's inputs and outputs from topics and listing commands, and compares them. One auditor
 // serves all scenarios of a run. It blocks; use it from the session's thread while no fault is active. An
-// error makes the run invalid. Source: decision 0176.
+// error makes the run invalid. Source: decision 0177.
 //
 // The order of calls: open(), the warm-up, begin(), and for each scenario its steps, await_outputs() and
 // advance().

@@ -1,7 +1,7 @@
 #pragma once
 // Writes an application's input during all scenarios of a run. It has its own thread, and an idempotent
 // producer for each partition, so that a failed broker delays only its own partitions. Call it from the
-// session's thread. Source: decision 0176.
+// session's thread. Source: decision 0177.
 
 #include "api/session_client.h"
 #include "features/scenarios/api/steps.h"

@@ -1,6 +1,6 @@
 #pragma once
 // The state machine of a lab. It does no I/O itself. It blocks; use it from one thread.
-// Source: decision 0178.
+// Source: decision 0172.
 //
 // Each step goes through: setup, prediction, task, measurements, pause. The quiz follows the last step.
 // Only a passing check ends a task, whoever did it and with whatever tool. Progress is saved at that moment.

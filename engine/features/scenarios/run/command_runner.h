@@ -1,6 +1,6 @@
 #pragma once
 // Runs the commands of scenarios and labs against one local cluster. It blocks; use it from one thread.
-// Source: decision 0175.
+// Source: decision 0174.
 
 #include "api/commands/quota_commands.h"
 #include "features/scenarios/api/command_step.h"

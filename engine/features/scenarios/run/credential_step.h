@@ -1,6 +1,6 @@
 #pragma once
 // The step that lets SASL sessions and IAM tokens expire.
-// It blocks, and reports errors as run_context.h describes. Thread: the runner's. Source: decision 0175.
+// It blocks, and reports errors as run_context.h describes. Thread: the runner's. Source: decision 0174.
 
 #include "features/scenarios/run/step_outcome.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // The running copies of the user's application. None of their processes outlives this object or this process.
 // An instance has an index from 0. Users see that index plus 1. Use it from one thread.
-// Source: decision 0175.
+// Source: decision 0174.
 
 #include "features/scenarios/run/program.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 // Copies all subjects of one registry to another with their IDs and versions, so that copied records stay
-// readable. Any thread that may block. Source: "Migrate Schemas" in Confluent's documentation; decision 0088.
+// readable. Any thread that may block. Source: "Migrate Schemas" in Confluent's documentation; decision 0072.
 
 #include "api/commands/command.h"
 #include "api/contexts/copy.h"

@@ -1,6 +1,6 @@
 #pragma once
 // A thread pool for external clients' TLS handshakes. A handshake costs as much as dozens of requests, so a
-// flood of them on a loop would stall all its brokers. Private to engine/io/net. Source: decision 0037.
+// flood of them on a loop would stall all its brokers. Private to engine/io/net. Source: decision 0034.
 
 #include "io/net/loop.h"
 #include "io/net/tls/tls_session.h"

@@ -113,7 +113,7 @@ int verify_mode(bool server, ClientCertificate clients) {
     return SSL_VERIFY_NONE;
 }
 
-/// Reduces the cost of inter-node handshakes, of which a starting cluster makes dozens (decision 0049).
+/// Reduces the cost of inter-node handshakes, of which a starting cluster makes dozens (decision 0034).
 void tune_for_node(SSL_CTX* context, bool server, ClientCertificate clients) {
     const X509* const own = SSL_CTX_get0_certificate(context);
     if (!own || !crypto::describe(*own).node || (server && clients != ClientCertificate::required)) return;

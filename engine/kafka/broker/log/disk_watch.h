@@ -2,7 +2,7 @@
 // Tracks whether this broker can write. With a full, failed or hanging disk it cannot lead, and in the ISR it
 // would block every acks=all write. It therefore requests fencing (want_fence in BrokerHeartbeat, KIP-631)
 // and rejoins once there is free space. Thread: the node's loop; space probes run on the disk pool. Source:
-// decision 0028.
+// decision 0105.
 
 #include "base/result.h"
 #include "kafka/node/node.h"

@@ -1,6 +1,6 @@
 #pragma once
 // SchemaResolver looks up the schemas that the records of a scan name, one at a time. Any binary data can
-// look like a frame, so the number of failed lookups is limited. Thread: the scan's. Source: decision 0087.
+// look like a frame, so the number of failed lookups is limited. Thread: the scan's. Source: decision 0168.
 
 #include "base/clock.h"
 #include "serde/decoder.h"

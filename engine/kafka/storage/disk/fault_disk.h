@@ -1,7 +1,7 @@
 #pragma once
 // A Disk decorator that injects faults per folder (one per node): latency, a full disk, sync failures and
 // power loss. Without faults, it adds one relaxed load and two stores to a write, and one short lock to an
-// open, rename or remove. Any thread. Source: decision 0013.
+// open, rename or remove. Any thread. Source: decision 0012.
 
 #include "kafka/storage/disk/disk_types.h"
 

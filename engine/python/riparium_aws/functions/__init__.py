@@ -1,1 +1,1 @@
-"""Runs uploaded Lambda functions (decision 0190). Start with runner.py."""
+"""Runs uploaded Lambda functions (decision 0075). Start with runner.py."""

@@ -1,6 +1,5 @@
 #pragma once
-// FieldSelector decides which fields of a record get pseudonyms. Pure; one thread. Source: decisions 0130
-// and 0144.
+// FieldSelector decides which fields of a record get pseudonyms. Pure; one thread. Source: decision 0144.
 
 #include <map>
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 // RecordMasker replaces fields of a record with pseudonyms. It fails closed: it refuses a record that it
 // cannot decode or encode again, or that still has a masked value afterwards. The input is untrusted. One
-// thread. Source: decisions 0130 and 0144.
+// thread. Source: decision 0144.
 
 #include "base/result.h"
 #include "kafka/records/reader.h"

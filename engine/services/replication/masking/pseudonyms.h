@@ -1,6 +1,6 @@
 #pragma once
 // Derives the replacements of masked values with HMAC-SHA-256. A pseudonym depends only on the secret and the
-// value, so it is the same in every field, topic and run. Pure; any thread. Source: decision 0130.
+// value, so it is the same in every field, topic and run. Pure; any thread. Source: decision 0144.
 
 #include "base/bytes.h"
 

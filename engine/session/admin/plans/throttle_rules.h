@@ -1,6 +1,6 @@
 // Decides, from the configs that a round has just read, what the throttle of a plan changes. As with
 // kafka-reassign-partitions.sh, brokers have the rates and topics list the replicas. Pure; any thread.
-// Source: KIP-73; decision 0187.
+// Source: KIP-73; decision 0157.
 //
 // The followers' list also names the throttled brokers and their rates, for partitions that cannot exist.
 // With these marks, any machine can remove the throttle. They are set first and removed last.

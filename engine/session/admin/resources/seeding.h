@@ -1,6 +1,6 @@
 #pragma once
 // Writes a topic's seed exactly once, without keeping any state outside the topic. Thread: the client's. The
-// arguments must outlive the operation. Source: decisions 0071 and 0116.
+// arguments must outlive the operation. Source: decision 0071.
 
 #include "api/commands/resource_commands.h"
 #include "kafka/client/sequenced_produce.h"

@@ -1,7 +1,7 @@
 // The user's approvals (api/rows/approvals.h), stored outside the folders that they are about. Each is a
 // file named by a SHA-256 digest, so the store holds no webhook URL and needs no lock. Any thread or
 // process; every call accesses the file system. An approval ends when its folder is replaced by another one.
-// Source: decisions 0053 and 0115.
+// Source: decision 0053.
 #pragma once
 
 #include "api/rows/approvals.h"

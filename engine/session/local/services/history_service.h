@@ -1,7 +1,6 @@
 #pragma once
 // HistoryService saves the cluster's events in its data folder, so that the timeline, the rebalance history
-// and the denied requests survive a restart. It registers no commands. Thread: control. Source: decision
-// 0065.
+// and the denied requests survive a restart. It registers no commands. Thread: control.
 
 #include "session/local/cluster_context.h"
 #include "session/local/event_history_file.h"

@@ -1,6 +1,6 @@
 #pragma once
 // LayoutService edits the AZs and brokers of a stopped cluster. It never touches a broker that holds
-// replicas, except to grow its volume. Thread: control. Source: decision 0160.
+// replicas, except to grow its volume. Thread: control. Source: decision 0026.
 
 #include "api/commands/layout_commands.h"
 #include "session/local/services/encryption_service.h"

@@ -1,6 +1,6 @@
 #pragma once
-// RecoveryService replaces brokers that have failed, as MSK does. Thread: control. Sources: the MSK Developer
-// Guide, "Amazon MSK: How it works", and decision 0133.
+// RecoveryService replaces brokers that have failed, as MSK does. Thread: control. Source: the MSK Developer
+// Guide, "Amazon MSK: How it works".
 //
 // A broker has failed while it has the fault node_killed, node_frozen or volume_lost. Its recovery is in
 // ClusterRow::recoveries from then until it is in sync again, and goes through these steps:

@@ -4,7 +4,7 @@
 // fenced, because another copy has used the store since the two diverged.
 //
 // Thread: any that may block; calls may run concurrently. Errors: `refused` if the folder is fenced,
-// otherwise those of the store. Source: decision 0113.
+// otherwise those of the store. Source: decision 0104.
 
 #include "session/local/tiered/remote_store_factory.h"
 

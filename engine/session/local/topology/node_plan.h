@@ -69,7 +69,7 @@ base::Result<std::string> public_host(api::ListenerReach reach);
 int first_public_port(const net::Endpoint& endpoint);
 /// Adds a copy at `host` of each listener that `plan` makes public, unless `host` is empty. All brokers share
 /// that host, so they differ by port: 10012 is port 9092 of broker 1 in 127.10, and 11036 is port 9096 of
-/// broker 3 in 127.11 (decision 0036).
+/// broker 3 in 127.11 (decision 0026).
 void add_public_listeners(node::Config& node, const api::ListenerPlan& plan, const std::string& host);
 /// The entries of the layout's custom.advertised.listeners.
 std::vector<metadata::ListenerAddress> custom_listeners_of(const api::ClusterLayout& layout);

@@ -1,6 +1,6 @@
 #pragma once
 // A listener that the command line opens beyond loopback. No file can ask for one. Values only; any thread.
-// Source: decision 0134.
+// Source: decision 0179.
 
 #include "api/rows/listeners.h"
 #include "kafka/metadata/configs/listener_addresses.h"

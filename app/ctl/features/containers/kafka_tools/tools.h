@@ -1,7 +1,7 @@
 #pragma once
 // `ripariumctl kafka-tool NAME ARGUMENT...` has the options, output and exit codes of Apache Kafka's tools.
 // Each tool is a table of actions. Inside this folder, a failure is thrown as a ToolError. Thread: main.
-// Source: decision 0180.
+// Source: decision 0179.
 
 #include "base/result.h"
 

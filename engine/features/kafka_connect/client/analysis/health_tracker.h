@@ -1,7 +1,7 @@
 #pragma once
 // HealthTracker derives one connector's status from successive observations. Connect's own state is not
 // enough: it stays RUNNING for a dead worker, and for a task that hangs or retries forever. Pure; any thread.
-// Source: decision 0091.
+// Source: decision 0090.
 
 #include "base/clock.h"
 #include "features/kafka_connect/client/analysis/config_secrets.h"

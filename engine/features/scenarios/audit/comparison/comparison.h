@@ -1,5 +1,5 @@
 #pragma once
-// Compares the outputs of a ledger with its inputs. Pure; any thread. Source: decision 0176.
+// Compares the outputs of a ledger with its inputs. Pure; any thread. Source: decision 0177.
 
 #include "features/scenarios/audit/comparison/findings.h"
 #include "features/scenarios/audit/comparison/ledger.h"

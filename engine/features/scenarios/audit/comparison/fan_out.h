@@ -1,6 +1,6 @@
 #pragma once
 // Infers how many outputs an input should have, so that a fan-out is not taken for duplicates, and a missing
-// part is noticed. Pure; any thread. Source: decision 0176.
+// part is noticed. Pure; any thread. Source: decision 0177.
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 // What the comparison of an application's outputs with its inputs has found. These are facts: the verdict
-// decides which of them fail a scenario. Values; any thread. Source: decision 0176.
+// decides which of them fail a scenario. Values; any thread. Source: decision 0177.
 
 #include "features/scenarios/api/text.h"
 

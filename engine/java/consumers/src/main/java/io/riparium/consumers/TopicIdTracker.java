@@ -99,7 +99,7 @@ public final class TopicIdTracker {
     }
 
     /**
-     * Returns the metadata for an offset commit, which names the topic's ID as in decision 0106. It is empty
+     * Returns the metadata for an offset commit, which names the topic's ID as in decision 0148. It is empty
      * without an ID.
      */
     public String commitMetadata(String topic) {

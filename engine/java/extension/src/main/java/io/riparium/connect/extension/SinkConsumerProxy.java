@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes a sink task read a re-created topic from its beginning. The task's thread, except for wakeup().
- * Source: decision 0118.
+ * Source: decision 0148.
  */
 final class SinkConsumerProxy implements InvocationHandler {
     /** A stopping task has five seconds (task.shutdown.graceful.timeout.ms), and may still have to upload. */

@@ -20,7 +20,7 @@ import org.apache.kafka.common.config.TopicConfig;
 public record WindowStore(String namePattern, boolean session, long retentionMs) {
     /**
      * Brokers would compare the rows' times with their clock, and delete open windows over old events
-     * (decision 0118).
+     * (decision 0096).
      */
     public static final Map<String, String> CHANGELOG_CONFIG =
             Map.of(TopicConfig.RETENTION_MS_CONFIG, "-1", TopicConfig.RETENTION_BYTES_CONFIG, "-1");

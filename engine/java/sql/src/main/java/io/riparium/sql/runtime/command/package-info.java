@@ -1,2 +1,2 @@
-/** The command topic, from which all servers derive the same catalog. Source: decision 0098. */
+/** The command topic, from which all servers derive the same catalog. Source: decision 0096. */
 package io.riparium.sql.runtime.command;

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Expires the changelogs of a query's window stores by stream time. The methods block. Source: decision 0118.
+ * Expires the changelogs of a query's window stores by stream time. The methods block. Source: decision 0096.
  */
 record WindowChangelogs(KafkaCluster cluster, String applicationId, QueryPlan plan) {
     /** The default of windowstore.changelog.additional.retention.ms. */
