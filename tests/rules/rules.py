@@ -80,6 +80,8 @@ FORBIDDEN = [
 NUMBERED_COLUMN = re.compile(
     r'(?:cells_?\[|(?:At|For|By)Column\(|setColumn(?:Hidden|Width)\(|column\(\) [=!]= )\d'
 )
+# A citation can list several numbers, and can continue on the next line of a comment.
+CITATION = re.compile(r'[Dd]ecisions?(?:(?:[\s/*#,]|and)+0\d{3}\b)+')
 SLEEPS = r'\b(?:sleep_for|sleep_until|usleep|qSleep|qWait)\s*\(|\btime\.sleep\('
 
 
@@ -262,6 +264,16 @@ def check_pages(root):
             yield f'{page.relative_to(root)}: not in the index, README.md'
 
 
+def check_citations(root):
+    numbers = {page.name[:4] for page in root.glob('engine/docs/decisions/*.md')}
+    for name in [*files(root), *root.glob('.github/*.md')]:
+        text = name.read_text(errors='replace')
+        for citation in CITATION.finditer(text):
+            for number in sorted(set(re.findall(r'\d{4}', citation[0])) - numbers):
+                line = source.line_of(text, citation.start())
+                yield f'{name.relative_to(root)}:{line}: decision {number} is not in engine/docs/decisions'
+
+
 def check_index(root):
     """Links must lead from the contributors' index to every document."""
     root = root.resolve()
@@ -387,6 +399,7 @@ def violations(root):
     yield from structure.violations(sources)
     yield from structure.check_layers(sources, layer_order(root))
     yield from check_pages(root)
+    yield from check_citations(root)
     yield from check_index(root)
     yield from check_translations(root)
 

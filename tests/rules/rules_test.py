@@ -212,6 +212,18 @@ class Rules(unittest.TestCase):
         self.refused('engine/wire/notes.md', '# Notes\n', 'no link leads here')
         self.accepted('engine/wire/README.md', '[Notes](notes.md#notes)\n')
 
+    def test_a_cited_decision_exists(self):
+        # The number is added here, because the rule also reads this file.
+        comment = '// Source: decisions 0001 and\n// {:04}.\n'.format
+        self.write('engine/docs/decisions/0001-a.md', '')
+        self.write('engine/wire/a.cpp', comment(2))
+        found = list(rules.check_citations(self.root))
+        self.assertEqual(len(found), 1, found)
+        self.assertRegex(found[0], '^engine/wire/a.cpp:1: .* 0002 is not in')
+
+        self.write('engine/docs/decisions/0002-b.md', '')
+        self.assertEqual(list(rules.check_citations(self.root)), [])
+
     def test_engine_has_no_qt(self):
         self.refused('engine/wire/a.cpp', '#include <QString>\n', 'no Qt in engine')
         self.accepted('engine/wire/a.cpp', '// #include <QString>\n#include <queue>\n')
